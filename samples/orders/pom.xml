@@ -85,6 +85,11 @@
       <dependencies>
         <dependency>
           <groupId>io.orcastrike</groupId>
+          <artifactId>orca-fixtures</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.orcastrike</groupId>
           <artifactId>orca-http</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -8,19 +8,16 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
-import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.FakeIteration;
 import io.orcastrike.testkit.OrcaAssertions;
 import io.orcastrike.testkit.RunReportAssert;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -50,14 +47,7 @@ class ChatRecipeTest {
             folder,
             "gzip on; gzip_types text/event-stream; proxy_http_version 1.1;",
             "location / { proxy_pass %s; }".formatted(direct));
-    String page = Files.readString(Checkout.file("docs/guides/sse.md"));
-    String recipe = page.substring(page.lastIndexOf("```java") + 7, page.lastIndexOf("```"));
-    Path source = Files.writeString(folder.resolve("ChatTest.java"), recipe);
-    assertThat(
-            ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-proc:none", source.toString()))
-        .isZero();
-    loader = new URLClassLoader(new URL[] {folder.toUri().toURL()});
+    loader = DocPage.read("docs/guides/sse.md").compileClass("ChatTest", folder);
   }
 
   @AfterAll

@@ -25,7 +25,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.time.FreezeProofClock;
-import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
@@ -33,7 +33,6 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +43,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -227,7 +225,8 @@ class HttpRunTest {
           int status = attempts.incrementAndGet() % 3 == 0 ? 201 : 429;
           Target.answer(exchange, status, "", "Retry-After", "0");
         });
-    try (URLClassLoader loader = compileRecipe(folder)) {
+    DocPage page = DocPage.read("docs/guides/http.md");
+    try (URLClassLoader loader = page.compileMethod("Response order(", folder)) {
       Method order = loader.loadClass("Recipe").getMethod("order", Iteration.class, HttpUser.class);
       Body body = it -> it.step("buy", () -> order.invoke(null, it, http.user(it)));
 
@@ -344,25 +343,6 @@ class HttpRunTest {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static URLClassLoader compileRecipe(Path folder) throws IOException {
-    String page = Files.readString(Checkout.file("docs/guides/http.md"));
-    int begin = page.indexOf("Response order(");
-    String source =
-        """
-        import static java.time.Duration.*;
-        import io.orcastrike.api.*;
-        import io.orcastrike.http.*;
-        public class Recipe { public static %s }
-        """
-            .formatted(page.substring(begin, page.indexOf("```", begin)));
-    Path file = Files.writeString(folder.resolve("Recipe.java"), source);
-    assertThat(
-            ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-proc:none", file.toString()))
-        .isZero();
-    return new URLClassLoader(new URL[] {folder.toUri().toURL()});
   }
 
   private interface Body {

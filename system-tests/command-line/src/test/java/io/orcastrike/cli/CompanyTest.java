@@ -4,6 +4,7 @@ import static java.util.Collections.frequency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -35,7 +36,7 @@ class CompanyTest {
 
   @BeforeAll
   static void installProvider() throws Exception {
-    run(root, words("npm install --prefix . --ignore-scripts --no-audit oidc-provider@8.8.1"));
+    Npm.install(root, "oidc-provider@8.8.1");
   }
 
   @ParameterizedTest
@@ -91,11 +92,12 @@ class CompanyTest {
     for (String name : List.of("network", "nginx.conf", "servers.mjs")) {
       Files.copy(FILES.resolve(name), folder.resolve(name));
     }
-    HowTo page = HowTo.read("guides/logins.md");
+    DocPage page = DocPage.read("docs/guides/logins.md");
+    String recipes = page.members("class Base64Url", "serviceToken(", "userToken(", "signing(");
     String test =
         Files.readString(FILES.resolve("Company.java"))
-            .replace("// IMPORTS", String.join("", page.blocks("java")))
-            .replace("// RECIPES", String.join("", page.blocks("java members")));
+            .replace("// IMPORTS", page.imports())
+            .replace("// RECIPES", recipes);
     Files.writeString(folder.resolve("Company.java"), test);
     Files.writeString(
         folder.resolve("dns.security"),

@@ -2,6 +2,7 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.redis.RedisServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class HowToDoctorTest {
     TestConsole console = new TestConsole().in(folder);
     assertThat(console.run("keys", "leader")).isZero();
     Path tests = Files.createDirectory(folder.resolve("tests"));
-    List<List<String>> commands = HowTo.read("operating/doctor.md").commands("orca doctor");
+    List<List<String>> commands = DocPage.read("docs/operating/doctor.md").commands("orca doctor");
     assertThat(commands).hasSizeGreaterThanOrEqualTo(3);
     try (RedisServer redis = RedisServer.start()) {
       for (List<String> command : commands) {

@@ -3,6 +3,7 @@ package io.orcastrike.cli;
 import static io.orcastrike.cli.SwarmProcesses.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.DocPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,8 +24,8 @@ class HowToLimitsTest {
 
   @Test
   void printsDroneLimitsAndReportsViolationsToLeader() throws Exception {
-    HowTo page = HowTo.read("operating/limits.md");
-    Files.writeString(folder.resolve(SOURCE), page.blocks("java").getFirst());
+    DocPage page = DocPage.read("docs/operating/limits.md");
+    Files.writeString(folder.resolve(SOURCE), page.block("class ShopLoad"));
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
       List<String> command = new ArrayList<>(page.commands("orca drone").getFirst());
@@ -51,7 +52,7 @@ class HowToLimitsTest {
   @Test
   void showsTargetOfDocumentedTest() throws Exception {
     Files.writeString(
-        folder.resolve(SOURCE), HowTo.read("operating/limits.md").blocks("java").getFirst());
+        folder.resolve(SOURCE), DocPage.read("docs/operating/limits.md").block("class ShopLoad"));
     TestConsole console = new TestConsole().in(folder);
     assertThat(console.run("check", SOURCE)).as(console.err()).isZero();
     assertThat(console.out()).contains("  to shop.test.acme.com:443");

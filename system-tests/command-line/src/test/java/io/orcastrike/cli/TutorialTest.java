@@ -3,9 +3,17 @@ package io.orcastrike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.fixtures.DocPage;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,10 +28,10 @@ class TutorialTest {
 
   @Test
   void shopsBeforeAndAfterTheFix() throws Exception {
-    HowTo page = HowTo.read("getting-started/tutorial.md");
-    Files.writeString(folder.resolve("ShopTest.java"), page.blocks("java").getFirst());
+    DocPage page = DocPage.read("docs/getting-started/tutorial.md");
+    Files.writeString(folder.resolve("ShopTest.java"), page.block("class ShopTest"));
     String shop = Files.readString(Checkout.file("samples/tutorial/Shop.java"));
-    List<String> diff = page.blocks("diff").getFirst().lines().toList();
+    List<String> diff = page.block("Reply checkOut(").lines().toList();
     String faulty = without("+", diff);
     assertThat(shop).contains(faulty);
 
@@ -57,8 +65,27 @@ class TutorialTest {
       assertThat(exitCode).as(console.out() + console.err()).isZero();
       assertThat(console.out())
           .containsSubsequence("step log in", "step catalog", "step product", "step checkout");
+      assertThat(stockAt(target)).containsExactlyInAnyOrder(99_999, 100_000, 100_000);
     } finally {
       shop.destroyForcibly().waitFor();
+    }
+  }
+
+  /** Asks the shop what it has left. It sells only to shoppers who have logged in. */
+  private static List<Integer> stockAt(String target) throws Exception {
+    try (HttpClient client = HttpClient.newBuilder().cookieHandler(new CookieManager()).build()) {
+      client.send(
+          HttpRequest.newBuilder(URI.create(target + "/login"))
+              .POST(BodyPublishers.ofString("password=tutorial"))
+              .build(),
+          BodyHandlers.discarding());
+      List<Integer> stock = new ArrayList<>();
+      for (String product : List.of("tea", "coffee", "cocoa")) {
+        var request = HttpRequest.newBuilder(URI.create(target + "/products/" + product)).build();
+        String reply = client.send(request, BodyHandlers.ofString()).body();
+        stock.add(Integer.valueOf(reply.replaceAll("\\D", "")));
+      }
+      return stock;
     }
   }
 }

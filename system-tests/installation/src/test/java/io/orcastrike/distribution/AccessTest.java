@@ -34,23 +34,23 @@ class AccessTest {
             .replacing(
                 "redis-server redis.conf",
                 "redis-server redis.conf --bind 127.0.0.1 --tls-port " + port)) {
-      page.run(page.block("sh", 0));
+      page.run(page.block("make-ca access"));
       assertOnlyOursToRead();
-      page.start(page.block("sh service", 0), "Ready to accept connections");
-      page.run(page.block("sh", 1));
-      Service drone = page.start(page.block("sh service", 1), "waiting for runs");
-      assertThat(page.run(page.block("sh", 2)))
+      page.start(page.block("exec redis-server"), "Ready to accept connections");
+      page.run(page.block("orca keys"));
+      Service drone = page.start(page.block("exec orca drone"), "waiting for runs");
+      assertThat(page.run(page.block("orca lead")))
           .contains("PASSED  shop")
           .containsPattern("name +version +state +since +run +test\\R +drone-\\w+ +\\d\\S+ +idle ");
       assertThat(drone.log()).contains("finished generating load").doesNotContain("WARN");
 
       assertStrangersAreRefused(page, on);
       String users = Files.readString(folder.resolve("access/users.acl"));
-      assertThat(page.run(page.block("sh", 3))).endsWith("OK\n");
+      assertThat(page.run(page.block("ACL LOAD"))).endsWith("OK\n");
       assertThat(Files.readString(folder.resolve("access/users.acl")))
           .isNotEqualTo(users)
           .contains(users.lines().filter(line -> line.startsWith("user shop-")).toList());
-      assertThat(page.run(page.block("sh", 2))).as("led again").contains("PASSED  shop");
+      assertThat(page.run(page.block("orca lead"))).as("led again").contains("PASSED  shop");
       assertThat(page.count("sh") + page.count("sh service")).as("all were run").isEqualTo(6);
     }
   }

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.fixtures.DocPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -101,22 +100,17 @@ class CiTest {
     assertThat(program.toFile().setExecutable(true)).isTrue();
   }
 
-  private static String page() throws IOException {
-    return Files.readString(Checkout.file("docs/guides/ci.md"));
-  }
-
   private static List<Job> jobs() throws IOException {
-    String page = page();
+    DocPage page = DocPage.read("docs/guides/ci.md");
     List<String> gitHub = new ArrayList<>();
-    for (JsonNode step : new YAMLMapper().readTree(block("yaml", page)).at("/jobs/shop/steps")) {
+    for (JsonNode step : new YAMLMapper().readTree(page.block("jobs:")).at("/jobs/shop/steps")) {
       if (step.has("run") && !step.has("if")) {
         gitHub.add(step.path("run").asText());
       }
     }
-    JsonNode gitLab =
-        new YAMLMapper().readTree(block("yaml", page.substring(page.indexOf("### GitLab"))));
+    JsonNode gitLab = new YAMLMapper().readTree(page.block("resource_group:"));
     List<String> jenkins =
-        JENKINS_STEP.matcher(block("groovy", page)).results().map(CiTest::first).toList();
+        JENKINS_STEP.matcher(page.block("pipeline {")).results().map(CiTest::first).toList();
     assertThat(List.of(gitHub, jenkins))
         .allSatisfy(steps -> assertThat(steps.getLast()).startsWith("mvn "));
     return List.of(
@@ -128,13 +122,7 @@ class CiTest {
                 String.join(
                     "\n", gitLab.at("/shop/script").valueStream().map(JsonNode::asText).toList()))),
         new Job("Jenkins", List.of("sh", "-xec"), jenkins),
-        new Job("command line", List.of("sh", "-ec"), List.of(block("sh", page))));
-  }
-
-  private static String block(String language, String page) {
-    Matcher block = Pattern.compile("(?ms)^```" + language + "\n(.*?)^```$").matcher(page);
-    assertThat(block.find()).as(language).isTrue();
-    return block.group(1);
+        new Job("command line", List.of("sh", "-ec"), List.of(page.block("orca run shop-load"))));
   }
 
   private static String first(MatchResult found) {

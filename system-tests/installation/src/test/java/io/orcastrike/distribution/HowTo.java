@@ -3,6 +3,7 @@ package io.orcastrike.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.fixtures.DocPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /**
  * A page of docs/operating whose commands are run as they stand there, but for hosts and ports,
@@ -21,7 +20,6 @@ import java.util.regex.Pattern;
  * <p>Used by one thread at a time.
  */
 final class HowTo implements AutoCloseable {
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\S[^\n]*)\n(.*?)^```$");
   private static final String LEAD = "orca lead ShopTest.java";
 
   /** The source of a small test, {@code ShopTest}. */
@@ -42,7 +40,7 @@ final class HowTo implements AutoCloseable {
       }
       """;
 
-  private final List<MatchResult> blocks;
+  private final DocPage page;
   private final Path folder;
   private final Map<String, String> here =
       new LinkedHashMap<>(Map.of(LEAD, LEAD + " --max-lag 10s")); // as the machine may be busy
@@ -54,8 +52,7 @@ final class HowTo implements AutoCloseable {
    * @param folder empty, removed by whoever made it
    */
   HowTo(String page, Path folder) throws IOException, InterruptedException {
-    String text = Files.readString(Checkout.file("docs/operating").resolve(page));
-    this.blocks = BLOCK.matcher(text).results().toList();
+    this.page = DocPage.read("docs/operating/" + page);
     this.folder = folder;
     Files.createSymbolicLink(folder.resolve("distribution"), Checkout.file("distribution"));
     Files.createDirectory(folder.resolve("bin"));
@@ -69,16 +66,13 @@ final class HowTo implements AutoCloseable {
     return this;
   }
 
-  /** Returns the block of a kind, and of a number among those. */
-  String block(String kind, int number) {
-    List<String> all =
-        blocks.stream().filter(b -> b.group(1).equals(kind)).map(b -> b.group(2)).toList();
-    assertThat(all).as("blocks marked %s", kind).hasSizeGreaterThan(number);
-    return placed(all.get(number));
+  /** Returns the only block that contains a name, such as that of a command. */
+  String block(String name) {
+    return placed(page.block(name));
   }
 
   int count(String kind) {
-    return (int) blocks.stream().filter(b -> b.group(1).equals(kind)).count();
+    return page.blocks(kind).size();
   }
 
   private String placed(String text) {

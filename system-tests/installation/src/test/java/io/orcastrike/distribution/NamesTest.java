@@ -27,7 +27,7 @@ class NamesTest {
             .replacing("10.0.0.12", "127.0.0.2")
             .replacing(",6379,", "," + redis + ",")
             .replacing("02.orca --", "02.orca?dns=127.0.0.1:" + dns + " --")) {
-      Files.writeString(folder.resolve("orca.conf"), page.block("dnsmasq", 0));
+      Files.writeString(folder.resolve("orca.conf"), page.block("local=/orca/"));
       page.start(
           "exec dnsmasq --no-daemon --conf-file=orca.conf --pid-file= --user= --no-resolv"
               + " --no-hosts --listen-address=127.0.0.1 --bind-interfaces --port="
@@ -36,8 +36,8 @@ class NamesTest {
       page.start(
           "exec redis-server --bind 127.0.0.2 --save '' --port " + redis,
           "Ready to accept connections");
-      Service drone = page.start(page.block("sh service", 0), "waiting for runs");
-      assertThat(page.run(page.block("sh", 0))).contains("PASSED  shop");
+      Service drone = page.start(page.block("exec orca drone"), "waiting for runs");
+      assertThat(page.run(page.block("orca lead"))).contains("PASSED  shop");
       assertThat(drone.log()).contains("finished generating load");
       assertThat(page.count("sh") + page.count("sh service")).as("all were run").isEqualTo(2);
     }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
+import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,7 +39,8 @@ class FreshDataPageTest {
   void usesNoAccountTwiceOnThreeDrones(String name, int seconds, int accounts) throws Exception {
     HttpServer service = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     try (Postgres postgres = new Postgres();
-        URLClassLoader loader = JdbcPageTest.compileExample("fresh-data.md", name, folder)) {
+        URLClassLoader loader =
+            DocPage.read("docs/guides/fresh-data.md").compileClass(name, folder)) {
       String url = "jdbc:postgresql://" + JdbcPageTest.createShop(postgres) + "/shop";
       Class<? extends LoadTest> test = loader.loadClass(name).asSubclass(LoadTest.class);
       try (Connection shop = DriverManager.getConnection(url + "?user=shop");

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
+import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
-import java.io.IOException;
 import java.net.URI;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -19,8 +17,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,7 +41,8 @@ class JdbcPageTest {
   @Test
   void countsEveryQueryAndShowsSmallPoolInItsOwnStep() throws Exception {
     try (Postgres postgres = new Postgres();
-        URLClassLoader loader = compileExample("jdbc.md", "DatabaseTest", folder)) {
+        URLClassLoader loader =
+            DocPage.read("docs/guides/jdbc.md").compileClass("DatabaseTest", folder)) {
       String server = createShop(postgres);
       Class<? extends LoadTest> test = loader.loadClass("DatabaseTest").asSubclass(LoadTest.class);
       try (Connection shop =
@@ -76,22 +73,6 @@ class JdbcPageTest {
             .isGreaterThan(query.percentile(50).orElseThrow());
       }
     }
-  }
-
-  static URLClassLoader compileExample(String guide, String name, Path folder) throws IOException {
-    String page = Files.readString(Path.of("../../docs/guides", guide));
-    String example =
-        Stream.of(page.split("```(java)?", -1))
-            .filter(block -> block.contains("class " + name))
-            .findFirst()
-            .orElseThrow();
-    Path source = Files.writeString(folder.resolve(name + ".java"), example);
-    assertThat(
-            ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-proc:none", source.toString()))
-        .isZero();
-    return new URLClassLoader(
-        new URL[] {folder.toUri().toURL()}, JdbcPageTest.class.getClassLoader());
   }
 
   /** Creates the example's user and database, and returns the server's host and port. */

@@ -4,14 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.probes.JvmProbe;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.rmi.registry.LocateRegistry;
 import java.rmi.registry.Registry;
@@ -55,15 +54,15 @@ class JmxPortTest {
 
   @Test
   void runsDocumentedRecipeBehindForwardedPort() throws Exception {
-    String page = Files.readString(Checkout.file("docs/guides/diagnosis.md"));
-    String[] parts = page.substring(page.indexOf("### A JMX port")).split("```", -1);
+    DocPage page = DocPage.read("docs/guides/diagnosis.md");
+    String run = page.block("--jvm-require-tls");
     int port = FreePort.find();
-    Process shop = shop(parts[1].replace("\njava ", "\nexec java "), port);
+    Process shop = shop(page.block("keytool -genkeypair").replace("\njava ", "\nexec java "), port);
 
     try (Forwarder forwarder = new Forwarder(port)) {
       String orca =
           "orca() { exec java $ORCA_JAVA_OPTS '%s' $4; }".formatted(Leader.class.getName());
-      Process leader = shell(orca + parts[3].replace("shop:9010", "localhost:" + forwarder.port()));
+      Process leader = shell(orca + "\n" + run.replace("shop:9010", "localhost:" + forwarder.port()));
 
       assertThat(leader.inputReader(UTF_8).lines()).contains("pid " + shop.pid());
     }
