@@ -5,7 +5,12 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.Iteration;
+import io.orcastrike.fixtures.DocPage;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import org.apache.catalina.Context;
 import org.apache.catalina.Wrapper;
@@ -25,7 +30,14 @@ import org.springframework.graphql.execution.DefaultExecutionGraphQlService;
 import org.springframework.graphql.execution.GraphQlSource;
 import org.springframework.graphql.server.WebGraphQlHandler;
 import org.springframework.graphql.server.webmvc.GraphQlWebSocketHandler;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.simp.config.ChannelRegistration;
 import org.springframework.messaging.simp.config.MessageBrokerRegistry;
+import org.springframework.messaging.simp.stomp.StompCommand;
+import org.springframework.messaging.simp.stomp.StompHeaderAccessor;
+import org.springframework.messaging.support.ChannelInterceptor;
+import org.springframework.messaging.support.MessageHeaderAccessor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.web.context.support.AnnotationConfigWebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
@@ -45,6 +57,7 @@ class SpringTest {
   private static final Tomcat TOMCAT = new Tomcat();
   private static final AnnotationConfigWebApplicationContext SPRING =
       new AnnotationConfigWebApplicationContext();
+  private static final List<String> RECEIVED = new CopyOnWriteArrayList<>();
   private static String url;
 
   @BeforeAll
@@ -95,6 +108,27 @@ class SpringTest {
       bob.send("/topic/a", bytes, "content-type", "application/octet-stream");
       assertThat(bob.step("bytes").await(any -> true).body()).isEqualTo(bytes);
       assertThat(client.transcript()).noneMatch(text -> text.contains("s3cret"));
+    }
+  }
+
+  @Test
+  void runsTheStompRecipe(@TempDir Path folder) throws Exception {
+    DocPage page = DocPage.read("docs/guides/websocket.md");
+    try (URLClassLoader loader = page.compileMethod("void stomp(", folder);
+        Client client = new Client(url)) {
+      loader
+          .loadClass("Recipe")
+          .getMethod("stomp", Iteration.class, WebSocket.class)
+          .invoke(null, client.iteration, client.open("/stomp"));
+
+      String room = "/topic/room-" + client.iteration.user();
+      assertThat(client.iteration.failedSteps()).isEmpty();
+      assertThat(RECEIVED)
+          .containsSubsequence(
+              "CONNECT ann:x",
+              "SUBSCRIBE " + room,
+              "SEND " + room + " probe",
+              "SEND " + room + " hello");
     }
   }
 
@@ -163,6 +197,25 @@ class SpringTest {
     @Override
     public void registerStompEndpoints(StompEndpointRegistry registry) {
       registry.addEndpoint("/stomp");
+    }
+
+    @Override
+    public void configureClientInboundChannel(ChannelRegistration channel) {
+      channel.interceptors(
+          new ChannelInterceptor() {
+            @Override
+            public Message<?> preSend(Message<?> message, MessageChannel to) {
+              var frame = MessageHeaderAccessor.getAccessor(message, StompHeaderAccessor.class);
+              if (frame != null && message.getPayload() instanceof byte[] body) {
+                String subject =
+                    frame.getCommand() == StompCommand.CONNECT
+                        ? frame.getLogin() + ":" + frame.getPasscode()
+                        : frame.getDestination() + " " + new String(body, ISO_8859_1);
+                RECEIVED.add(frame.getCommand() + " " + subject.strip());
+              }
+              return message;
+            }
+          });
     }
 
     @Override

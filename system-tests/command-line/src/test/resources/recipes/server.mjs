@@ -1,0 +1,88 @@
+// The service that the documentation's recipes call. It prints its port, and then a line for each
+// request and message, before it answers.
+import fs from 'node:fs';
+import http from 'node:http';
+import {text} from 'node:stream/consumers';
+import {buildSchema} from 'graphql';
+import {useServer} from 'graphql-ws/use/ws';
+import {Server} from 'socket.io';
+import {WebSocketServer} from 'ws';
+
+const log = (...parts) => fs.writeSync(1, parts.filter(Boolean).join(' ') + '\n');
+const readers = [];
+let tokens = 0;
+let polls = 0;
+
+const server = http.createServer(async (request, response) => {
+  const {method, url, headers} = request;
+  const body = await text(request);
+  log(method, url, headers.cookie, headers.authorization, body);
+  const json = (value) => response.writeHead(200, {'Content-Type': 'application/json'}).end(JSON.stringify(value));
+  const events = () => response.writeHead(200, {'Content-Type': 'text/event-stream'});
+  const form = new URLSearchParams(body);
+  switch (`${method} ${url}`) {
+    case 'GET /login':
+      return response.writeHead(200, {'Content-Type': 'text/html'}).end(`
+        <form id="login" method="post" action="/session">
+          <input type="hidden" name="csrf" value="c5"><input name="username"><input type="password" name="password">
+        </form>`);
+    case 'POST /session':
+      return response.writeHead(303, {Location: '/account', 'Set-Cookie': 'user=' + form.get('username')}).end();
+    case 'POST /login':
+      if (form.has('name')) response.setHeader('Set-Cookie', 'user=' + form.get('name'));
+      return json({token: 'token-' + ++tokens});
+    case 'POST /token':
+      return json({access_token: 'token-' + ++tokens, token_type: 'Bearer', expires_in: 900});
+    case 'POST /orders':
+      readers.forEach((reader) => reader.write('event: order\ndata: 41\n\n'));
+      return json({id: 41});
+    case 'POST /cart':
+      return json('added');
+    case 'GET /items/7':
+      return json({id: 7, price: 3});
+    case 'GET /export':
+      return json({state: ++polls < 2 ? 'running' : 'done'});
+    case 'GET /prices':
+      return events().end('data: {"price": 1.5}\n\ndata: {"price": 2}\n\n');
+    case 'GET /news':
+      readers.push(response);
+      return events().flushHeaders();
+    default:
+      return json({});
+  }
+});
+
+// Sends each message to all who are connected.
+const chat = new WebSocketServer({noServer: true});
+chat.on('connection', (socket) => socket.on('message', (data) => chat.clients.forEach((each) => each.send(`${data}`))));
+
+// Sends a price only after its ping was answered.
+const graphQl = new WebSocketServer({noServer: true});
+let pong;
+const answered = new Promise((resolve) => pong = resolve);
+useServer({
+  schema: buildSchema('type Query { price: Int } type Subscription { price: Int }'),
+  roots: {subscription: {async* price() { await answered; yield {price: 7}; }}},
+  onConnect: ({extra: {socket}}) => {
+    socket.on('message', (data) => JSON.parse(data).type === 'pong' && pong());
+    socket.send('{"type":"ping"}');
+  },
+}, graphQl);
+
+server.on('upgrade', (request, stream, head) => {
+  const sockets = {'/chat': chat, '/graphql': graphQl}[request.url];
+  sockets?.handleUpgrade(request, stream, head, (socket) => {
+    log('open', request.url);
+    socket.on('message', (data) => log(`${data}`));
+    sockets.emit('connection', socket, request);
+  });
+});
+
+// Confirms an order only after a ping was answered.
+new Server(server, {pingInterval: 500, destroyUpgrade: false}).on('connection', (socket) =>
+  socket.on('order', (item) => socket.conn.once('heartbeat', () => {
+    log('order', JSON.stringify(item));
+    socket.emit('ordered', item);
+  })));
+
+server.listen(0, '127.0.0.1', () => log(server.address().port));
