@@ -119,7 +119,8 @@ class RecipesTest {
 
   @Test
   void readmeExampleBrowses() throws Exception {
-    RunReport report = run("CatalogTest", DocPage.read("README.md").block("class CatalogTest"), SHORT);
+    RunReport report =
+        run("CatalogTest", DocPage.read("README.md").block("class CatalogTest"), SHORT);
 
     assertThat(received()).containsOnly("GET /").hasSize(iterations(report));
   }
@@ -219,7 +220,8 @@ class RecipesTest {
 
   @Test
   void readsServerSentEvents() throws Exception {
-    RunReport report = call("sse", "iterations(1)", "new Prices().watch(user, it);", "class Prices");
+    RunReport report =
+        call("sse", "iterations(1)", "new Prices().watch(user, it);", "class Prices");
 
     assertThat(received()).containsExactly("GET /prices");
     assertThat(report.checks()).singleElement().matches(check -> check.passed() == 2);
@@ -237,7 +239,8 @@ class RecipesTest {
   @Test
   void holdsOneSocketForEachUser() throws Exception {
     String hold =
-        "new Conversations() {{ http = Recipe.this.http; sockets = Recipe.this.sockets; }}.hold(it);";
+        "new Conversations() {{ http = Recipe.this.http; sockets = Recipe.this.sockets;"
+            + " }}.hold(it);";
 
     call("connections", TWO_USERS, hold, "class Conversations");
 
@@ -346,8 +349,10 @@ class RecipesTest {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-      String token = headers.get(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER));
-      calls.add(call.getMethodDescriptor().getBareMethodName() + (token == null ? "" : " " + token));
+      String token =
+          headers.get(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER));
+      calls.add(
+          call.getMethodDescriptor().getBareMethodName() + (token == null ? "" : " " + token));
       return next.startCall(call, headers);
     }
 
@@ -355,14 +360,16 @@ class RecipesTest {
     void callsWithJson() throws Exception {
       String source = guide("grpc").block("class Health ");
 
-      RunReport report = run("Health", source, SHORT, "--param=target=127.0.0.1:" + health.getPort());
+      RunReport report =
+          run("Health", source, SHORT, "--param=target=127.0.0.1:" + health.getPort());
 
       assertThat(calls).containsOnly("Check").hasSize(iterations(report));
     }
 
     @Test
     void callsAndWatchesWithStubs() throws Exception {
-      String askAndWatch = "var stubs = new WithStubs(); stubs.grpc = client; stubs.ask(it); stubs.watch(it);";
+      String askAndWatch =
+          "var stubs = new WithStubs(); stubs.grpc = client; stubs.ask(it); stubs.watch(it);";
 
       call("grpc", TWO_USERS, OPEN.formatted(health.getPort()) + askAndWatch, "class WithStubs");
 

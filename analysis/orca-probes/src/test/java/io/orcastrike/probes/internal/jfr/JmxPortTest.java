@@ -62,7 +62,8 @@ class JmxPortTest {
     try (Forwarder forwarder = new Forwarder(port)) {
       String orca =
           "orca() { exec java $ORCA_JAVA_OPTS '%s' $4; }".formatted(Leader.class.getName());
-      Process leader = shell(orca + "\n" + run.replace("shop:9010", "localhost:" + forwarder.port()));
+      Process leader =
+          shell(orca + "\n" + run.replace("shop:9010", "localhost:" + forwarder.port()));
 
       assertThat(leader.inputReader(UTF_8).lines()).contains("pid " + shop.pid());
     }
