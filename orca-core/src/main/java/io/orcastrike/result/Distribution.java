@@ -156,11 +156,8 @@ public final class Distribution {
   /** Returns the sum of the values, exact to three digits. */
   public double sum() {
     double sum = 0;
-    Histogram values = histogram();
-    for (HistogramIterationValue value : values.recordedValues()) {
-      sum +=
-          (double) values.medianEquivalentValue(value.getValueIteratedTo())
-              * value.getCountAtValueIteratedTo();
+    for (Bucket bucket : buckets()) {
+      sum += (double) PRECISION.medianEquivalentValue(bucket.upTo()) * bucket.count();
     }
     return sum;
   }
@@ -182,12 +179,21 @@ public final class Distribution {
   /** Returns the buckets that hold values, in rising order. */
   public List<Bucket> buckets() {
     List<Bucket> buckets = new ArrayList<>();
-    histogram()
-        .recordedValues()
-        .forEach(
-            value ->
-                buckets.add(
-                    new Bucket(value.getValueIteratedTo(), value.getCountAtValueIteratedTo())));
+    if (few == null) {
+      for (HistogramIterationValue value : histogram().recordedValues()) {
+        buckets.add(new Bucket(value.getValueIteratedTo(), value.getCountAtValueIteratedTo()));
+      }
+      return buckets;
+    }
+    int end = 0;
+    while (end < few.length) {
+      int start = end;
+      long upTo = PRECISION.highestEquivalentValue(few[start]);
+      while (end < few.length && few[end] <= upTo) {
+        end++;
+      }
+      buckets.add(new Bucket(upTo, end - start));
+    }
     return buckets;
   }
 

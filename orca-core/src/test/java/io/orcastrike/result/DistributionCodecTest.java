@@ -48,11 +48,15 @@ class DistributionCodecTest {
         expected.recordValue(value);
         (i % 2 == 0 ? even : odd).record(value);
       }
+      List<Distribution.Bucket> buckets = new Distribution(expected).buckets();
+      double mean = expected.getMean();
       Distribution sum = even.build().plus(odd.build());
       for (Distribution actual :
           List.of(sum, Distribution.decode(sum.encoded()), even.add(odd).build())) {
         assertThat(actual.encoded()).isEqualTo(DistributionCodec.encode(expected));
         assertThat(actual.histogram()).isEqualTo(expected);
+        assertThat(actual.buckets()).isEqualTo(buckets);
+        assertThat(actual.mean()).hasValue(mean);
         assertThat(actual.max().orElse(0)).isEqualTo(expected.getMaxValue());
         assertThat(actual.unpackedBytes()).isEqualTo(new Distribution(expected).unpackedBytes());
         for (double percent : new double[] {0.001, 10, 25, 50, 90, 99.9, 100}) {
