@@ -14,6 +14,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.client.ClientContext;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationTotals;
@@ -343,7 +344,7 @@ class LocalRunTest {
                             users(3).pacing(Duration.ofMillis(20)).hold(Duration.ofMillis(300)))
                         .scenario("b", it -> {})
                         .build());
-    RunReport report = script.run().drones(3).start().await();
+    RunReport report = script.run().jvmWarmUp(JvmWarmUp.CODE).drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     Threads.assertGoneToo("orca-", folder, before);
   }

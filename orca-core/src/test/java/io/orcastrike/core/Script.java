@@ -9,6 +9,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import java.time.Duration;
 import java.util.List;
@@ -69,10 +70,14 @@ public final class Script {
     return this;
   }
 
-  /** Returns a run that neither a busy machine nor a frozen JVM disturbs. */
+  /** Returns a run that neither a busy machine nor a cold or frozen JVM disturbs. */
   public Orca.Builder run() {
     Duration patient = Duration.ofHours(1);
-    return Orca.test(Scripted::new).seed(7).maxLag(patient).clock(new FreezeProofClock());
+    return Orca.test(Scripted::new)
+        .seed(7)
+        .maxLag(patient)
+        .clock(new FreezeProofClock())
+        .jvmWarmUp(JvmWarmUp.NONE);
   }
 
   public List<String> calls() {
