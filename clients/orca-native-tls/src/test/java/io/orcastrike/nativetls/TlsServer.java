@@ -12,16 +12,21 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** A server on the JDK's TLS that runs a script for each connection. */
 final class TlsServer implements AutoCloseable {
+  private static final Map<String, KeyManager[]> KEYS = new HashMap<>();
+
   private final ServerSocket server = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Socket> accepted = new ConcurrentLinkedQueue<>();
@@ -68,12 +73,19 @@ final class TlsServer implements AutoCloseable {
   static SSLContext context(String certificate) throws Exception {
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(KeyStore.getInstance(file("root.jks").toFile(), "secret".toCharArray()));
-    Path pem = file(certificate + ".pem");
     SSLContext context = SSLContext.getInstance("TLS");
-    PrivateKey key = KeyFiles.key(pem, pem, null).getPrivateKey();
-    context.init(
-        KeyFiles.managers(key, KeyFiles.certificates(pem)), trust.getTrustManagers(), null);
+    context.init(keys(certificate), trust.getTrustManagers(), null);
     return context;
+  }
+
+  /** Makes the managers only once, since their key store encrypts and decrypts the key slowly. */
+  private static synchronized KeyManager[] keys(String certificate) throws Exception {
+    if (!KEYS.containsKey(certificate)) {
+      Path pem = file(certificate + ".pem");
+      PrivateKey key = KeyFiles.key(pem, pem, null).getPrivateKey();
+      KEYS.put(certificate, KeyFiles.managers(key, KeyFiles.certificates(pem)));
+    }
+    return KEYS.get(certificate);
   }
 
   static String head(InputStream in) throws IOException {
