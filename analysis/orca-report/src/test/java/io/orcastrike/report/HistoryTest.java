@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.core.RandomCases;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.internal.history.HistoryFolder;
@@ -184,11 +185,14 @@ class HistoryTest {
 
   @Test
   void survivesANullAnywhereInAStoredFile() throws IOException {
+    int stride = Math.ceilDiv(6, RandomCases.times(1)); // -Pmachine tries every place
     baseline().check(run(1).report());
     RunReport next = run(2).report();
     for (Path file : List.of(onlyFileIn(history().path()), onlyFileIn(folder.resolve("kept")))) {
       JsonNode intact = JSON.readTree(file.toFile());
-      for (String pointer : pointers(intact, "")) {
+      List<String> pointers = pointers(intact, "");
+      for (int i = 0; i < pointers.size(); i += stride) {
+        String pointer = pointers.get(i);
         replace(file, intact, pointer, "null");
         assertThatNoException()
             .as("%s in %s", pointer, file)

@@ -13,12 +13,11 @@ import io.orcastrike.result.RunReport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is printed for the runs of the verdict's model, and how they compare. */
 class ModelSummaryTest {
   static LongStream seeds() {
-    return LongStream.range(1_000, 1_020 + RandomCases.times(10));
+    return LongStream.range(1_000, 1_000 + RandomCases.times(14));
   }
 
   @ParameterizedTest
@@ -32,8 +31,12 @@ class ModelSummaryTest {
     assertThat(Judge.checkText(summary)).as("%s%n%s", run, summary).isEmpty();
   }
 
+  static LongStream brokenSeeds() {
+    return LongStream.of(8, 11, 25, 27, 31, 47, 49, 55).limit(RandomCases.times(2));
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {8, 11, 25, 27, 31, 47, 49, 55})
+  @MethodSource("brokenSeeds")
   void ratesBrokenTargetAsWorse(long seed) {
     ModelRun run = ModelRun.of(seed);
 

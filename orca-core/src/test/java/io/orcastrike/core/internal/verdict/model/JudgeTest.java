@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JudgeTest {
   /** The benchmark {@code VerdictErrors} tries many more, of which a few are judged wrongly. */
   static LongStream seeds() {
-    return LongStream.range(0, 60 + Math.min(100, RandomCases.times(10)));
+    return LongStream.range(0, Math.min(160, RandomCases.times(20)));
   }
 
   @ParameterizedTest
