@@ -1,5 +1,6 @@
 package io.orcastrike.report.file;
 
+import static io.orcastrike.report.html.Pages.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
@@ -84,7 +85,7 @@ class ThresholdSummaryTest {
         .containsSubsequence(headline, "Next     Add a limit.");
     assertThat(TextSummary.of(report).text()).containsOnlyOnce("many failed");
     assertThat(ReportPage.of(report).html())
-        .containsSubsequence("Did it pass?", headline, "Add a limit.", "Is it valid?");
+        .satisfies(inOrder("Did it pass?", headline, "Add a limit.", "Is it valid?"));
     assertThat(SummaryMarkdown.text(report))
         .containsSubsequence("PASSED", headline, "| threshold |", "**Next:** Add a limit.");
     assertThat(

@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import static io.orcastrike.report.html.Pages.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.ResultFiles;
@@ -44,7 +45,7 @@ class ProfileReportTest {
   @Test
   void putsLanesAndGraphsAfterFindingsAndNamesTheFiles() {
     assertThat(ReportPage.of(REPORT).html())
-        .containsSubsequence(
+        .satisfies(inOrder(
             "id=\"findings\"",
             "Places with the most threads in shop:9010",
             "Mail.send (line 7) in &lt;mail&gt;",
@@ -52,7 +53,7 @@ class ProfileReportTest {
             "id=\"lanes\"",
             "id=\"flames-0\"",
             "profile-slow.collapsed",
-            "profile-fast.collapsed")
+            "profile-fast.collapsed"))
         .containsOnlyOnce(NOTE);
     assertThat(Lanes.of(REPORT).all())
         .extracting(Lanes.Lane::title)
@@ -70,7 +71,7 @@ class ProfileReportTest {
 
     assertThat(ReportPage.of(report).html())
         .containsOnlyOnce("nothing stood out")
-        .containsSubsequence("id=\"findings\"", "nothing stood out");
+        .satisfies(inOrder("id=\"findings\"", "nothing stood out"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import static io.orcastrike.report.html.Pages.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -91,10 +92,10 @@ class TargetSeriesTest {
     assertThat(SummaryMarkdown.text(REPORT))
         .containsSubsequence("| 00:30, at 120/s |", "**Cause:**", "a connection from &lt;main>");
     assertThat(ReportPage.of(REPORT).html())
-        .containsSubsequence(
+        .satisfies(inOrder(
             "from &lt;main&gt; <a href=\"#chart-lane-4\">",
             "first failed at 00:30 (120/s)",
-            "<figure id=\"chart-lane-4\">");
+            "<figure id=\"chart-lane-4\">"));
     assertThat(TextSummary.of(REPORT).text())
         .containsSubsequence("first failed", "00:30, at 120/s", "Cause    " + ProbedRun.FINDING);
   }

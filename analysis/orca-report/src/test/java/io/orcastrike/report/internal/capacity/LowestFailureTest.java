@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.capacity;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.report.html.Pages.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
@@ -65,7 +66,7 @@ class LowestFailureTest {
     assertThat(page.text().lines())
         .containsSequence("why 220/s failed (trial 2)", "  Seen     <pool>", "  Seen     lock", "");
     assertThat(ReportPage.of(SampleReports.passed()).capacity(result, Optional.empty()).html())
-        .containsSubsequence("Why 220/s failed (trial 2)", "&lt;pool&gt;");
+        .satisfies(inOrder("Why 220/s failed (trial 2)", "&lt;pool&gt;"));
   }
 
   @Test
