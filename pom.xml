@@ -764,7 +764,6 @@
         </property>
       </activation>
       <modules>
-        <module>integrations/orca-junit/junit-6</module>
         <module>samples</module>
         <module>system-tests</module>
         <module>benchmarks</module>
@@ -1173,6 +1172,7 @@
     <profile>
       <id>machine</id>
       <modules>
+        <module>integrations/orca-junit/junit-6</module>
         <module>integrations/orca-junit/spring-boot</module>
         <module>integrations/orca-spring-boot-starter/boot-3</module>
         <module>integrations/orca-spring-boot-starter/boot-4</module>
@@ -1186,6 +1186,7 @@
     <profile>
       <id>long</id>
       <modules>
+        <module>integrations/orca-junit/junit-6</module>
         <module>integrations/orca-junit/spring-boot</module>
         <module>integrations/orca-spring-boot-starter/boot-3</module>
         <module>integrations/orca-spring-boot-starter/boot-4</module>

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Whole runs, on three drones. */
+@Tag("machine")
 @Timeout(90)
 class ShopRunTest {
   /** A machine that builds is busy: what is asked here is not whether it is fit to measure on. */
@@ -39,7 +40,6 @@ class ShopRunTest {
    * those who could not start is in the time of their first request.
    */
   @Test
-  @Tag("machine")
   void timesIncludeWaitOfShoppersWhoCouldNotStart() throws Exception {
     RunReport report =
         run(
