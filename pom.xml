@@ -75,6 +75,8 @@
     <tests.place>-Duser.language=ar -Duser.country=EG -Duser.timezone=Asia/Kathmandu</tests.place>
     <!-- Reduces the CPU time of short-lived JVMs. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
+    <!-- The highest JIT tier for simulations. The full JIT, 4, pays off only with more random cases. -->
+    <tests.tier>1</tests.tier>
     <!-- The JaCoCo agent, set by -Pcoverage. -->
     <tests.agent></tests.agent>
     <maven.compiler.release>21</maven.compiler.release>
@@ -1180,6 +1182,7 @@
       <properties>
         <tests.left.out>long</tests.left.out>
         <tests.cases>6</tests.cases>
+        <tests.tier>4</tests.tier>
         <machine.skip>false</machine.skip>
       </properties>
     </profile>
@@ -1194,6 +1197,7 @@
       <properties>
         <tests.left.out></tests.left.out>
         <tests.cases>30</tests.cases>
+        <tests.tier>4</tests.tier>
         <machine.skip>false</machine.skip>
       </properties>
     </profile>

@@ -19,8 +19,7 @@
     <module.name>io.orcastrike.core</module.name>
     <!-- All other modules wait for this one. -->
     <forks>2</forks>
-    <!-- The simulations run long enough to benefit from the full JIT. -->
-    <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
+    <tests.jvm>-XX:TieredStopAtLevel=${tests.tier} -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
   </properties>
 
   <dependencies>

@@ -20,8 +20,7 @@
     <module.name>io.orcastrike.report</module.name>
     <forks>2</forks>
     <page.files>${project.build.outputDirectory}/io/orcastrike/report/html</page.files>
-    <!-- Statistics tests run long enough to benefit from the full JIT. -->
-    <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
+    <tests.jvm>-XX:TieredStopAtLevel=${tests.tier} -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
   </properties>
 
   <dependencies>
