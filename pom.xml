@@ -75,6 +75,8 @@
     <tests.place>-Duser.language=ar -Duser.country=EG -Duser.timezone=Asia/Kathmandu</tests.place>
     <!-- Reduces the CPU time of short-lived JVMs. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
+    <!-- The highest JIT tier for simulations. The full JIT, 4, pays off only with more random cases. -->
+    <tests.tier>1</tests.tier>
     <!-- The JaCoCo agent, set by -Pcoverage. -->
     <tests.agent></tests.agent>
     <maven.compiler.release>21</maven.compiler.release>
@@ -764,7 +766,6 @@
         </property>
       </activation>
       <modules>
-        <module>integrations/orca-junit/junit-6</module>
         <module>samples</module>
         <module>system-tests</module>
         <module>benchmarks</module>
@@ -1173,6 +1174,7 @@
     <profile>
       <id>machine</id>
       <modules>
+        <module>integrations/orca-junit/junit-6</module>
         <module>integrations/orca-junit/spring-boot</module>
         <module>integrations/orca-spring-boot-starter/boot-3</module>
         <module>integrations/orca-spring-boot-starter/boot-4</module>
@@ -1180,12 +1182,14 @@
       <properties>
         <tests.left.out>long</tests.left.out>
         <tests.cases>6</tests.cases>
+        <tests.tier>4</tests.tier>
         <machine.skip>false</machine.skip>
       </properties>
     </profile>
     <profile>
       <id>long</id>
       <modules>
+        <module>integrations/orca-junit/junit-6</module>
         <module>integrations/orca-junit/spring-boot</module>
         <module>integrations/orca-spring-boot-starter/boot-3</module>
         <module>integrations/orca-spring-boot-starter/boot-4</module>
@@ -1193,6 +1197,7 @@
       <properties>
         <tests.left.out></tests.left.out>
         <tests.cases>30</tests.cases>
+        <tests.tier>4</tests.tier>
         <machine.skip>false</machine.skip>
       </properties>
     </profile>
