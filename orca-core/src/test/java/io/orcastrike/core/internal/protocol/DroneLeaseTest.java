@@ -212,4 +212,76 @@ class DroneLeaseTest extends DroneFixture {
     assertThat(sent(tick(), Message.DroneHeartbeat.class).getFirst().elapsedNanos())
         .isEqualTo(7 * SECOND);
   }
+
+  @Test
+  void confirmsNoStartAfterClockJumpUntilClocksAreComparedAgain() {
+    joined();
+    times.stepWall(10_000);
+
+    assertThat(sent(hear(start(times.in(3_000))), Message.Confirm.class)).isEmpty();
+  }
+
+  @Test
+  void resendsAtOnceWhenASilentLeaderAnswers() {
+    running();
+    drone.recorded(Slices.of(0, 1, 5), times.now());
+    drone.recorded(Slices.of(1, 2, 5), times.now());
+    passAlone(8); // the next attempt would be at 15 s
+
+    answered(1);
+
+    assertThat(sent(tick(), Message.Batch.class))
+        .extracting(Message.Batch::number)
+        .containsExactly(1L, 2L);
+  }
+
+  @Test
+  void resendsOnlyTheMissingBatchEverySecondWhileTheLeaderAnswers() {
+    running();
+    drone.recorded(Slices.of(0, 1, 5), times.now());
+    drone.recorded(Slices.of(1, 2, 5), times.now());
+    pass(7);
+
+    assertThat(sent(pass(3), Message.Batch.class))
+        .extracting(Message.Batch::number)
+        .containsExactly(1L, 1L, 1L);
+  }
+
+  @Test
+  void savesUnacknowledgedBatchesOnceWhenItExits() {
+    running();
+    drone.recorded(Slices.of(0, 1, 5), times.now());
+    drone.recorded(Slices.of(1, 2, 5), times.now());
+    answered(2);
+
+    assertThat(only(drone.giveUpData(times.now()), Effect.SaveUnsent.class))
+        .flatMap(Effect.SaveUnsent::held)
+        .map(envelope -> ((Message.Batch) envelope.message()).number())
+        .containsExactly(2L);
+    assertThat(drone.giveUpData(times.now())).isEmpty();
+  }
+
+  @Test
+  void isBusyFromTheStartUntilItIsReleased() {
+    long t0 = armed();
+    assertThat(drone.isBusy()).isFalse();
+    go(t0);
+    assertThat(drone.isBusy()).isTrue();
+    drone.ended(Slices.of(0, 1), Slices.last(Slices.sums()), times.now());
+    assertThat(drone.isBusy()).isTrue();
+    order(Order.RELEASE, t0);
+    assertThat(drone.isBusy()).isFalse();
+  }
+
+  @Test
+  void doesNotExpireWhileABacklogIsBeingAcknowledged() {
+    running();
+    drone.recorded(Slices.of(0, 1, 5), times.now());
+    drone.recorded(Slices.of(1, 2, 5), times.now());
+    pass(50);
+
+    answered(2);
+
+    assertThat(aborts(pass(50))).isEmpty();
+  }
 }

@@ -5,9 +5,11 @@ import static io.orcastrike.core.internal.protocol.Times.only;
 import static io.orcastrike.core.internal.protocol.Times.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -344,5 +346,56 @@ class DroneStateMachineTest extends DroneFixture {
       times.pass(1_000);
       assertThat(tick()).isEmpty();
     }
+  }
+
+  @Test
+  void appliesEachLoadChangeOnce() {
+    long t0 = running();
+    LoadChange first = new LoadChange(10_000_000_000L, 2);
+    LoadChange second = new LoadChange(20_000_000_000L, 3);
+
+    assertThat(steer(t0, first)).containsExactly(new Effect.ChangeLoad(first));
+    assertThat(steer(t0, first)).isEmpty();
+    assertThat(steer(t0, first, second)).containsExactly(new Effect.ChangeLoad(second));
+  }
+
+  @Test
+  void abortsIfALoadChangeExceedsItsRateLimit() {
+    invited();
+    drone.prepared(
+        new PreparedTest(PLAN, 2, Duration.ofMinutes(10), Duration.ofMinutes(11)), times.now());
+    answered(1);
+    long t0 = times.in(3_000);
+    hear(start(t0));
+    go(t0);
+    LoadChange allowed = new LoadChange(10_000_000_000L, 2);
+
+    assertThat(aborts(steer(t0, allowed))).isEmpty();
+    assertThat(aborts(steer(t0, allowed, new LoadChange(20_000_000_000L, 2.5))))
+        .singleElement()
+        .asString()
+        .endsWith("its rate limit allows 2 times");
+  }
+
+  private List<Effect> steer(long t0, LoadChange... changes) {
+    return hear(
+        new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(), List.of(changes), Map.of()));
+  }
+
+  @Test
+  void followsAFinishedWorkloadOnceTheLeaderAnnouncesIt() {
+    long t0 = running();
+    tick();
+    Message announcement =
+        new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(), List.of(), Map.of("seed", 7L));
+
+    drone.finished(List.of("seed"), times.now());
+
+    assertThat(sent(tick(), Message.DroneHeartbeat.class))
+        .flatMap(Message.DroneHeartbeat::finished)
+        .containsExactly("seed");
+    assertThat(go(t0)).isEmpty();
+    assertThat(hear(announcement)).containsExactly(new Effect.Follow("seed", 7));
+    assertThat(hear(announcement)).isEmpty();
   }
 }

@@ -245,4 +245,95 @@ class LeaderLossTest extends LeaderFixture {
 
     assertThat(leader.failure().orElseThrow()).endsWith("the transport has been down for 4 s");
   }
+
+  @Test
+  void mergesNothingFromAnEvictedDrone() {
+    losses = LossPolicy.carryOn(0.5);
+    running();
+
+    evict("b");
+
+    assertThat(only(hear("b", batch(1, 1)), Effect.Merge.class)).isEmpty();
+    assertThat(leader.isContiguous(1)).isFalse();
+  }
+
+  @Test
+  void releasesTheTeamWhenItsLastRunningDroneIsEvicted() {
+    running();
+    hear("a", lastBatch(1, 1));
+
+    evict("b");
+
+    assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
+  }
+
+  private void evict(String process) {
+    Header from =
+        new Header(Header.VERSION, Times.RUN, Times.LEADER, process, ++number, times.now().wall());
+    done(leader.evict(from, "it sent nonsense", times.now()));
+  }
+
+  @Test
+  void abortsWithoutALossWhenADroneReachesItsLimit() {
+    losses = LossPolicy.carryOn(0.5);
+    running();
+    Message.FinalReport last =
+        FinalReportBuilder.builder(Slices.last(Slices.sums()))
+            .failure("too many requests")
+            .atLimit(true)
+            .build();
+
+    List<Effect> effects = hear("b", new Message.Batch(1, 1, null, false, last));
+
+    assertThat(sent(effects, Message.LeaderHeartbeat.class))
+        .extracting(Message.LeaderHeartbeat::order)
+        .containsExactly(Order.ABORT);
+    assertThat(leader.losses()).isEmpty();
+  }
+
+  @Test
+  void journalsALossDuringAnAbort() {
+    running();
+    done(leader.order(Order.ABORT, "by hand", times.now()));
+
+    assertThat(logged(join("b"), Message.LeaderHeartbeat.class))
+        .singleElement()
+        .satisfies(heartbeat -> assertThat(heartbeat.losses()).hasSize(1));
+  }
+
+  @Test
+  void restoresTheStartTheDataAndALossOnceEach() {
+    running();
+    hear("a", batch(1, 1));
+    hear("a", batch(1, 1));
+    pass(16, "a");
+    hear("a", lastBatch(2, 2));
+
+    LeaderStateMachine restored = leader(2, 2);
+    List<Effect> effects =
+        journal.stream().flatMap(entry -> restored.restore(entry, times.now()).stream()).toList();
+
+    assertThat(effects)
+        .hasExactlyElementsOfTypes(
+            Effect.Go.class, Effect.Merge.class, Effect.Lost.class, Effect.Merge.class);
+    assertThat(restored.losses()).isEqualTo(leader.losses());
+    assertThat(restored.failure()).hasValue("drone name of b was lost before the leader stopped");
+  }
+
+  @Test
+  void takesNoRepeatedHeartbeatForASignOfLife() {
+    running();
+    long last = number; // b's latest heartbeat
+    Envelope repeated =
+        new Envelope(
+            new Header(Header.VERSION, Times.RUN, Times.LEADER, "b", last, times.now().wall()),
+            new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of()));
+
+    for (int i = 0; i < 16; i++) {
+      pass(1, "a");
+      done(leader.receive(repeated, times.now()));
+    }
+
+    assertThat(leader.losses()).extracting(Loss::drone).containsExactly(1);
+  }
 }
