@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -258,5 +259,30 @@ class ThresholdsTest {
     assertThat(orders.second(s -> s.counter("n", 2)).state()).isEqualTo(State.PASSED);
     assertThat(rate.seconds(5, GOOD).aborts()).isFalse();
     assertThat(errors.second(s -> s.counter("n", 101)).aborts()).isTrue();
+  }
+
+  @Test
+  void appliesTheLimitOfACountToEachWindow() {
+    ScriptedRun run =
+        ScriptedRun.of(Metric.counter("n").below(10).over(ofSeconds(2)))
+            .seconds(5, s -> s.counter("n", 4));
+
+    assertThat(run.state()).isEqualTo(State.PASSED);
+    assertThat(run.result().observed()).hasValue(8);
+  }
+
+  @Test
+  void doesNotAbortWhileAllWindowsPass() {
+    assertThat(ScriptedRun.of(WINDOWED.abort()).seconds(4, GOOD).aborts()).isFalse();
+  }
+
+  @Test
+  void isInconclusiveIfMissingIterationsCouldExceedALimit() {
+    for (String limit : List.of("count < 1000", "counter(n) < 100")) {
+      ScriptedRun run =
+          ScriptedRun.of(Threshold.parse(limit)).second(s -> GOOD.apply(s).counter("n", 5));
+
+      assertThat(run.stateWithMissing(1_000)).as(limit).isEqualTo(State.INCONCLUSIVE);
+    }
   }
 }

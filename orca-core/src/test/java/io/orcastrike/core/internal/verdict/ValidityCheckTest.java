@@ -213,4 +213,26 @@ class ValidityCheckTest {
   private static Distribution late(long micros) {
     return Slices.times(100, micros);
   }
+
+  @Test
+  void toleratesAShortageInOnePercentOfTheIterations() {
+    drone(Slices.second(0).load(1_000, 1_000, 0).lacking(Map.of(Shortage.FILES, 10L)));
+    assertThat(reasons()).isEmpty();
+
+    drone(Slices.second(0).load(1_000, 1_000, 0).lacking(Map.of(Shortage.FILES, 11L)));
+    assertThat(reasons()).singleElement().asString().startsWith("d2 ran out of open files");
+  }
+
+  @Test
+  void toleratesLagOfUsersUpToTheAllowedLag() {
+    Plan users = ScriptedRun.plan(LoadProfile.users(10).hold(Duration.ofSeconds(1)));
+    UnaryOperator<Slices> late =
+        s ->
+            s.iterations(100, 0, 100)
+                .generator(Distribution.EMPTY, late(50_000), DroneHealthData.UNKNOWN, false);
+
+    assertThat(new ScriptedRun(users, 1, ofMillis(40)).second(late).verdict())
+        .isEqualTo(Verdict.INVALID);
+    assertThat(new ScriptedRun(users, 1, ofMillis(60)).second(late).report().invalid()).isEmpty();
+  }
 }

@@ -18,6 +18,7 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
@@ -56,7 +57,7 @@ class VerdictRulesTest {
 
   private List<ThresholdResult> thresholds = List.of(threshold(State.PASSED));
 
-  private record Outcome(Verdict verdict, List<Notice> reasons) {}
+  private record Outcome(Verdict verdict, Validity validity, List<Notice> reasons) {}
 
   private Outcome judgement() {
     RunEnd end =
@@ -80,7 +81,7 @@ class VerdictRulesTest {
         new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, thresholds, 0);
     Notices notices = new Notices(run, rules);
     notices.addReasons(end, thresholds, Optional.empty());
-    return new Outcome(rules.verdict(), notices.reasons());
+    return new Outcome(rules.verdict(), rules.validity(false, false), notices.reasons());
   }
 
   static Measurements measurements(Plan plan, Slices content) {
@@ -347,5 +348,71 @@ class VerdictRulesTest {
             tuple(Kind.RUN, "", "data from a drone is missing"),
             tuple(Kind.DRONE, "", NO_FILES),
             tuple(Kind.THRESHOLD, "p95 < 5 ms", "threshold failed: p95 (limit 5 ms); because"));
+  }
+
+  @Test
+  void blamesTheTargetOnlyIfItFailedMoreThanHalfOfWhatStarted() {
+    assertThat(verdictOnABadDrone(Slices.second(0).iterations(50, 50, 1), 0))
+        .isEqualTo(Verdict.INVALID);
+    assertThat(verdictOnABadDrone(Slices.second(0).iterations(49, 51, 1), 0))
+        .isEqualTo(Verdict.FAILED);
+    assertThat(verdictOnABadDrone(Slices.second(0).load(200, 200, 0).failed(60, 1), 0))
+        .isEqualTo(Verdict.INVALID);
+  }
+
+  @Test
+  void doesNotBlameTheTargetForFailuresThatLagMayHaveCaused() {
+    assertThat(verdictOnABadDrone(Slices.second(0).iterations(40, 60, 1), 10))
+        .isEqualTo(Verdict.INVALID);
+    assertThat(verdictOnABadDrone(Slices.second(0).iterations(40, 60, 1), 9))
+        .isEqualTo(Verdict.FAILED);
+  }
+
+  /** Returns the verdict if a threshold on time failed and the drone ran out of files. */
+  private Verdict verdictOnABadDrone(Slices content, long failedByLag) {
+    Measurements run = measurements(Slices.plan(), content.lacking(Map.of(Shortage.FILES, 8L)));
+    RunEnd end =
+        RunEndBuilder.builder()
+            .complete(true)
+            .workloads(Map.of("shoppers", totals))
+            .verified(Verified.NOTHING)
+            .build();
+    ValidityCheck check = new ValidityCheck(run, Duration.ZERO);
+    return new VerdictRules(check, end, List.of(threshold(State.FAILED)), failedByLag).verdict();
+  }
+
+  @Test
+  void passesIfNoWriteWasLost() {
+    thresholds =
+        List.of(
+            ThresholdResultData.builder(
+                    Threshold.parse("lost(orders) <= 0"), Origin.PLAN, State.PASSED)
+                .build());
+
+    assertThat(judgement().verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  void reportsNoLoadOnlyIfTheDronesAreNotTheCause() {
+    totals = IterationTotals.ZERO;
+    measured = 0;
+    assertThat(judgement().validity()).isEqualTo(Validity.NO_LOAD);
+
+    lacksFiles = true;
+    assertThat(judgement().validity()).isEqualTo(Validity.NOT_AS_PLANNED);
+
+    lacksFiles = false;
+    complete = false;
+    assertThat(judgement().validity()).isEqualTo(Validity.PARTIAL);
+  }
+
+  @Test
+  void reportsIncompleteDataOfALostDroneUnlessTheRunIsInvalid() {
+    lost = List.of(drone("a", DroneResult.State.INCOMPLETE, 0, 0));
+    complete = false;
+    assertThat(judgement().validity()).isEqualTo(Validity.INCOMPLETE);
+
+    lacksFiles = true;
+    assertThat(judgement().validity()).isEqualTo(Validity.NOT_AS_PLANNED);
   }
 }

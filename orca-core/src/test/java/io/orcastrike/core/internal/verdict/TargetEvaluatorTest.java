@@ -1,0 +1,62 @@
+package io.orcastrike.core.internal.verdict;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Rate;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.probe.ProbeBatch;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TargetEvaluatorTest {
+  private static final Threshold CPU = Metric.targetMax("cpu").below(0.7);
+
+  /** Returns the result of a run of 10 s, in whose first seconds a probe measured these values. */
+  private static ThresholdResult result(Threshold threshold, double... values) {
+    ScriptedRun run =
+        ScriptedRun.of(LoadProfile.arrivalRate(Rate.perSecond(1)).hold(ofSeconds(10)), threshold)
+            .seconds(10, s -> s.iterations(1, 0, 10));
+    TargetMetric cpu = new TargetMetric("target", "cpu", TargetMetric.Kind.SHARE, "cpu");
+    List<ProbeBatch.Sample> samples =
+        IntStream.range(0, values.length)
+            .mapToObj(i -> new ProbeBatch.Sample(0, i, i + 1, values[i], 1, values[i]))
+            .toList();
+    run.results()
+        .add(new ProbeBatch(List.of(new ProbeBatch.Definition(0, cpu, false)), samples, List.of()));
+    return run.result();
+  }
+
+  @Test
+  void isInconclusiveIfTheProbeMissedTooManySeconds() {
+    ThresholdResult partial = result(CPU, 0.1, 0.1, 0.1, 0.1, 0.1);
+
+    assertThat(partial.state()).isEqualTo(State.INCONCLUSIVE);
+    assertThat(partial.explanation()).contains("the probe has data for only 5 of 10 s");
+    assertThat(result(CPU, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1).state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void failsOnWhatWasMeasuredDespiteAGap() {
+    ThresholdResult result = result(CPU, 0.1, 0.9, 0.1);
+
+    assertThat(result.state()).isEqualTo(State.FAILED);
+    assertThat(result.firstFailedAt()).hasValue(ofSeconds(2));
+  }
+
+  @Test
+  void averagesOverTheSecondsWithData() {
+    assertThat(result(Metric.targetMean("cpu").below(0.7), 0.25, 0.75).observed()).hasValue(0.5);
+  }
+
+  @Test
+  void hasNoDataWithoutSamples() {
+    assertThat(result(CPU).state()).isEqualTo(State.NO_DATA);
+  }
+}
