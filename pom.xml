@@ -877,7 +877,7 @@
       </build>
     </profile>
 
-    <!-- Writes each module's test coverage to its target/site/jacoco. -->
+    <!-- Records what the tests cover, for the report of system-tests/coverage. -->
     <profile>
       <id>coverage</id>
       <build>
@@ -898,12 +898,6 @@
                     <include>io.orcastrike.*</include>
                   </includes>
                 </configuration>
-              </execution>
-              <execution>
-                <id>report</id>
-                <goals>
-                  <goal>report</goal>
-                </goals>
               </execution>
             </executions>
           </plugin>

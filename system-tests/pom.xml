@@ -44,8 +44,14 @@
     </dependency>
   </dependencies>
 
-  <!-- Only these builds fetch and run the Kotlin compiler. -->
   <profiles>
+    <profile>
+      <id>coverage</id>
+      <modules>
+        <module>coverage</module>
+      </modules>
+    </profile>
+    <!-- Only these builds fetch and run the Kotlin compiler. -->
     <profile>
       <id>machine</id>
       <modules>
