@@ -80,4 +80,51 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Mutation testing of the verdict and the protocol's state machines: see CONTRIBUTING.md. -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <verdict>io.orcastrike.core.internal.verdict</verdict>
+        <protocol>io.orcastrike.core.internal.protocol</protocol>
+        <targetClasses>${verdict}.*,${protocol}.*StateMachine*,${protocol}.DroneSession*,${protocol}.DroneRegistry,${protocol}.RegisteredDrone,${protocol}.Team,${protocol}.Candidates*,${protocol}.LoadChanges,${protocol}.RetransmissionQueue*</targetClasses>
+        <targetTests>${verdict}.*Test,${protocol}.*Test</targetTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <!-- Simulations, fuzzers and other tests that take seconds for each mutant. -->
+                  <excludedTestClasses>*.cases.*,*.model.*,*.sim.*,*ModelTest,*ObservedValuesTest,*HostileRunTest,*Codec*Test</excludedTestClasses>
+                  <!-- PIT fails to start its JVM with the settings of Surefire. -->
+                  <parseSurefireConfig>false</parseSurefireConfig>
+                  <parseSurefireArgLine>false</parseSurefireArgLine>
+                  <jvmArgs>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx1g</jvmArgs>
+                  <timeoutConstant>2000</timeoutConstant>
+                  <outputFormats>HTML,CSV</outputFormats>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
