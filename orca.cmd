@@ -23,10 +23,12 @@ if exist "%_lib%\.built" goto start
 echo orca: building once with Maven (about a minute) ...>&2
 setlocal
 set "JAVA_HOME=%_jdk%"
-call mvn -q -B -ntp -f "%_root%\pom.xml" -Dmaven.test.skip=true -pl distribution -am package >&2
+set "_maven=%_root%\mvnw.cmd"
+for %%m in (mvn.cmd mvn.exe) do if not "%%~$PATH:m"=="" set "_maven=%%~$PATH:m"
+call "%_maven%" -q -B -ntp -f "%_root%\pom.xml" -Dmaven.test.skip=true -pl distribution -am package >&2
 endlocal
 if exist "%_lib%\.built" goto start
-echo orca: build failed; it requires Maven 3.8 or newer on the PATH.>&2
+echo orca: build failed.>&2
 exit /b 1
 
 :start

@@ -1,5 +1,5 @@
 # Not covered, and updated by hand:
-# - the templates of orca new, and versions in the docs;
+# - the Maven wrapper, the templates of orca new, and versions in the docs;
 # - benchmarks/peers, whose versions the published figures name;
 # - distribution/image/Dockerfile, whose base is an argument, and which names one Debian release's packages.
 version: 2
