@@ -196,12 +196,12 @@
           </execution>
         </executions>
       </plugin>
-      <!-- orca new puts the cheat sheet into each project. -->
+      <!-- orca new puts the cheat sheet and the Maven wrapper into each project. -->
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
-            <id>cheat-sheet</id>
+            <id>project-files</id>
             <phase>process-resources</phase>
             <goals>
               <goal>copy-resources</goal>
@@ -214,6 +214,16 @@
                   <includes>
                     <include>cheat-sheet.md</include>
                   </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../..</directory>
+                  <includes>
+                    <include>mvnw</include>
+                    <include>mvnw.cmd</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../.mvn/wrapper</directory>
                 </resource>
               </resources>
             </configuration>

@@ -10,6 +10,8 @@ The texts are beside this file:
 
 Orca's own jars contain some work of others:
 
+- orca-cli contains the scripts of Apache Maven Wrapper, unchanged, under the Apache License 2.0.
+  Copyright The Apache Software Foundation (https://www.apache.org/).
 - orca-http2 contains Netty: see io.netty.
 - orca-http contains the Public Suffix List, unchanged, under the Mozilla Public License 2.0. Its
   source is effective_tld_names.dat in that jar, and at https://publicsuffix.org/list/.

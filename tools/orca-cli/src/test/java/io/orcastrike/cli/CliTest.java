@@ -229,6 +229,7 @@ class CliTest {
             """);
     assertThat(wrapper.toFile().setExecutable(true)).isTrue();
     refused("Maven failed%n    Failed: no artifact x:y:1%n  where: ".formatted(), "run", ".");
+    assertThat(console.err()).contains("mvnw -Dmaven.test.skip=true compile");
   }
 
   @Test

@@ -54,15 +54,19 @@ class ProjectTemplateTest {
         ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty());
     assertThat(files)
         .containsOnlyKeys(
+            ".gitattributes",
             ".gitignore",
+            ".mvn/wrapper/maven-wrapper.properties",
             "AGENTS.md",
             "README.md",
             "cheat-sheet.md",
+            "mvnw",
+            "mvnw.cmd",
             "pom.xml",
             "src/main/java/shopload/ShopLoad.java",
             "src/test/java/shopload/ShopLoadTest.java",
             "src/test/resources/junit-platform.properties");
-    assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
+    assertNoPlaceholders(files);
   }
 
   @Test
@@ -89,6 +93,18 @@ class ProjectTemplateTest {
   }
 
   @Test
+  void createsProjectWithOrcasMavenWrapper(@TempDir Path folder) {
+    TestConsole console = new TestConsole().in(folder);
+    assertThat(console.run("new", "shop", "--repository", "https://acme.example")).isZero();
+
+    for (String file : List.of("mvnw", "mvnw.cmd", ".mvn/wrapper/maven-wrapper.properties")) {
+      assertThat(folder.resolve("shop").resolve(file)).hasSameBinaryContentAs(Checkout.file(file));
+    }
+    assertThat(folder.resolve("shop/mvnw")).isExecutable();
+    assertThat(console.out()).containsSubsequence("cd shop", "./mvnw test", "orca run .");
+  }
+
+  @Test
   void linksOnlyToFilesOfTheProject() {
     Map<String, String> files =
         ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty());
@@ -103,10 +119,12 @@ class ProjectTemplateTest {
   void generatesGradleBuildInsteadOfPom() {
     Map<String, String> files =
         ProjectTemplate.files("shop-load", "1", true, Protocol.HTTP, Optional.empty());
-    assertThat(files).containsKeys("build.gradle", "settings.gradle").doesNotContainKey("pom.xml");
+    assertThat(files)
+        .containsKeys("build.gradle", "settings.gradle")
+        .doesNotContainKeys("pom.xml", "mvnw");
     assertThat(files.get("build.gradle"))
         .contains("orcaVersion = '1'", "io.orcastrike:orca-junit:$orcaVersion");
-    assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
+    assertNoPlaceholders(files);
   }
 
   @Test
@@ -116,7 +134,7 @@ class ProjectTemplateTest {
           ProjectTemplate.files("a", "1", gradle, Protocol.GRPC, Optional.empty());
       assertThat(files).containsKey("src/main/proto/greeter.proto");
       assertThat(files.get(gradle ? "build.gradle" : "pom.xml")).contains("orca-grpc", "protoc");
-      assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
+      assertNoPlaceholders(files);
       assertThat(ProjectTemplate.files("a", "1", gradle, Protocol.HTTP, Optional.empty()).values())
           .noneMatch(text -> text.contains("grpc"));
     }
@@ -227,6 +245,13 @@ class ProjectTemplateTest {
         </settings>
         """
             .formatted(repository, repository));
+  }
+
+  /** The wrapper's scripts have variables of their own. */
+  private static void assertNoPlaceholders(Map<String, String> files) {
+    assertThat(files.keySet())
+        .filteredOn(name -> !name.startsWith("mvnw"))
+        .noneMatch(name -> files.getOrDefault(name, "").matches("(?s).*\\$[A-Z].*"));
   }
 
   private static List<String> plugins(String pom) {

@@ -90,6 +90,9 @@ public final class NewCommand implements Callable<Integer> {
         Path path = folder.resolve(file.getKey());
         Files.createDirectories(path.getParent());
         Files.writeString(path, file.getValue());
+        if (file.getKey().equals(ProjectTemplate.WRAPPER)) {
+          path.toFile().setExecutable(true, false); // some file systems have no such permission
+        }
         made.append("  ").append(name).append('/').append(file.getKey()).append('\n');
       }
       if (remote.isPresent()) {
@@ -108,9 +111,9 @@ public final class NewCommand implements Callable<Integer> {
           "ls -ld .");
     }
     console.print(made.toString());
+    String build = gradle ? "gradle" : Path.of(".", ProjectTemplate.WRAPPER).toString();
     console.print(
-        "\nnext\n  cd %s && %s test\n  orca check --once %s\n  orca run %s\n"
-            .formatted(name, gradle ? "gradle" : "mvn", name, name));
+        "\nnext\n  cd %s\n  %s test\n  orca check --once .\n  orca run .\n".formatted(name, build));
     return 0;
   }
 

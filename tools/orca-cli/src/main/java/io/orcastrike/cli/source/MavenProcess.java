@@ -50,8 +50,8 @@ final class MavenProcess {
 
   void run(Path folder, List<String> arguments, String activity, Path where)
       throws CliException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(process.find(folder).toString());
+    String maven = process.find(folder).toString();
+    List<String> command = new ArrayList<>(List.of(maven));
     command.addAll(List.of("-q", "-B", "-ntp", "-Dstyle.color=never"));
     command.addAll(arguments);
     // The JDK that will run the test compiles it, too.
@@ -63,8 +63,11 @@ final class MavenProcess {
           "Maven failed%n%s".formatted(errors(output)),
           where,
           "a misspelled dependency, an error in the sources or the pom, or no network",
-          "cd %s && mvn %s"
-              .formatted(ShellQuoting.quote(folder + ""), String.join(" ", arguments)));
+          "cd %s && %s %s"
+              .formatted(
+                  ShellQuoting.quote(folder + ""),
+                  ShellQuoting.quote(maven),
+                  String.join(" ", arguments)));
     }
   }
 

@@ -16,6 +16,9 @@ public final class ProjectTemplate {
   /** The folder in which a project carries Orca's libraries. */
   public static final String REPOSITORY_FOLDER = "orca-repository";
 
+  /** The Maven wrapper's shell script, which must be made executable. */
+  public static final String WRAPPER = "mvnw";
+
   private static final String DEFAULT_ID = "orca";
 
   private ProjectTemplate() {}
@@ -64,6 +67,7 @@ public final class ProjectTemplate {
       sources.put("gradle/orca.gradle", "orca.gradle");
     } else {
       sources.put("pom.xml", "pom.xml");
+      sources.put(".gitattributes", "gitattributes");
     }
     String test = "src/main/java/%s/%s.java".formatted(pack, type);
     if (protocol == Protocol.GRPC) {
@@ -95,11 +99,17 @@ public final class ProjectTemplate {
                 .replace("$PACKAGE", pack)
                 .replace("$TYPE", type)
                 .replace("$JAVA", String.valueOf(Runtime.version().feature()))
-                .replace("$BUILD", gradle ? "gradle" : "mvn")
+                .replace("$BUILD", gradle ? "gradle" : "./mvnw")
                 .replace("$OUTPUT", gradle ? "build" : "target")
                 .replace("$ID", repository.map(Repository::id).orElse(DEFAULT_ID))
                 .replace("$URL", url));
-    sources.put("cheat-sheet.md", read("cheat-sheet.md")); // the build copies it from the docs
+    // These are not templates: Orca's build copies them from its own repository.
+    sources.put("cheat-sheet.md", read("cheat-sheet.md"));
+    if (!gradle) {
+      sources.put(WRAPPER, read(WRAPPER));
+      sources.put("mvnw.cmd", read("mvnw.cmd"));
+      sources.put(".mvn/wrapper/maven-wrapper.properties", read("maven-wrapper.properties"));
+    }
     return sources;
   }
 
