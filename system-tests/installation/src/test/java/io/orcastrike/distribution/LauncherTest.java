@@ -27,12 +27,14 @@ class LauncherTest {
   @BeforeEach
   void makeCheckout() throws Exception {
     Files.copy(Checkout.file("orca"), root.resolve("orca"));
-    for (String file : List.of("pom.xml", "docs/reference/cheat-sheet.md", "mvnw.cmd", PROPERTIES)) {
+    for (String file :
+        List.of("pom.xml", "docs/reference/cheat-sheet.md", "mvnw.cmd", PROPERTIES)) {
       Files.createDirectories(root.resolve(file).getParent());
       Files.createFile(root.resolve(file));
     }
     writeMaven("mvnw");
-    String link = "for p in bash find mkdir tail tee touch; do ln -s \"$(command -v $p)\" \"$0\"; done";
+    String link =
+        "for p in bash find mkdir tail tee touch; do ln -s \"$(command -v $p)\" \"$0\"; done";
     Path bin = Files.createDirectory(root.resolve("bin"));
     assertThat(Programs.run(List.of("sh", "-ec", link, bin.toString())).exitCode()).isZero();
   }
