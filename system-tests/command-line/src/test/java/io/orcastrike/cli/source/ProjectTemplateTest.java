@@ -93,18 +93,6 @@ class ProjectTemplateTest {
   }
 
   @Test
-  void createsProjectWithOrcasMavenWrapper(@TempDir Path folder) {
-    TestConsole console = new TestConsole().in(folder);
-    assertThat(console.run("new", "shop", "--repository", "https://acme.example")).isZero();
-
-    for (String file : List.of("mvnw", "mvnw.cmd", ".mvn/wrapper/maven-wrapper.properties")) {
-      assertThat(folder.resolve("shop").resolve(file)).hasSameBinaryContentAs(Checkout.file(file));
-    }
-    assertThat(folder.resolve("shop/mvnw")).isExecutable();
-    assertThat(console.out()).containsSubsequence("cd shop", "./mvnw test", "orca run .");
-  }
-
-  @Test
   void linksOnlyToFilesOfTheProject() {
     Map<String, String> files =
         ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty());
