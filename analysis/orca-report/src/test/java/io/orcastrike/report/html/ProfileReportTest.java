@@ -45,15 +45,16 @@ class ProfileReportTest {
   @Test
   void putsLanesAndGraphsAfterFindingsAndNamesTheFiles() {
     assertThat(ReportPage.of(REPORT).html())
-        .satisfies(inOrder(
-            "id=\"findings\"",
-            "Places with the most threads in shop:9010",
-            "Mail.send (line 7) in &lt;mail&gt;",
-            "href=\"#flames-0\"",
-            "id=\"lanes\"",
-            "id=\"flames-0\"",
-            "profile-slow.collapsed",
-            "profile-fast.collapsed"))
+        .satisfies(
+            inOrder(
+                "id=\"findings\"",
+                "Places with the most threads in shop:9010",
+                "Mail.send (line 7) in &lt;mail&gt;",
+                "href=\"#flames-0\"",
+                "id=\"lanes\"",
+                "id=\"flames-0\"",
+                "profile-slow.collapsed",
+                "profile-fast.collapsed"))
         .containsOnlyOnce(NOTE);
     assertThat(Lanes.of(REPORT).all())
         .extracting(Lanes.Lane::title)

@@ -92,10 +92,11 @@ class TargetSeriesTest {
     assertThat(SummaryMarkdown.text(REPORT))
         .containsSubsequence("| 00:30, at 120/s |", "**Cause:**", "a connection from &lt;main>");
     assertThat(ReportPage.of(REPORT).html())
-        .satisfies(inOrder(
-            "from &lt;main&gt; <a href=\"#chart-lane-4\">",
-            "first failed at 00:30 (120/s)",
-            "<figure id=\"chart-lane-4\">"));
+        .satisfies(
+            inOrder(
+                "from &lt;main&gt; <a href=\"#chart-lane-4\">",
+                "first failed at 00:30 (120/s)",
+                "<figure id=\"chart-lane-4\">"));
     assertThat(TextSummary.of(REPORT).text())
         .containsSubsequence("first failed", "00:30, at 120/s", "Cause    " + ProbedRun.FINDING);
   }
