@@ -216,9 +216,25 @@ class CliTest {
   @Test
   void reportsMavenErrors() throws Exception {
     write("pom.xml", "<project/>");
-    Path wrapper =
+    writeFailingMaven("mvnw");
+    console.with("PATH", folder.toString());
+    refused("Maven failed%n    Failed: no artifact x:y:1%n  where: ".formatted(), "run", ".");
+    assertThat(console.err()).contains("mvnw -Dmaven.test.skip=true compile");
+  }
+
+  @Test
+  void prefersInstalledMavenToWrapper() throws Exception {
+    write("pom.xml", "<project/>");
+    writeFailingMaven("mvnw");
+    writeFailingMaven("mvn");
+    console.with("PATH", folder.toString());
+    refused("mvn -Dmaven.test.skip=true compile", "run", ".");
+  }
+
+  private void writeFailingMaven(String name) throws Exception {
+    Path script =
         Files.writeString(
-            folder.resolve("mvnw"),
+            folder.resolve(name),
             """
             #!/bin/sh
             echo 'WARNING: chatter'
@@ -227,9 +243,7 @@ class CliTest {
             echo '[ERROR] [Help 1] http://example.com'
             exit 1
             """);
-    assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-    refused("Maven failed%n    Failed: no artifact x:y:1%n  where: ".formatted(), "run", ".");
-    assertThat(console.err()).contains("mvnw -Dmaven.test.skip=true compile");
+    assertThat(script.toFile().setExecutable(true)).isTrue();
   }
 
   @Test

@@ -51,28 +51,41 @@ final class BuildProcess {
     }
   }
 
-  /** Returns the wrapper in the nearest folder that has one, else the program of the PATH. */
-  Path find(Path project) throws CliException {
+  /** Returns the wrapper in the nearest folder that has one. */
+  Optional<Path> wrapper(Path project) {
     for (Path folder = project.toAbsolutePath(); folder != null; folder = folder.getParent()) {
       Optional<Path> wrapper = executable(folder, program + "w");
       if (wrapper.isPresent()) {
-        return wrapper.get();
+        return wrapper;
       }
     }
-    String path = console.environment().getOrDefault("PATH", "");
-    for (String folder : path.split(File.pathSeparator, -1)) {
+    return Optional.empty();
+  }
+
+  /** Returns the program on the PATH. */
+  Optional<Path> installed() {
+    for (String folder : path().split(File.pathSeparator, -1)) {
       Optional<Path> found =
           Platform.resolve(Path.of(""), folder.replace("\"", ""))
               .flatMap(valid -> executable(valid, program));
       if (!folder.isEmpty() && found.isPresent()) {
-        return found.get();
+        return found;
       }
     }
-    throw CliException.of(
+    return Optional.empty();
+  }
+
+  /** Returns the error for a tool that has no wrapper and is not installed. */
+  CliException notFound() {
+    return CliException.of(
         "this project requires %s, which was not found".formatted(program),
-        "PATH=" + path,
+        "PATH=" + path(),
         "it is not installed, or the project has no %sw".formatted(program),
         "install it, or run a jar: orca run <the test's jar>");
+  }
+
+  private String path() {
+    return console.environment().getOrDefault("PATH", "");
   }
 
   private static Optional<Path> executable(Path folder, String name) {

@@ -63,8 +63,9 @@ final class GradleProject extends TestProject {
       Path script = Files.createTempFile("orca", ".gradle");
       try {
         Files.writeString(script, SCRIPT);
+        Path program = gradle.wrapper(folder).or(gradle::installed).orElseThrow(gradle::notFound);
         List<String> command =
-            List.of(gradle.find(folder).toString(), "-q", "-I", script.toString(), "orcaClassPath");
+            List.of(program.toString(), "-q", "-I", script.toString(), "orcaClassPath");
         return gradle.run(
             folder, command, Map.of(), "compiling " + folder.getFileName() + " with Gradle");
       } finally {

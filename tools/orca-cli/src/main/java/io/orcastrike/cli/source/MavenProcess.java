@@ -50,7 +50,13 @@ final class MavenProcess {
 
   void run(Path folder, List<String> arguments, String activity, Path where)
       throws CliException, InterruptedException {
-    String maven = process.find(folder).toString();
+    // The wrapper comes last, because its download ignores the mirrors of settings.xml.
+    String maven =
+        process
+            .installed()
+            .or(() -> process.wrapper(folder))
+            .orElseThrow(process::notFound)
+            .toString();
     List<String> command = new ArrayList<>(List.of(maven));
     command.addAll(List.of("-q", "-B", "-ntp", "-Dstyle.color=never"));
     command.addAll(arguments);
