@@ -146,12 +146,6 @@ public final class OrcaRunner {
     SummaryMarkdown.appendToJob(System.getenv(), markdown, OrcaRunner::warn);
   }
 
-  /** Like {@link #findCapacity(Supplier, Consumer)}, with the default settings of a search. */
-  @Experimental
-  public Capacity findCapacity(Supplier<Orca.Builder> runs) throws InterruptedException {
-    return findCapacity(runs, search -> {});
-  }
-
   /**
    * Finds the highest arrival rate or number of users at which a load test meets its thresholds,
    * and prints it. In place of a search, smoke mode does one smoke run and then skips the rest of
