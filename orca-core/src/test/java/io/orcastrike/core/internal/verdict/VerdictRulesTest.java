@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Plans;
@@ -11,6 +12,7 @@ import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
@@ -379,6 +381,57 @@ class VerdictRulesTest {
             .build();
     ValidityCheck check = new ValidityCheck(run, Duration.ZERO);
     return new VerdictRules(check, end, List.of(threshold(State.FAILED)), failedByLag).verdict();
+  }
+
+  @Test
+  void reportsInvalidIfLagExplainsWhyFixedIterationsRanOutOfTime() {
+    VerdictRules rules = outOfTime(80);
+
+    assertThat(rules.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(rules.invalid())
+        .map(Fault::kind)
+        .containsExactly(Fault.Kind.USERS_DELAYED, Fault.Kind.OUT_OF_TIME);
+  }
+
+  @Test
+  void reportsNotCompletedIfLagIsTooSmallToExplainMissingIterations() {
+    VerdictRules rules = outOfTime(40);
+
+    assertThat(rules.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(rules.invalid()).isEmpty();
+    assertThat(rules.notCompleted()).map(Fault::kind).containsExactly(Fault.Kind.OUT_OF_TIME);
+  }
+
+  @Test
+  void reportsLagOnceIfItAlreadyMakesTheRunInvalid() {
+    assertThat(outOfTime(200).invalid())
+        .map(Fault::kind)
+        .containsExactly(Fault.Kind.USERS_DELAYED, Fault.Kind.OUT_OF_TIME);
+  }
+
+  /** Judges one user who started 95 of 100 iterations in 1 s, and whose one pause ended late. */
+  private static VerdictRules outOfTime(long lateMillis) {
+    Plan plan =
+        Plan.named("plan")
+            .load("load", LoadProfile.iterations(100).maxDuration(Duration.ofSeconds(1)))
+            .scenario("a", it -> {})
+            .build();
+    Measurements run =
+        measurements(plan, Slices.second(0).iterations(95, 0, 1).late(0).paused(1, lateMillis));
+    IterationTotals counts =
+        IterationTotalsBuilder.builder(IterationTotals.ZERO)
+            .planned(100)
+            .started(95)
+            .succeeded(95)
+            .notReached(5)
+            .build();
+    RunEnd end =
+        RunEndBuilder.builder()
+            .complete(true)
+            .workloads(Map.of("load", counts))
+            .verified(Verified.NOTHING)
+            .build();
+    return new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, List.of(), 0);
   }
 
   @Test
