@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.Parameters;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.testkit.FakeDrone;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -334,6 +337,38 @@ class AccessTokenTest {
     assertThat(granted).hasValue(1);
     assertThat(target.asked().getFirst().body())
         .isEqualTo("grant_type=password&password=x&username=ann");
+  }
+
+  @Test
+  void sendsTheValuesOfSecrets() throws Exception {
+    Parameters secrets = Parameters.of(Map.of(), name -> Optional.of(name + "-value"));
+    OAuth shop = http.oauth("/token", "shop", secrets.secret("client")).secretInBody();
+    user.request().bearer(shop.token(it, "ann", secrets.secret("user"))).get("/a");
+
+    assertThat(target.asked().getFirst().body())
+        .isEqualTo(
+            "client_id=shop&client_secret=client-value&grant_type=password&password=user-value"
+                + "&username=ann");
+    assertThat(sent()).isEqualTo("Bearer t1");
+  }
+
+  @Test
+  void keepsTokenOfOwnLoginForEachUserAndRenewsItWithItsRefreshToken() throws Exception {
+    Login own =
+        (me, refreshToken) ->
+            Grant.of(refreshToken.orElse("t") + granted.incrementAndGet(), Duration.ofSeconds(10))
+                .refreshToken("renewed");
+    user.request().bearer(http.token(it, "own", own)).get("/a");
+    try (FakeIteration other = new FakeIteration()) {
+      http.user(other).request().bearer(http.token(other, "own", own)).get("/a");
+    }
+    user.request().bearer(http.token(it, "own", own)).get("/a");
+    nanos.addAndGet(Duration.ofSeconds(9).toNanos());
+    user.request().bearer(http.token(it, "own", own)).get("/a");
+
+    assertThat(target.asked())
+        .extracting(asked -> asked.header("Authorization"))
+        .containsExactly("Bearer t1", "Bearer t2", "Bearer t1", "Bearer renewed3");
   }
 
   @Test

@@ -46,7 +46,9 @@ class CallBodyTest {
             "edge",
             List.of(
                 Part.field("name", "Jörg"),
+                Part.field("meta", "{}".getBytes(UTF_8), "application/json"),
                 Part.file("picture", file, "text/plain"),
+                Part.file("untyped", file),
                 Part.file("raw", "r.bin", new byte[] {1, 2}, "application/octet-stream")),
             new BodyFiles());
 
@@ -60,8 +62,18 @@ class CallBodyTest {
 
             Jörg
             --edge
+            Content-Disposition: form-data; name="meta"
+            Content-Type: application/json
+
+            {}
+            --edge
             Content-Disposition: form-data; name="picture"; filename="pic %221%22.txt"
             Content-Type: text/plain
+
+            picture
+            --edge
+            Content-Disposition: form-data; name="untyped"; filename="pic %221%22.txt"
+            Content-Type: application/octet-stream
 
             picture
             --edge

@@ -37,6 +37,18 @@ class FakesTest {
   }
 
   @Test
+  void droneKeepsRecordedValuesInOrder() {
+    try (FakeDrone drone = new FakeDrone()) {
+      drone.record("delay", 7);
+      drone.record("size", 1);
+      drone.record("delay", 2.5);
+
+      assertThat(drone.recorded("delay")).containsExactly(7.0, 2.5);
+      assertThat(drone.recorded("age")).isEmpty();
+    }
+  }
+
+  @Test
   void droneClosesAllResourcesOnceNewestFirst() {
     List<String> closed = new ArrayList<>();
     FakeDrone drone = new FakeDrone();

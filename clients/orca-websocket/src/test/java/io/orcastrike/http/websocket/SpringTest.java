@@ -10,6 +10,7 @@ import io.orcastrike.fixtures.DocPage;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import org.apache.catalina.Context;
@@ -129,6 +130,23 @@ class SpringTest {
               "SUBSCRIBE " + room,
               "SEND " + room + " probe",
               "SEND " + room + " hello");
+    }
+  }
+
+  @Test
+  void requestsWithJson() throws Exception {
+    try (Client client = new Client(url);
+        Stomp stomp = Stomp.connect(client.open("/stomp"))) {
+      subscribe(stomp, "/topic/json");
+      StompFrame echo =
+          stomp
+              .step("order")
+              .requestJson(
+                  "/topic/json", Map.of("n", 2), frame -> frame.text().contains("2"), "shop", "7");
+
+      assertThat(echo.text()).isEqualTo("{\"n\":2}");
+      assertThat(echo.header("content-type")).hasValue("application/json");
+      assertThat(echo.header("shop")).hasValue("7");
     }
   }
 

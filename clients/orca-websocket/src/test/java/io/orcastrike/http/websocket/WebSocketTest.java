@@ -238,6 +238,19 @@ class WebSocketTest {
   }
 
   @Test
+  void givesBinaryListenerOnlyMatchingBinaryMessages() throws Exception {
+    List<byte[]> heard = new CopyOnWriteArrayList<>();
+    try (Client client = new Client(server.url());
+        WebSocket chat = client.open("/chat")) {
+      chat.onBinary(bytes -> bytes.length == 2, heard::add);
+      chat.send(new byte[] {1});
+      chat.send(new byte[] {2, 3});
+      chat.step("text").request("ab", "ab"::equals);
+    }
+    assertThat(heard).containsExactly(new byte[] {2, 3});
+  }
+
+  @Test
   void reportsFailureOfListenerThatIsAddedAfterAcceptedClose() throws Exception {
     try (Client client = new Client(server.url(), WebSockets.builder().acceptCloseCodes(4001))) {
       WebSocket chat = client.open("/chat");
@@ -260,6 +273,9 @@ class WebSocketTest {
       var reply = chat.step("order").requestJson(order, each -> each.json("/id", int.class) == 7);
       assertThat(reply.text()).isEqualTo("{\"id\":7,\"items\":[\"tea\"]}");
       assertThat(reply.json(Order.class)).isEqualTo(order);
+
+      chat.sendJson(new Order(8, List.of()));
+      assertThat(chat.step("echo").await(text -> true)).isEqualTo("{\"id\":8,\"items\":[]}");
     }
   }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The tree of a run whose workloads were measured for 10 s, unless a test says otherwise. */
@@ -222,6 +223,16 @@ class StatsTreeTest {
 
     assertThat(new StatsTree(List.of(good, bad), points).measured(8).points())
         .containsExactly(early, new Point(5, 8, 2, 2, good.times()));
+  }
+
+  @Test
+  void givesEachNamedPercentile() {
+    Distribution times = Slices.micros(LongStream.rangeClosed(1, 100).toArray());
+    series.add(new SeriesStats(new SeriesKey("load", "buy", "pay", SUCCEEDED, false), times));
+
+    assertThat(List.of(run().p50(), run().p90(), run().p95(), run().p99()))
+        .map(time -> time.orElseThrow().toNanos())
+        .containsExactly(50_000L, 90_000L, 95_000L, 99_000L);
   }
 
   @Test
