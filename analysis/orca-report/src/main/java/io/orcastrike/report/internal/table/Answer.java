@@ -110,9 +110,9 @@ public record Answer(RunReport report) {
         .toList();
   }
 
-  /** Returns what the findings say after their first lines. */
+  /** Returns what those findings say after their first lines. */
   public List<String> evidence() {
-    return report.findings().stream().flatMap(each -> each.text().lines().skip(1)).toList();
+    return findings().stream().flatMap(text -> text.lines().skip(1)).toList();
   }
 
   /** Returns the warnings that belong beside the verdict, also one that is in the headline. */

@@ -14,6 +14,7 @@ import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.report.internal.text.CapacityText;
@@ -85,7 +86,7 @@ class LowestFailureTest {
         RunReportData.toBuilder(SampleReports.failed())
             .findings(
                 List.of(
-                    FindingData.builder("others", POOL, 1)
+                    FindingData.builder("others\nwhile p95 was above 1 s", POOL, 1)
                         .kind(Finding.Kind.CPU_CONTENTION)
                         .build(),
                     FindingData.builder("pool", POOL, 1).build()))
@@ -94,6 +95,7 @@ class LowestFailureTest {
             .build();
 
     assertThat(trial(220, report).diagnosis()).containsExactly("pool");
+    assertThat(new Answer(report).evidence()).isEmpty();
   }
 
   @Test
