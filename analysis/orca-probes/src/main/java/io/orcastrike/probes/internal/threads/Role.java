@@ -24,6 +24,8 @@ enum Role {
   NETTY_READ,
   /** Whatever calls it, such as a filter, only passes the request on. */
   CHAIN,
+  /** A servlet filter, which may answer a request itself, as for a login. */
+  FILTER,
   /** Its direct caller is an aspect, which only passes the call on. */
   PROCEED,
   EVENT_LOOP,

@@ -80,15 +80,18 @@ record Stack(List<Call> calls) {
         .findFirst()
         .map(call -> new Frame(call.frame().type(), call.frame().method(), 0, true))
         .map(frame -> new Site(site.method(), frame.label()))
-        .orElse(site);
+        .orElse(new Site(site.method(), site.method()));
   }
 
-  /** Returns the application's innermost method, or else the library that has the time. */
+  /**
+   * Returns the application's innermost method, or else the library that has the time. A request
+   * that is in a library's filter is labelled with that filter.
+   */
   Site site() {
     List<Call> own = ownCalls();
     if (own.isEmpty()) {
       String library = library();
-      return new Site(library, library);
+      return new Site(library, filter().map(call -> call.frame().label()).orElse(library));
     }
     Call site = own.getFirst();
     String caller =
@@ -104,6 +107,13 @@ record Stack(List<Call> calls) {
         caller,
         own.getLast().name(),
         own.getLast().frame().label());
+  }
+
+  /** Returns the innermost method of the filter that has not passed the request on, if any. */
+  private Optional<Call> filter() {
+    return calls.stream().takeWhile(call -> !call.is(Role.CHAIN)).toList().reversed().stream()
+        .takeWhile(call -> call.is(Role.FILTER))
+        .reduce((outer, inner) -> inner);
   }
 
   /** Returns the library that the server called, such as a template engine, or else the server. */

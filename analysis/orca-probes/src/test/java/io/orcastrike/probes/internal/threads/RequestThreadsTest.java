@@ -179,6 +179,26 @@ class RequestThreadsTest {
   }
 
   @Test
+  void namesFilterOfALibraryThatHandlesTheRequestItself() {
+    String security = " org.springframework.security.";
+    String login =
+        String.join(
+            security,
+            "sun.net.www.http.HttpClient.parseHTTPHeader",
+            "authentication.ProviderManager.authenticate",
+            "oauth2.client.web.OAuth2LoginAuthenticationFilter.attemptAuthentication",
+            "web.authentication.AbstractAuthenticationProcessingFilter.doFilter",
+            "web.FilterChainProxy$VirtualFilterChain.doFilter",
+            "web.csrf.CsrfFilter.doFilterInternal");
+    String server = TOMCAT.substring(TOMCAT.indexOf(" org.apache.catalina"));
+
+    assertThat(first(dump(thread("exec-1", login + server))).site())
+        .isEqualTo(
+            new Site(
+                "org.springframework", "OAuth2LoginAuthenticationFilter.attemptAuthentication"));
+  }
+
+  @Test
   void namesLibraryRatherThanFilterThatPassesTheRequestOn() {
     String view = "org.thymeleaf.TemplateEngine.process org.springframework.web.View.render";
     SampledThread thread = first(dump(thread("exec-1", POSTGRESQL + view + TOMCAT)));
