@@ -17,6 +17,7 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -112,6 +113,18 @@ class LatencySummaryTest {
                     .contains("3 requests that ended after the load"));
     assertThat(summary(run(scenario("s", request("pay", 5)))))
         .doesNotContain("warm-up", "after the load");
+  }
+
+  @Test
+  void explainsARateBesideACountOfZero() {
+    Stats late =
+        StatsData.builder(Stats.Kind.REQUEST, "login").throughput(OptionalDouble.of(2)).build();
+
+    assertThat(outputs(report(run(scenario("s", late, request("pay", 5))))))
+        .allSatisfy(
+            text ->
+                assertThat(text.replaceAll("\n +", " "))
+                    .contains("includes requests that began in the warm-up and ended after it"));
   }
 
   private static List<String> outputs(RunReport report) {

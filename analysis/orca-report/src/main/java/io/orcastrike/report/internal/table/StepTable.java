@@ -155,6 +155,11 @@ public final class StepTable {
               .formatted(Formats.plural(late, "request")));
     }
     List<StepRow> rows = StepRow.of(report.measured());
+    if (rows.stream()
+        .filter(StepRow::isRequests)
+        .anyMatch(row -> row.stats().count() == 0 && row.stats().throughput().orElse(0) > 0)) {
+      notes.add("The rate ok/s includes requests that began in the warm-up and ended after it.");
+    }
     if (rows.stream().anyMatch(row -> row.stats().kind() == Stats.Kind.UNNAMED)) {
       notes.add(
           "The row \"between requests\" counts iterations that failed in the test's code, or only"
