@@ -112,7 +112,7 @@ public final class RunComparer {
     List<String> mismatches = new ArrayList<>();
     addMismatch(mismatches, "plans", all, info -> '"' + info.plan() + '"');
     addMismatch(mismatches, "pause scales", all, info -> Formats.exact(info.pauseScale()));
-    addMismatch(mismatches, "selections", all, SelectionWords::of);
+    addMismatch(mismatches, "selections", all, info -> SelectionWords.of(info.only()));
     if (!mismatches.isEmpty()) {
       return notComparable(comparison, mismatches);
     }

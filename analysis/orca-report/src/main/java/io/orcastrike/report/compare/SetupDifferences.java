@@ -57,7 +57,7 @@ final class SetupDifferences {
     addEach(found, "parameter ", first.parameters(), second.parameters());
     add(found, "scale", first.scale() + "", second.scale() + "");
     add(found, "pause scale", first.pauseScale() + "", second.pauseScale() + "");
-    add(found, "selection", SelectionWords.of(first), SelectionWords.of(second));
+    add(found, "selection", SelectionWords.of(first.only()), SelectionWords.of(second.only()));
     add(found, "planned", seconds(first), seconds(second));
     add(found, "workloads", names(before), names(after));
     add(found, "steering", steering(before), steering(after));

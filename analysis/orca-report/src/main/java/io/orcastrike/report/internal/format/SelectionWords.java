@@ -1,14 +1,15 @@
 package io.orcastrike.report.internal.format;
 
-import io.orcastrike.result.RunInfo;
+import java.util.List;
 
 /** Says which part of its plan a run had. */
 public final class SelectionWords {
   private SelectionWords() {}
 
-  public static String of(RunInfo info) {
-    return info.only().isEmpty()
+  /** Describes the names that were selected; none stands for all. */
+  public static String of(List<String> only) {
+    return only.isEmpty()
         ? "the whole plan"
-        : "only \"%s\" of the plan".formatted(String.join("\", \"", info.only()));
+        : "only \"%s\" of the plan".formatted(String.join("\", \"", only));
   }
 }

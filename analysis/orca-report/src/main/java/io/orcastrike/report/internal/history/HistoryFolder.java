@@ -11,7 +11,6 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.file.AtomicFile;
-import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,10 +21,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -61,16 +58,11 @@ public record HistoryFolder(Path path, String suffix) {
    * @param ignored the parameters in which runs of one load may differ
    */
   public static HistoryFolder of(Path baseline, RunReport report, Set<String> ignored) {
-    RunInfo info = report.info();
-    Map<String, String> parameters = new TreeMap<>(info.parameters());
-    parameters.keySet().removeAll(ignored);
-    // Not the words of RunLoad: rewording them must not start a new history.
-    String load =
-        List.of(info.plan(), parameters, info.planned(), info.scale(), info.pauseScale())
-            + String.join("\n", info.only());
+    String plan = report.info().plan();
+    String load = plan + RunLoad.of(report, ignored).canonical();
     UUID digest = UUID.nameUUIDFromBytes(load.getBytes(StandardCharsets.UTF_8));
     return new HistoryFolder(
-        baseline.resolve("history").resolve(safe(info.plan())),
+        baseline.resolve("history").resolve(safe(plan)),
         "--" + digest.toString().substring(0, 8) + ".json");
   }
 

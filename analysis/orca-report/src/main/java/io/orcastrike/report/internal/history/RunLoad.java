@@ -5,47 +5,65 @@ import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * What must be equal for a baseline to compare two runs of a plan.
- *
- * @param settings sorted by the names that people read
- */
-public record RunLoad(Map<String, String> settings) {
+/** What must be equal for a baseline to compare two runs of a plan, or a history to list both. */
+public record RunLoad(
+    Map<String, String> parameters,
+    Duration duration,
+    double scale,
+    double pauseScale,
+    List<String> only,
+    List<String> workloads) {
   private static final int MAX_SHOWN = 60;
 
   /** Returns the load of a run, without the ignored parameters. */
   public static RunLoad of(RunReport report, Set<String> ignored) {
     RunInfo info = report.info();
-    Map<String, String> settings = new TreeMap<>();
-    info.parameters().forEach((name, value) -> settings.put("parameter " + name, value));
-    ignored.forEach(name -> settings.remove("parameter " + name));
-    settings.put("duration", Formats.duration(info.planned()));
-    settings.put("scale", Formats.exact(info.scale()));
-    settings.put("pause scale", Formats.exact(info.pauseScale()));
-    settings.put("selection", SelectionWords.of(info));
-    settings.put("workloads", String.join(", ", new TreeSet<>(report.workloads().keySet())));
-    return new RunLoad(settings);
+    Map<String, String> parameters = new TreeMap<>(info.parameters());
+    parameters.keySet().removeAll(ignored);
+    List<String> workloads = report.workloads().keySet().stream().sorted().toList();
+    return new RunLoad(
+        parameters, info.planned(), info.scale(), info.pauseScale(), info.only(), workloads);
+  }
+
+  /** Returns the values as text for a digest. It does not change when messages are reworded. */
+  String canonical() {
+    return List.of(parameters, duration, scale, pauseScale, only, workloads).toString();
   }
 
   /** Describes each setting that differs from an earlier load. */
   public List<String> changesFrom(RunLoad before) {
-    return Stream.concat(settings.keySet().stream(), before.settings.keySet().stream())
+    Map<String, String> from = before.settings();
+    Map<String, String> to = settings();
+    return Stream.concat(to.keySet().stream(), from.keySet().stream())
         .distinct()
-        .filter(name -> !Objects.equals(settings.get(name), before.settings.get(name)))
+        .filter(name -> !Objects.equals(from.get(name), to.get(name)))
         .map(
-            name -> "the %s changed from %s to %s".formatted(name, before.shown(name), shown(name)))
+            name ->
+                "the %s changed from %s to %s".formatted(name, shown(from, name), shown(to, name)))
         .toList();
   }
 
-  private String shown(String name) {
+  /** Returns the values in words, sorted by the names that people read. */
+  private Map<String, String> settings() {
+    Map<String, String> settings = new TreeMap<>();
+    parameters.forEach((name, value) -> settings.put("parameter " + name, value));
+    settings.put("duration", Formats.duration(duration));
+    settings.put("scale", Formats.exact(scale));
+    settings.put("pause scale", Formats.exact(pauseScale));
+    settings.put("selection", SelectionWords.of(only));
+    settings.put("workloads", String.join(", ", workloads));
+    return settings;
+  }
+
+  private static String shown(Map<String, String> settings, String name) {
     return TextClipper.name(settings.getOrDefault(name, "unset"), MAX_SHOWN);
   }
 }

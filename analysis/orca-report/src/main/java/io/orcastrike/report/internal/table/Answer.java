@@ -214,7 +214,8 @@ public record Answer(RunReport report) {
 
   /** Says which part of the plan ran; empty for the whole plan. */
   public List<String> selection() {
-    return report.info().only().isEmpty() ? List.of() : List.of(SelectionWords.of(report.info()));
+    List<String> only = report.info().only();
+    return only.isEmpty() ? List.of() : List.of(SelectionWords.of(only));
   }
 
   private List<String> load() {
