@@ -20,4 +20,28 @@ class TotalReaderTest {
     assertThat(new TotalReader(Metric.count(), Selector.ALL, false).read(sample, 0))
         .contains(new MetricReading(count, count, high));
   }
+
+  /** 600 requests in 10 s. With 2 s idle, they are the work of 8 s, or of 12 s that caught up. */
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, 0, 60, 60",
+    "2, 0, 0, 50, 75",
+    "0, 2, 0, 50, 75",
+    "2, 1, 0, 50, 75",
+    "2, 0, 10, 50, 75",
+    "2, 0, 50, 50, 120",
+    "10, 0, 0, 30, Infinity"
+  })
+  void allowsForIdleTimeOrDroppedArrivalsWhicheverLostMore(
+      double idle, double earlierGap, long lost, double low, double high) {
+    Sample sample = Sample.of(600, 0, 0);
+    sample.seconds = 10;
+    sample.idleSeconds = idle;
+    sample.earlierGap = earlierGap;
+    sample.planned = 100;
+    sample.lost = lost;
+
+    assertThat(new TotalReader(Metric.throughput(), Selector.ALL, false).read(sample, 0))
+        .contains(new MetricReading(60, low, high));
+  }
 }
