@@ -7,19 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.config.DroneLimits;
-import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.EncodedOverrides;
 import io.orcastrike.core.internal.protocol.InvitationBuilder;
 import io.orcastrike.core.internal.protocol.Message;
-import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
-import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.Optional;
@@ -70,18 +66,6 @@ class PreparationTest {
   }
 
   private static DroneSettings settings(InProcessTransport transport, TestLoader loader) {
-    Clock clock = new FreezeProofClock();
-    return DroneSettingsBuilder.builder()
-        .name("drone")
-        .namespace("tests")
-        .transport(transport)
-        .loader(loader)
-        .clock(clock)
-        .timing(ProtocolTiming.IN_PROCESS)
-        .secrets(secret -> Optional.empty())
-        .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE))
-        .unsent(new UnsentBatches(Optional.empty()))
-        .limits(DroneLimits.NONE)
-        .build();
+    return DroneFixture.settings(transport, "tests", loader, new FreezeProofClock()).build();
   }
 }

@@ -9,7 +9,6 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
@@ -19,7 +18,6 @@ import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,17 +58,9 @@ class StuckWarmUpTest {
   }
 
   private DroneSettings settings(Swarm swarm) {
-    return DroneSettingsBuilder.builder()
-        .name("drone")
-        .namespace(swarm.namespace())
-        .transport(swarm.transport())
-        .loader(loader)
-        .clock(clock)
+    return DroneFixture.settings(swarm.transport(), swarm.namespace(), loader, clock)
         .timing(ProtocolTiming.of(swarm))
-        .secrets(secret -> Optional.empty())
         .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE, Duration.ofMillis(10)))
-        .unsent(new UnsentBatches(Optional.empty()))
-        .limits(DroneLimits.NONE)
         .build();
   }
 }

@@ -7,15 +7,11 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Script;
-import io.orcastrike.core.config.DroneLimits;
-import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.drone.Drone;
+import io.orcastrike.core.internal.drone.DroneFixture;
 import io.orcastrike.core.internal.drone.DroneSettings;
-import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
-import io.orcastrike.core.internal.drone.DroneWarmUp;
-import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.probe.RunProbes;
@@ -232,18 +228,7 @@ class LeaderJournalTest {
   }
 
   private DroneSettings settings(ClassPathLoader loader, String name) {
-    return DroneSettingsBuilder.builder()
-        .name(name)
-        .namespace(NAMESPACE)
-        .transport(transport)
-        .loader(loader)
-        .clock(clock)
-        .timing(ProtocolTiming.IN_PROCESS)
-        .secrets(secret -> Optional.empty())
-        .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE))
-        .unsent(new UnsentBatches(Optional.empty()))
-        .limits(DroneLimits.NONE)
-        .build();
+    return DroneFixture.settings(transport, NAMESPACE, loader, clock).name(name).build();
   }
 
   @Test
