@@ -118,10 +118,13 @@ public interface ClientRequest {
   <T extends @Nullable Object> T untimed(Callable<T> work) throws Exception;
 
   /**
-   * Returns by how much this request began late. An arrival's delay is part of the time of the
-   * first request that it runs or records, and all others have none. Unless this request has begun
-   * to run, the result is the delay that it would have had when it was created. A client adds the
-   * delay to a time that users wait for, such as that to a stream's first event.
+   * Returns how late this request began. Only the first request of an arrival can be late: if the
+   * arrival was due at 0 ms and started at 30 ms, the response time of that request includes a
+   * delay of 30 ms. A client adds the delay to other times that a user waits for, such as the time
+   * to a stream's first event.
+   *
+   * <p>Before {@link #run} is called, this returns the delay that the request would have had if it
+   * had been run as soon as it was created.
    */
   Duration delay();
 
