@@ -47,7 +47,7 @@ public interface Profile {
    * A line of code, and the threads that were doing the same there.
    *
    * @param label the application's innermost method, such as {@code Cart.add (line 12)}, or else a
-   *     library
+   *     library or its filter
    * @param pool the name of the threads' pool, unless they were handling requests
    * @param activity such as {@code using the CPU} or {@code waiting for PostgreSQL}
    * @param libraryMethod the innermost one that most of them were in, such as {@code BCrypt.key}

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.profile;
 import java.util.function.UnaryOperator;
 
 /**
- * Where a thread is: the application's innermost method, or else a library.
+ * Where a thread is: the application's innermost method, or else a library or its filter.
  *
  * @param method identifies it, whatever the line
  * @param line 0 if it is unknown

@@ -73,25 +73,23 @@ record Stack(List<Call> calls) {
         .toList();
   }
 
-  /** Returns the {@link #site} without line and caller. */
+  /** Returns the application's innermost method without line and caller, or else the library. */
   Site method() {
-    Site site = site();
     return ownCalls().stream()
         .findFirst()
-        .map(call -> new Frame(call.frame().type(), call.frame().method(), 0, true))
-        .map(frame -> new Site(site.method(), frame.label()))
-        .orElse(new Site(site.method(), site.method()));
+        .map(
+            call -> {
+              Frame frame = new Frame(call.frame().type(), call.frame().method(), 0, true);
+              return new Site(call.name(), frame.label());
+            })
+        .orElseGet(this::library);
   }
 
-  /**
-   * Returns the application's innermost method, or else the library that has the time. A request
-   * that is in a library's filter is labelled with that filter.
-   */
+  /** Returns the application's innermost method, or else a library's filter or the library. */
   Site site() {
     List<Call> own = ownCalls();
     if (own.isEmpty()) {
-      String library = library();
-      return new Site(library, filter().map(call -> call.frame().label()).orElse(library));
+      return filter().orElseGet(this::library);
     }
     Call site = own.getFirst();
     String caller =
@@ -109,24 +107,27 @@ record Stack(List<Call> calls) {
         own.getLast().frame().label());
   }
 
-  /** Returns the innermost method of the filter that has not passed the request on, if any. */
-  private Optional<Call> filter() {
+  /** Returns the filter that the innermost chain has called, at the last of its own methods. */
+  private Optional<Site> filter() {
     return calls.stream().takeWhile(call -> !call.is(Role.CHAIN)).toList().reversed().stream()
         .takeWhile(call -> call.is(Role.FILTER))
-        .reduce((outer, inner) -> inner);
+        .reduce((outer, inner) -> inner)
+        .map(call -> new Site(call.name(), call.frame().label()));
   }
 
   /** Returns the library that the server called, such as a template engine, or else the server. */
-  private String library() {
+  private Site library() {
     List<Call> others =
         calls.stream().filter(call -> !call.is(Role.JDK) && !call.isApplication()).toList();
     List<Call> called = others.stream().takeWhile(call -> !call.is(Role.DISPATCHER)).toList();
-    return called.reversed().stream()
-        .filter(call -> !call.is(Role.SERVER))
-        .findFirst()
-        .or(() -> others.stream().findFirst())
-        .map(Call::library)
-        .orElse("the JDK");
+    String name =
+        called.reversed().stream()
+            .filter(call -> !call.is(Role.SERVER))
+            .findFirst()
+            .or(() -> others.stream().findFirst())
+            .map(Call::library)
+            .orElse("the JDK");
+    return new Site(name, name);
   }
 
   /** Returns the library methods that the {@link #site} has called, outermost first. */

@@ -191,11 +191,10 @@ class RequestThreadsTest {
             "web.FilterChainProxy$VirtualFilterChain.doFilter",
             "web.csrf.CsrfFilter.doFilterInternal");
     String server = TOMCAT.substring(TOMCAT.indexOf(" org.apache.catalina"));
+    Site site = first(dump(thread("exec-1", login + server))).site();
 
-    assertThat(first(dump(thread("exec-1", login + server))).site())
-        .isEqualTo(
-            new Site(
-                "org.springframework", "OAuth2LoginAuthenticationFilter.attemptAuthentication"));
+    assertThat(site.label()).isEqualTo("OAuth2LoginAuthenticationFilter.attemptAuthentication");
+    assertThat(site.method()).startsWith("org.springframework.security.").endsWith(site.label());
   }
 
   @Test
