@@ -237,6 +237,15 @@ class HistoryTest {
   }
 
   @Test
+  void keepsARunWithoutLoadInTheSameHistory() {
+    RunReport withLoad = run(1).report();
+    RunReport without = RunReportData.toBuilder(withLoad).workloadTotals(Map.of()).build();
+
+    assertThat(withLoad.workloads()).isNotEmpty();
+    assertThat(HistoryFolder.of(folder.resolve("kept"), without, Set.of())).isEqualTo(history());
+  }
+
+  @Test
   void saysSoIfThereAreNoRuns() throws IOException {
     assertThat(page()).contains("no run of this plan, load and parameters");
   }

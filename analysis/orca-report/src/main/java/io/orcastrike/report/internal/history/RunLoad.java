@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What must be equal for a baseline to compare two runs of a plan, or a history to list both. */
+/** What must be equal for a baseline to compare two runs of a plan. */
 public record RunLoad(
     Map<String, String> parameters,
     Duration duration,
@@ -33,9 +33,12 @@ public record RunLoad(
         parameters, info.planned(), info.scale(), info.pauseScale(), info.only(), workloads);
   }
 
-  /** Returns the values as text for a digest. It does not change when messages are reworded. */
+  /**
+   * Returns the values as text for a digest, which does not change when messages are reworded. The
+   * workloads are left out, because a run that ends before its load starts reports none.
+   */
   String canonical() {
-    return List.of(parameters, duration, scale, pauseScale, only, workloads).toString();
+    return List.of(parameters, duration, scale, pauseScale, only).toString();
   }
 
   /** Describes each setting that differs from an earlier load. */
