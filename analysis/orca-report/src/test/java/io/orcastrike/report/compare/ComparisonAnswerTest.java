@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import java.util.List;
@@ -74,6 +77,31 @@ class ComparisonAnswerTest {
         .allMatch(
             output ->
                 output.contains("find the cause, run again with the JVM and database probes"));
+  }
+
+  @Test
+  void quotesTheFindingOfARunThatIsSlower() {
+    TargetMetric threads = new TargetMetric("shop", "threads", TargetMetric.Kind.WAITING, "");
+    Finding finding =
+        FindingData.builder("26 threads were sleeping in Stock.find", threads, 1).build();
+    RunReport after =
+        RunReportData.toBuilder(run(new SimulatedRun(2).slower(2), LOAD))
+            .findings(List.of(finding))
+            .build();
+
+    assertThat(outputs(run(new SimulatedRun(1), LOAD), after))
+        .allMatch(output -> output.contains("in the later run, 26 threads were sleeping"));
+    assertThat(outputs(after, after)).noneMatch(output -> output.contains("in the later run"));
+  }
+
+  @Test
+  void suggestsARepeatOnlyForARunThatPassed() {
+    RunReport before = run(new SimulatedRun(1), LOAD);
+    RunReport passed = run(new SimulatedRun(2).slower(2), LOAD);
+    RunReport failed = run(new SimulatedRun(2).slower(2).verdict(Verdict.FAILED), LOAD);
+
+    assertThat(outputs(before, passed)).allMatch(output -> output.contains("rule out chance"));
+    assertThat(outputs(before, failed)).noneMatch(output -> output.contains("rule out chance"));
   }
 
   @Test

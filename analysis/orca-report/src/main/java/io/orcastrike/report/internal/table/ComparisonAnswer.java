@@ -79,12 +79,25 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
         .toList();
   }
 
-  /** Returns what to do next, which follows the table. */
+  /** Returns what the probes found, and what to do next. These parts follow the table. */
   public List<Part> conclusions() {
-    List<String> next = next();
-    return comparison.accepted() || next.isEmpty()
-        ? List.of()
-        : List.of(new Part(Answer.NEXT, next));
+    return Stream.of(new Part("Finding", finding()), new Part(Answer.NEXT, next()))
+        .filter(part -> !comparison.accepted() && !part.texts().isEmpty())
+        .toList();
+  }
+
+  /** A finding explains the later run's times. It need not be what has changed. */
+  private List<String> finding() {
+    List<String> causes = isSlower() ? new Answer(after).causes() : List.of();
+    return causes.stream().limit(1).map("in the later run, "::concat).toList();
+  }
+
+  private boolean isSlower() {
+    return comparison.changes().stream()
+        .anyMatch(
+            change ->
+                change.outcome() == Outcome.WORSE
+                    && change.kind() == Comparison.Change.Kind.LATENCY);
   }
 
   private List<String> verdicts() {
@@ -106,20 +119,13 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
     if (comparison.outcome() == Outcome.NOT_COMPARABLE) {
       return List.of("Compare complete, valid runs of the same test and load.");
     }
-    boolean isSlower =
-        comparison.changes().stream()
-            .anyMatch(
-                change ->
-                    change.outcome() == Outcome.WORSE
-                        && change.kind() == Comparison.Change.Kind.LATENCY);
     List<String> next = new ArrayList<>();
-    if (comparison.outcome() == Outcome.WORSE && comparison.runsAfter() == 1) {
-      next.add("If you did not expect this, repeat the run once to rule out chance.");
-    }
-    new Advice(after).useProbes().filter(any -> isSlower).ifPresent(next::add);
     if (after.verdict() != Verdict.PASSED) {
       next.add("See the later run's own result for why it did not pass.");
+    } else if (comparison.outcome() == Outcome.WORSE && comparison.runsAfter() == 1) {
+      next.add("If you did not expect this, repeat the run once to rule out chance.");
     }
+    new Advice(after).useProbes().filter(any -> isSlower()).ifPresent(next::add);
     return List.copyOf(next);
   }
 
