@@ -110,9 +110,7 @@ record Advice(RunReport report) {
       steps.add(
           !new Answer(report).causes().isEmpty()
               ? "Start with the cause above. The report's findings have the evidence."
-              : useProbes()
-                  .orElse(
-                      "Compare the report's charts of the service with those of the requests."));
+              : useProbes().orElseGet(this::withoutCause));
     }
     if (hasFailed(kind -> kind == Threshold.Kind.CHECK_RATE)) {
       steps.add(
@@ -129,6 +127,14 @@ record Advice(RunReport report) {
       steps.add("Check that the test records what the threshold names, and run again.");
     }
     return steps.isEmpty() ? unlessAdvised("Fix the cause above, and run again.") : steps;
+  }
+
+  /** Returns the advice for a slow run in which the probes found no cause. */
+  private String withoutCause() {
+    return !PlaceTable.of(report).isEmpty()
+        ? "No cause is certain. Read the report's table of places with the most threads, or run"
+            + " twice as long for more thread dumps."
+        : "Compare the report's charts of the service with those of the requests.";
   }
 
   private String afterError(ErrorGroup commonest) {

@@ -17,6 +17,7 @@ import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
@@ -30,6 +31,7 @@ import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
+import io.orcastrike.result.internal.ProfileData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
@@ -217,6 +219,12 @@ class AnswerTest {
     RunReportDataBuilder probed =
         failed("p95 < 1 ms").probes(List.of(new ProbeResult("JvmProbe", true)));
     assertThat(next(probed)).singleElement().asString().startsWith("Compare the report's charts");
+
+    Optional<String> none = Optional.empty();
+    Profile.Place place = new Profile.Place("Mail.send", none, "sleeping", none, none, 40, 30);
+    probed.profiles(
+        List.of(new ProfileData("shop", 2, 1, 0, Duration.ZERO, List.of(place), List.of())));
+    assertThat(next(probed)).singleElement().asString().contains("places with the most threads");
 
     probed.findings(
         List.of(
