@@ -6,6 +6,7 @@ import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iteration;
@@ -155,7 +156,12 @@ class GalleryTest {
                         }))
         .threshold(QUICK);
 
-    assertAnswer("failed-unreachable", report());
+    RunReportDataBuilder report = report();
+    assertAnswer("failed-unreachable", report);
+
+    List<String> targets = List.of("https://shop.example", "https://login.example");
+    report.info(RunInfoData.toBuilder(report.build().info()).targets(targets).build());
+    assertThat(TextSummary.of(report.build()).text()).contains("a server could not be reached");
   }
 
   @Test

@@ -42,7 +42,8 @@ record Headline(String text, Optional<Notice> quoted) {
       return new Headline(plan + ": " + general(report), Optional.empty());
     }
     if (report.verdict() == Verdict.FAILED && new Advice(report).wasUnreachable()) {
-      return new Headline(plan + ": the service could not be reached", Optional.empty());
+      String server = report.info().targets().size() > 1 ? "a server" : "the service";
+      return new Headline(plan + ": " + server + " could not be reached", Optional.empty());
     }
     Notice reason = first.get();
     String warned =
