@@ -158,7 +158,9 @@ public final class StepTable {
     if (rows.stream()
         .filter(StepRow::isRequests)
         .anyMatch(row -> row.stats().count() == 0 && row.stats().throughput().orElse(0) > 0)) {
-      notes.add("The rate ok/s includes requests that began in the warm-up and ended after it.");
+      notes.add(
+          "A count of 0 can have a rate, because ok/s includes requests that began in the warm-up"
+              + " and ended after it.");
     }
     if (rows.stream().anyMatch(row -> row.stats().kind() == Stats.Kind.UNNAMED)) {
       notes.add(
