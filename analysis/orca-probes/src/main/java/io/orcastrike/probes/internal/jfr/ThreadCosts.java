@@ -65,7 +65,7 @@ final class ThreadCosts {
     if (target.getPid() == own.getPid() && target.getStartTime() == own.getStartTime()) {
       recorder.warn(
           "allocation and processor time per iteration are not measured, because they would include"
-              + " Orca's own; run the target in a JVM of its own");
+              + " Orca's own; if you need them, run the target in a JVM of its own");
       return Optional.empty();
     }
     return Optional.of(
