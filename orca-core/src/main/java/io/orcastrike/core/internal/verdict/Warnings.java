@@ -284,14 +284,18 @@ record Warnings(Measurements run) {
     return warnings;
   }
 
-  /** Returns a warning for each scenario that did not run after the warm-up. */
+  /**
+   * Returns a warning for each scenario that did not run after the warm-up. If the run ended in its
+   * warm-up, as a smoke run may, it is enough to have run there.
+   */
   List<Fault> neverRan() {
+    boolean endedInWarmUp = run.whole().count(key -> !key.warmUp()) == 0;
     List<Fault> warnings = new ArrayList<>();
     for (Workload workload : Inspection.workloads(run.plan().plan())) {
       for (WeightedScenario scenario : workload.scenarios()) {
         Predicate<SeriesKey> its =
             key -> key.workload().equals(workload.name()) && key.scenario().equals(scenario.name());
-        if (run.whole().count(its.and(key -> !key.warmUp())) == 0) {
+        if (run.whole().count(its.and(key -> endedInWarmUp || !key.warmUp())) == 0) {
           warnings.add(
               fault(Kind.SCENARIO_NOT_RUN)
                   .workload(workload.name())

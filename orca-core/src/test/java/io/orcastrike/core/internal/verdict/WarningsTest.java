@@ -62,6 +62,16 @@ class WarningsTest {
     assertThat(run.report(end -> end.failure(Optional.of("d1 was lost"))).warnings()).isEmpty();
   }
 
+  @Test
+  void doesNotBlameTheWeightsIfTheRunEndedInItsWarmUp() {
+    SeriesKey warm = new SeriesKey("load", "b", "", IterationOutcome.SUCCEEDED, true);
+
+    assertThat(ScriptedRun.of().second(s -> s.series(warm, 1, 5)).report().warnings())
+        .map(Notice::toString)
+        .anyMatch(text -> text.startsWith("scenario \"c\" of workload \"other\" never ran;"))
+        .noneMatch(text -> text.startsWith("scenario \"b\""));
+  }
+
   private static List<String> failures(int first, int second) {
     return new ScriptedRun(ScriptedRun.plan(USERS), 2)
             .add(0, Slices.second(0).iterations(100 - first, first, 5))
