@@ -33,7 +33,7 @@ public final class RecordedStacks {
     this.packages = packages;
   }
 
-  /** Returns the application's method and line, or else the library. */
+  /** Returns the application's method and line, or else a library's filter or the library. */
   public Site site(RecordedStackTrace trace) {
     return stack(trace).site();
   }

@@ -107,11 +107,12 @@ record Stack(List<Call> calls) {
         own.getLast().frame().label());
   }
 
-  /** Returns the filter that the innermost chain has called, at the last of its own methods. */
+  /** Returns the innermost method of the filter that the innermost chain called. */
   private Optional<Site> filter() {
     return calls.stream().takeWhile(call -> !call.is(Role.CHAIN)).toList().reversed().stream()
         .takeWhile(call -> call.is(Role.FILTER))
         .reduce((outer, inner) -> inner)
+        .filter(any -> has(Role.CHAIN))
         .map(call -> new Site(call.name(), call.frame().label()));
   }
 
