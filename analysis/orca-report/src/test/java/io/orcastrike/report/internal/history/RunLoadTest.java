@@ -1,0 +1,20 @@
+package io.orcastrike.report.internal.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RunLoadTest {
+  /** Any change to this text would start a new history for every user. */
+  @Test
+  void keepsTheTextThatNamesAHistory() {
+    RunLoad load =
+        new RunLoad(
+            Map.of("rate", "20"), Duration.ofSeconds(90), 0.5, 1, List.of("buy"), List.of("shop"));
+
+    assertThat(load.canonical()).isEqualTo("[{rate=20}, PT1M30S, 0.5, 1.0, [buy]]");
+  }
+}
