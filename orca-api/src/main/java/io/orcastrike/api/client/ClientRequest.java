@@ -118,10 +118,10 @@ public interface ClientRequest {
   <T extends @Nullable Object> T untimed(Callable<T> work) throws Exception;
 
   /**
-   * Returns how late this request began. Only the first request of an arrival can be late: if the
-   * arrival was due at 0 ms and started at 30 ms, the response time of that request includes a
-   * delay of 30 ms. A client adds the delay to other times that a user waits for, such as the time
-   * to a stream's first event.
+   * Returns how late this request began. Only the first request that an arrival runs or records can
+   * be late: if the arrival was due at 0 ms and started at 30 ms, the response time of that request
+   * includes a delay of 30 ms. A client adds the delay to other times that a user waits for, such
+   * as the time to a stream's first event.
    *
    * <p>Before {@link #run} is called, this returns the delay that the request would have had if it
    * had been run as soon as it was created.

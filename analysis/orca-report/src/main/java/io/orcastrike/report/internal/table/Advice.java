@@ -132,8 +132,8 @@ record Advice(RunReport report) {
   /** Returns the advice for a slow run in which the probes found no cause. */
   private String withoutCause() {
     return !PlaceTable.of(report).isEmpty()
-        ? "No cause is certain. Read the report's table of places with the most threads, or run"
-            + " twice as long for more thread dumps."
+        ? "The probes found no cause. Read the report's table of places with the most threads, or"
+            + " run twice as long for more thread dumps."
         : "Compare the report's charts of the service with those of the requests.";
   }
 
