@@ -108,13 +108,14 @@ public final class HttpUser {
 
   /**
    * Returns the value of one of the user's cookies, such as a CSRF token that scripts copy into a
-   * header.
+   * header. If several hosts have set that name, the cookie of the client's target is returned.
    *
    * @throws NoSuchElementException if the user has no such cookie; lists the available ones
    */
   public String cookie(String name) {
     UserState kept = state();
-    Map<String, String> cookies = kept == null ? Map.of() : kept.cookies().values();
+    Map<String, String> cookies =
+        kept == null ? Map.of() : kept.cookies().values(http.settings().origin());
     String value = cookies.get(name);
     if (value == null) {
       throw new NoSuchElementException(

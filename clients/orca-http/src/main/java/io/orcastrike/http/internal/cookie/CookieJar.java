@@ -129,11 +129,15 @@ public final class CookieJar {
     return header.isEmpty() ? null : header.toString();
   }
 
-  /** Returns the values by name. If two cookies share a name, the longer path wins. */
-  public Map<String, String> values() {
+  /**
+   * Returns the values by name. If cookies share a name, those that the target gets come first, and
+   * then the longer path wins.
+   */
+  public Map<String, String> values(Origin target) {
     Map<String, String> values = new TreeMap<>();
     cookies.stream()
         .filter(cookie -> !cookie.isExpired(time.instant()))
+        .sorted(Comparator.comparing(cookie -> !cookie.belongsTo(target.host(), cookie.path())))
         .forEach(cookie -> values.putIfAbsent(cookie.name(), cookie.value()));
     return values;
   }

@@ -48,7 +48,18 @@ class CookieJarTest {
     jar.store(
         RequestAddress.of(SHOP + "/a".repeat(CookieJar.MAX_LENGTH)), List.of("a=1"), notes::add);
 
-    assertThat(jar.values()).isEmpty();
+    assertThat(jar.values(RequestAddress.of(SHOP).origin())).isEmpty();
+  }
+
+  @Test
+  void prefersTheValueOfTheTargetToThatOfAnotherHost() {
+    RequestAddress provider = RequestAddress.of("https://login.example/realm/form");
+    jar.store(provider, List.of("sid=provider", "csrf=1"), notes::add);
+    set("sid=shop; Path=/");
+
+    assertThat(jar.values(RequestAddress.of(SHOP).origin()))
+        .containsEntry("sid", "shop")
+        .containsEntry("csrf", "1");
   }
 
   @Test
