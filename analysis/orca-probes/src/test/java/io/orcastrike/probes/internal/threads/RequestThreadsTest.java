@@ -198,6 +198,17 @@ class RequestThreadsTest {
   }
 
   @Test
+  void namesFilterOfALibraryThatTomcatCallsDirectly() {
+    String filter =
+        "org.springframework.session.web.http.SessionRepositoryFilter.doFilterInternal"
+            + " org.apache.catalina.core.ApplicationFilterChain.internalDoFilter";
+    String server = TOMCAT.substring(TOMCAT.indexOf(" org.apache.catalina"));
+
+    assertThat(first(dump(thread("exec-1", filter + server))).site().label())
+        .isEqualTo("SessionRepositoryFilter.doFilterInternal");
+  }
+
+  @Test
   void namesLibraryRatherThanFilterThatPassesTheRequestOn() {
     String view = "org.thymeleaf.TemplateEngine.process org.springframework.web.View.render";
     SampledThread thread = first(dump(thread("exec-1", POSTGRESQL + view + TOMCAT)));
