@@ -11,11 +11,16 @@ public class Company implements LoadTest {
   private Http http;
   private AccessToken service;
   private Secret password;
+  private String preparedSession;
 
   public Plan plan(Parameters parameters) {
     return Plan.named("company")
         .load("staff", LoadProfile.iterations(75).users(3))
         .scenario("order", this::order)
+        .load("visitors", LoadProfile.iterations(2).users(1))
+        .scenario("visit", it -> visit(http, it, "ann", password))
+        .load("prepared", LoadProfile.iterations(1))
+        .scenario("resume", this::resume)
         .build();
   }
 
@@ -25,6 +30,7 @@ public class Company implements LoadTest {
         Http.to("https://shop.test")
             .connectionsPerUser(1)
             .trust(Path.of("server.pem"))
+            .clientCertificate(Path.of("users.p12"), "changeit", "user0") // for prepare
             .clientCertificates(Path.of("users.p12"), "changeit", it -> "user" + it.user());
     if (parameters.text("protocol").equals("HTTP/2.0")) {
       client.http2();
@@ -33,6 +39,12 @@ public class Company implements LoadTest {
     var key = new PKCS8EncodedKeySpec(Files.readAllBytes(Path.of("service.der")));
     service = serviceToken(http, ISSUER, KeyFactory.getInstance("RSA").generatePrivate(key));
     password = parameters.secret("password");
+    preparedSession = logIn(http.unmeasured(), "ben", password);
+  }
+
+  private void resume(Iteration it) throws Exception {
+    http.user(it).setCookie("JSESSIONID", preparedSession);
+    http.user(it).get("/account");
   }
 
   private void order(Iteration it) throws Exception {

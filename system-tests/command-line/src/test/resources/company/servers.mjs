@@ -1,4 +1,4 @@
-// An OpenID provider with tokens of 5 s, and a service that checks tokens, certificates and signatures.
+// An OpenID provider with tokens of 5 s, and a service that checks sessions, tokens, certificates and signatures.
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import http from 'node:http';
@@ -12,9 +12,11 @@ const provider = new Provider('https://login.test', {
       grant_types: ['client_credentials'], response_types: [], redirect_uris: []},
     {client_id: 'shop', token_endpoint_auth_method: 'none',
       grant_types: ['authorization_code', 'refresh_token'], redirect_uris: ['https://shop.test/callback']},
+    {client_id: 'site', client_secret: 'unused', redirect_uris: ['https://shop.test/account']},
   ],
   features: {clientCredentials: {enabled: true}},
   ttl: {AccessToken: 5, ClientCredentials: 5},
+  pkce: {required: (context, client) => client.clientId === 'shop'},
   clockTolerance: 0,
   issueRefreshToken: () => true,
 });
@@ -39,5 +41,23 @@ async function statusOf(request) {
   return request.headers['x-certificate'] === 'CN=' + granted.accountId ? 200 : 403;
 }
 
-const service = http.createServer(async (request, response) => response.writeHead(await statusOf(request)).end());
+const sessions = new Map();
+async function accountPage(request) {
+  const code = new URL(request.url, 'https://shop.test').searchParams.get('code');
+  if (code) {
+    const cookie = 'JSESSIONID=' + crypto.randomUUID();
+    sessions.set(cookie, (await provider.AuthorizationCode.find(code)).accountId);
+    log('session of ' + sessions.get(cookie));
+    return [302, {'Location': '/account', 'Set-Cookie': cookie}];
+  }
+  const account = sessions.get(request.headers.cookie);
+  if (!account) return [302, {'Location': 'https://login.test/auth?client_id=site&response_type=code&scope=openid'}];
+  log('page of ' + account);
+  return [200];
+}
+
+const service = http.createServer(async (request, response) => {
+  const head = request.url.startsWith('/account') ? await accountPage(request) : [await statusOf(request)];
+  response.writeHead(...head).end();
+});
 provider.listen(3000, '127.0.0.1', () => service.listen(3001, '127.0.0.1', () => log('ready')));

@@ -74,6 +74,10 @@ class CompanyTest {
 
     List<String> events = Files.readAllLines(folder.resolve("events.log"));
     assertThat(events).noneMatch(event -> event.startsWith("refused"));
+    // A login ends at the page. Ann then visits it twice, and Ben's prepared session once.
+    assertThat(events).containsOnlyOnce("session of ann", "session of ben");
+    assertThat(frequency(events, "page of ann")).isEqualTo(3);
+    assertThat(frequency(events, "page of ben")).isEqualTo(2);
     assertThat(all.step("user token").count())
         .isEqualTo(frequency(events, "authorization_code"))
         .isEqualTo(3);
@@ -93,7 +97,8 @@ class CompanyTest {
       Files.copy(FILES.resolve(name), folder.resolve(name));
     }
     DocPage page = DocPage.read("docs/guides/logins.md");
-    String recipes = page.members("class Base64Url", "serviceToken(", "userToken(", "signing(");
+    String recipes =
+        page.members("logIn(", "class Base64Url", "serviceToken(", "userToken(", "signing(");
     String test =
         Files.readString(FILES.resolve("Company.java"))
             .replace("// IMPORTS", page.imports())
