@@ -84,11 +84,13 @@ record Doing(Activity activity, String description, String resource) {
             .findFirst()
             .map(type -> type.equals(RequestThreads.HIKARI) ? hikariPool : type)
             .orElse("a pool");
+    String connection =
+        pool.peer().equals(Optional.of(Peer.HTTP)) ? "an HTTP connection" : "a connection";
     return new Doing(
         isDatabase ? Activity.POOL : Activity.PERMIT,
         "waiting for %s from %s"
             .formatted(
-                isDatabase || pool.frame().label().contains("Conn") ? "a connection" : "an object",
+                isDatabase || pool.frame().label().contains("Conn") ? connection : "an object",
                 name),
         name);
   }

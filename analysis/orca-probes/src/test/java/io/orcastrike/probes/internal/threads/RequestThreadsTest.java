@@ -160,7 +160,8 @@ class RequestThreadsTest {
             thread("exec-1", PARK + pool + "com.shop.Pay.charge" + TOMCAT),
             thread("exec-2", POSTGRESQL + "com.shop.Billing.reserve" + TOMCAT));
 
-    assertThat(first(dump).description()).isEqualTo("waiting for a connection from StrictConnPool");
+    assertThat(first(dump).description())
+        .isEqualTo("waiting for an HTTP connection from StrictConnPool");
     assertThat(first(dump).blocker()).isNull();
   }
 
