@@ -6,12 +6,15 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.ProfileData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -92,6 +95,21 @@ class ComparisonAnswerTest {
     assertThat(outputs(run(new SimulatedRun(1), LOAD), after))
         .allMatch(output -> output.contains("in the later run, 26 threads were sleeping"));
     assertThat(outputs(after, after)).noneMatch(output -> output.contains("in the later run"));
+  }
+
+  @Test
+  void pointsToTheFlameGraphOfARunThatIsSlower() {
+    Profile.Frame frame = new Profile.Frame("Stock", "find", 7, true);
+    List<Profile.Stack> stacks = List.of(new Profile.Stack(List.of(frame), "sleeping", 0, 26));
+    Profile profile = new ProfileData("shop", 0, 2, 0, Duration.ZERO, List.of(), stacks);
+    RunReport before = run(new SimulatedRun(1), LOAD);
+    RunReport slower = run(new SimulatedRun(2).slower(2), LOAD);
+    RunReport profiled = RunReportData.toBuilder(slower).profiles(List.of(profile)).build();
+    String advice = "open the flame graph";
+
+    assertThat(outputs(before, profiled)).allMatch(output -> output.contains(advice));
+    assertThat(outputs(before, slower)).noneMatch(output -> output.contains(advice));
+    assertThat(outputs(profiled, profiled)).noneMatch(output -> output.contains(advice));
   }
 
   @Test

@@ -126,6 +126,9 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
       next.add("If you did not expect this, repeat the run once to rule out chance.");
     }
     new Advice(after).useProbes().filter(any -> isSlower()).ifPresent(next::add);
+    if (isSlower() && after.profiles().stream().anyMatch(each -> !each.stacks().isEmpty())) {
+      next.add("To see where the time goes, open the flame graph in the later run's report.");
+    }
     return List.copyOf(next);
   }
 
