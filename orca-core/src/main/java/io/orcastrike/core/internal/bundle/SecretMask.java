@@ -42,7 +42,10 @@ public final class SecretMask implements UnaryOperator<String> {
 
   private final Supplier<Set<Secret>> requested;
   private final Search credentials;
-  private volatile Known known = new Known(Set.of());
+  private volatile Known known = new Known(Set.of(), new Search(List.of()));
+
+  /** Patterns are slow to compile, and a test may request another secret for each of its users. */
+  private final Map<String, SecretPattern> compiled = new ConcurrentHashMap<>();
 
   /** The search for one set of values. */
   private static final class Search {
@@ -50,8 +53,8 @@ public final class SecretMask implements UnaryOperator<String> {
     private final Map<String, String> results = new ConcurrentHashMap<>();
     private final AtomicLong characters = new AtomicLong();
 
-    Search(Stream<String> values) {
-      this.patterns = patterns(values);
+    Search(List<SecretPattern> patterns) {
+      this.patterns = patterns;
     }
 
     String mask(String text) {
@@ -78,11 +81,7 @@ public final class SecretMask implements UnaryOperator<String> {
     }
   }
 
-  private record Known(Set<Secret> secrets, Search search) {
-    Known(Set<Secret> secrets) {
-      this(secrets, new Search(secrets.stream().map(Secret::reveal)));
-    }
-  }
+  private record Known(Set<Secret> secrets, Search search) {}
 
   public SecretMask(Parameters parameters) {
     this(
@@ -93,7 +92,7 @@ public final class SecretMask implements UnaryOperator<String> {
 
   private SecretMask(Supplier<Set<Secret>> requested, Stream<String> credentials) {
     this.requested = requested;
-    this.credentials = new Search(credentials.flatMap(SecretMask::withDecoded));
+    this.credentials = new Search(patterns(credentials.flatMap(SecretMask::withDecoded)));
   }
 
   /** Returns a mask for the credentials of a probe or sink. */
@@ -129,7 +128,7 @@ public final class SecretMask implements UnaryOperator<String> {
     }
     Known current = known;
     if (!current.secrets.equals(revealed)) {
-      current = new Known(revealed);
+      current = new Known(revealed, new Search(patterns(revealed.stream().map(Secret::reveal))));
       known = current;
     }
     return current.search.mask(text);
@@ -154,13 +153,13 @@ public final class SecretMask implements UnaryOperator<String> {
   }
 
   /** Sorts longest first, so that a secret that contains another is fully masked. */
-  private static List<SecretPattern> patterns(Stream<String> secrets) {
+  private List<SecretPattern> patterns(Stream<String> secrets) {
     return secrets
         .flatMap(SecretMask::forms)
         .filter(text -> !text.isEmpty())
         .distinct()
         .sorted(Comparator.comparingInt((String text) -> -text.length()))
-        .map(SecretPattern::new)
+        .map(form -> compiled.computeIfAbsent(form, SecretPattern::new))
         .toList();
   }
 

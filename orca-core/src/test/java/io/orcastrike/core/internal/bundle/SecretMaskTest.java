@@ -109,6 +109,17 @@ class SecretMaskTest {
   }
 
   @Test
+  void masksASecretOfEachUser() {
+    Parameters accounts = Parameters.of(Map.of(), name -> Optional.of("password-of-" + name));
+    SecretMask ofAccounts = new SecretMask(accounts);
+
+    for (int user = 0; user < 300; user++) {
+      String password = accounts.secret("user" + user).reveal();
+      assertThat(ofAccounts.apply("password-of-user0, " + password)).isEqualTo("***, ***");
+    }
+  }
+
+  @Test
   void remembersResultsUpToLimit() {
     parameters.secret("password");
     String first = mask.apply("a " + SECRET);
