@@ -108,7 +108,7 @@ public final class HttpUser {
 
   /**
    * Returns the value of one of the user's cookies, such as a CSRF token that scripts copy into a
-   * header. If several hosts have set that name, the cookie of the client's target is returned.
+   * header. If several hosts have set that name, the cookie of the client's target is preferred.
    *
    * @throws NoSuchElementException if the user has no such cookie; lists the available ones
    */
