@@ -1,6 +1,5 @@
 package io.orcastrike.redis;
 
-import io.lettuce.core.api.StatefulConnection;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.ValueListOutput;
@@ -73,7 +72,9 @@ final class RedisConnector {
   private HostAndPort queryMaster(HostAndPort sentinel, String name) throws IOException {
     RedisReplies replies = new RedisReplies("the sentinel at " + sentinel);
     StatefulRedisConnection<String, String> connection =
-        made(client.lettuce().connectAsync(StringCodec.UTF8, client.sentinel(sentinel)), replies);
+        replies.awaitConnection(
+            () -> client.lettuce().connectAsync(StringCodec.UTF8, client.sentinel(sentinel)),
+            timing.connecting());
     try {
       List<String> master = replies.await(master(connection, name), timing.answer());
       if (master.size() != 2) {
@@ -99,13 +100,15 @@ final class RedisConnector {
   private RedisConnection open(HostAndPort host) throws IOException {
     RedisReplies replies = new RedisReplies("Redis at " + host);
     StatefulRedisConnection<String, byte[]> publishing =
-        made(client.lettuce().connectAsync(RedisConnection.CODEC, client.uri(host)), replies);
+        replies.awaitConnection(
+            () -> client.lettuce().connectAsync(RedisConnection.CODEC, client.uri(host)),
+            timing.connecting());
     StatefulRedisPubSubConnection<String, byte[]> receiving;
     try {
       receiving =
-          made(
-              client.lettuce().connectPubSubAsync(RedisConnection.CODEC, client.uri(host)),
-              replies);
+          replies.awaitConnection(
+              () -> client.lettuce().connectPubSubAsync(RedisConnection.CODEC, client.uri(host)),
+              timing.connecting());
     } catch (IOException e) {
       RedisConnection.closeAsync(publishing);
       throw e;
@@ -122,17 +125,6 @@ final class RedisConnector {
       return link;
     } catch (IOException e) {
       link.close();
-      throw e;
-    }
-  }
-
-  /** Waits for a connection; one that comes too late is closed. */
-  private <C extends StatefulConnection<?, ?>> C made(
-      CompletionStage<C> pending, RedisReplies replies) throws IOException {
-    try {
-      return replies.await(pending, timing.connecting());
-    } catch (IOException e) {
-      var unused = pending.thenAccept(RedisConnection::closeAsync);
       throw e;
     }
   }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElseGet;
 
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
+import io.lettuce.core.api.StatefulConnection;
 import io.orcastrike.api.internal.Waits;
 import io.orcastrike.core.internal.net.ConnectionError;
 import io.orcastrike.spi.RefusedException;
@@ -17,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Waits for Redis replies and explains failures in plain words. */
@@ -24,6 +26,11 @@ final class RedisReplies {
   private static final Pattern REFUSAL =
       Pattern.compile(
           "WRONGPASS|NOAUTH|NOPERM|NOPROTO|ERR (invalid password|AUTH|unknown command)");
+
+  /** What Lettuce reports instead of the reason, if a handshake fails before it listens. */
+  private static final String LOST_REASON = "RedisHandshakeHandler not registered";
+
+  private static final int MAX_ATTEMPTS = 3;
 
   private final String place;
 
@@ -57,6 +64,25 @@ final class RedisReplies {
     }
   }
 
+  /**
+   * Waits for a new connection; one that comes too late is closed. If Lettuce has lost the reason
+   * for a failure, such as a wrong password, this connects again to learn it.
+   */
+  <C extends StatefulConnection<?, ?>> C awaitConnection(
+      Supplier<CompletionStage<C>> connect, Duration max) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      CompletionStage<C> pending = connect.get();
+      try {
+        return await(pending, max);
+      } catch (IOException e) {
+        var unused = pending.thenAccept(RedisConnection::closeAsync);
+        if (attempt == MAX_ATTEMPTS || !LOST_REASON.equals(causes(e).getLast().getMessage())) {
+          throw e;
+        }
+      }
+    }
+  }
+
   private static boolean awaitDone(Future<?> reply, long nanos) throws InterruptedException {
     try {
       reply.get(nanos, TimeUnit.NANOSECONDS);
@@ -85,15 +111,20 @@ final class RedisReplies {
         && (e instanceof RefusedException || e.getCause() instanceof RedisException)) {
       return e;
     }
-    List<Throwable> causes = new ArrayList<>();
-    for (Throwable c = cause; c != null && causes.size() < 10; c = c.getCause()) {
-      causes.add(c);
-    }
+    List<Throwable> causes = causes(cause);
     String reason = reason(causes);
     // A refusal has no cause, since the server may have quoted the password.
     return causes.stream().anyMatch(RedisReplies::isRefusal)
         ? new RefusedException(reason)
         : new IOException(reason, cause);
+  }
+
+  private static List<Throwable> causes(Throwable failure) {
+    List<Throwable> causes = new ArrayList<>();
+    for (Throwable c = failure; c != null && causes.size() < 10; c = c.getCause()) {
+      causes.add(c);
+    }
+    return causes;
   }
 
   private static boolean isRefusal(Throwable cause) {
@@ -142,13 +173,9 @@ final class RedisReplies {
     return place + " timed out; check the address and whether it uses TLS (rediss://)";
   }
 
-  /**
-   * Detects a closed connection. Lettuce reports a missing handshake handler if it closed very
-   * early.
-   */
   private static boolean isConnectionClosed(String text) {
     return text.contains("closed prematurely")
         || text.contains("Connection reset")
-        || text.contains("RedisHandshakeHandler not registered");
+        || text.contains(LOST_REASON);
   }
 }

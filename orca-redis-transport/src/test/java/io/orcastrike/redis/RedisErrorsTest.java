@@ -3,6 +3,8 @@ package io.orcastrike.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.lettuce.core.RedisConnectionException;
+import io.lettuce.core.api.StatefulConnection;
 import io.orcastrike.fixtures.FreePort;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,9 +16,11 @@ import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -79,6 +83,26 @@ class RedisErrorsTest {
       assertThat(failure(server.address()))
           .hasMessageContaining(server.hostAndPort() + " requires a password");
     }
+  }
+
+  @Test
+  void connectsUpToThreeTimesIfLettuceLosesTheReason() {
+    String lost = "RedisHandshakeHandler not registered";
+
+    assertThat(failureOfAttempts(lost, lost, "WRONGPASS")).hasMessageContaining("password");
+    assertThat(failureOfAttempts(lost, lost, lost, "WRONGPASS")).hasMessageContaining("closed");
+    assertThat(failureOfAttempts("Connection reset", "WRONGPASS")).hasMessageContaining("closed");
+  }
+
+  private static IOException failureOfAttempts(String... reasons) {
+    Iterator<CompletableFuture<StatefulConnection<?, ?>>> attempts =
+        Stream.of(reasons)
+            .map(reason -> new RedisConnectionException("failed", new Exception(reason)))
+            .map(CompletableFuture::<StatefulConnection<?, ?>>failedFuture)
+            .iterator();
+    RedisReplies replies = new RedisReplies("Redis");
+    return catchThrowableOfType(
+        IOException.class, () -> replies.awaitConnection(attempts::next, Duration.ofSeconds(30)));
   }
 
   @Test
