@@ -109,7 +109,7 @@ final class RedisConnector {
           replies.awaitConnection(
               () -> client.lettuce().connectPubSubAsync(RedisConnection.CODEC, client.uri(host)),
               timing.connecting());
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       RedisConnection.closeAsync(publishing);
       throw e;
     }
