@@ -59,6 +59,8 @@ module io.orcastrike.core {
       io.orcastrike.report;
   exports io.orcastrike.result.internal to
       io.orcastrike.report, io.orcastrike.testkit;
+  exports io.orcastrike.result.internal.wording to
+      io.orcastrike.report;
 
   uses io.orcastrike.spi.SinkProvider;
   uses io.orcastrike.spi.TransportProvider;

@@ -8,6 +8,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.redis.RedisAddress;
 import io.orcastrike.redis.RedisTransport;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
@@ -94,7 +95,9 @@ public final class SwarmSize {
           sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2],
           sorted.length == 0 ? Double.NaN : sorted[sorted.length - 1],
           cpu * 1e6 / size.drones(),
-          report.complete() ? "complete" : "incomplete: " + report.reasons());
+          report.faults(Fault.DataMissing.class).isEmpty()
+              ? "complete"
+              : "incomplete: " + report.reasons());
     }
   }
 

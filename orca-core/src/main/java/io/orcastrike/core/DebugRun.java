@@ -3,6 +3,7 @@ package io.orcastrike.core;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.internal.Formats;
@@ -26,13 +27,14 @@ import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.UnsentSteps;
 import io.orcastrike.core.internal.text.TextClipper;
-import io.orcastrike.core.internal.verdict.FaultWording;
 import io.orcastrike.core.internal.verdict.RecordedNames;
-import io.orcastrike.core.internal.verdict.ThresholdWording;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.ThresholdWording;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
@@ -255,7 +257,7 @@ public record DebugRun(
       }
     }
     if (!unsent.isEmpty()) {
-      warnings.add(UnsentSteps.warning(unsent));
+      warnings.add(text(UnsentSteps.fault(unsent)));
     }
     missingNames(test.plan(), results).forEach(text -> warnings.add(test.mask().apply(text)));
     return results;
@@ -301,6 +303,10 @@ public record DebugRun(
             Formats.duration(room)));
   }
 
+  private static String text(Fault fault) {
+    return FaultWording.ALONE.notice(fault).toString();
+  }
+
   /** Warns of scenarios without a step, and of thresholds on names that were not recorded. */
   private static List<String> missingNames(RunPlan plan, List<ScenarioResult> results) {
     RecordedNames names = new RecordedNames();
@@ -311,10 +317,15 @@ public record DebugRun(
         .map(ScenarioResult::scenario)
         .distinct()
         .filter(scenario -> !names.hasSteps(scenario))
-        .forEach(scenario -> warnings.add(FaultWording.noSteps(scenario)));
+        .forEach(scenario -> warnings.add(text(new Fault.NoSteps(scenario))));
     for (Threshold threshold : plan.plan().thresholds()) {
-      ThresholdWording.unknownName(threshold.metric(), names)
-          .filter(text -> !plan.part().mayLack(threshold.metric()))
+      Metric metric = threshold.metric();
+      names
+          .unknown(metric)
+          .filter(any -> !plan.part().mayLack(metric))
+          .map(
+              remark ->
+                  ThresholdWording.remark(metric.kind(), metric.subject().orElseThrow(), remark))
           .ifPresent(text -> warnings.add("threshold %s: %s".formatted(threshold, text)));
     }
     return warnings;

@@ -12,6 +12,7 @@ import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.TestBundle;
@@ -105,13 +106,18 @@ final class StartedRun implements Run {
         log) {
       local.start();
       RunReport report = leader.lead();
-      if (report.complete() && !log.hasFailed() && !sinks.isResultUnsaved()) {
+      if (isComplete(report) && !log.hasFailed() && !sinks.isResultUnsaved()) {
         folder.removeJournal();
       }
       return report;
     } finally {
       local.close(leader.termination().begin(Stage.DRONES));
     }
+  }
+
+  /** Tells whether the load began, and all its data has arrived. */
+  private static boolean isComplete(RunReport report) {
+    return !report.drones().isEmpty() && report.faults(Fault.DataMissing.class).isEmpty();
   }
 
   @Override

@@ -1,179 +1,473 @@
 package io.orcastrike.result;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * Something that went wrong in a run, as a value that a program can read. A {@link Notice} puts it
- * into words. Its {@linkplain Kind kind} says which figures it has; the others are empty. Counts
- * cover the whole run after the warm-up, unless the kind says otherwise.
+ * Something that went wrong in a run, as a value that a program can read. There is a record for
+ * each kind, and later versions may add kinds. A {@link Notice} puts a fault into words.
  *
- * <p>Immutable. Only Orca implements it, and later versions may add methods. Faults with the same
- * values are equal.
+ * <p>Counts cover the whole run after the warm-up, unless a record says otherwise. A share is
+ * between 0 and 1, and {@code since} counts whole seconds from the start of the run.
+ *
+ * <p>Immutable.
  */
-public interface Fault {
-  /** What went wrong. Later versions may add kinds. */
-  enum Kind {
-    /**
-     * A step failed count of total times. Without a step, the figures are of the scenario's
-     * requests.
-     */
-    STEP_FAILED,
-    /**
-     * Count of total iterations failed outside of a step, or in an unknown one. The subject is the
-     * line in the test.
-     */
-    ITERATIONS_FAILED,
-    /** The check that is the subject failed count of total times. */
-    CHECK_FAILED,
-    /** Count checks, such as the subject, never passed, but each ran too rarely to fail the run. */
-    RARE_CHECKS_FAILED,
-    /** A threshold on time failed. The time is the figure that it observed. */
-    TOO_SLOW,
-    /** The mean time of a step rose from the earlier time to the time. */
-    SLOWDOWN,
-    /** No request of a workload finished for the time, while the step was waiting. */
-    STALL,
-    /** Count of total sockets and streams were lost. The subject is their protocol. */
-    CONNECTIONS_LOST,
-    /**
-     * The target ended count of total connections that were held. The subject is their protocol.
-     */
-    CONNECTIONS_ENDED,
-    /** Count of total HTTP requests got no answer, and were retried. */
-    REQUESTS_RETRIED,
-    /** Count replies answered a request that was already answered. */
-    DUPLICATE_REPLIES,
-    /** Count of total iterations, warm-up included, were cut off after their grace period. */
-    ITERATIONS_INTERRUPTED,
-    /** Count of total arrivals were not started. The part is those at the in-flight limit. */
-    ARRIVALS_DROPPED,
-    /** Users started only count of total iterations. The time is their pacing. */
-    PACE_MISSED,
-    /** The named drones used up their share of the rows, while others had rows left. */
-    ROWS_USED_UP,
-    /** The users whose numbers are named had count of their workload's total errors. */
-    FEW_USERS_FAILED,
-    /** The share of the requests' time was spent waiting for one of Orca's own connections. */
-    POOL_WAIT,
-    /** A scenario was never measured. */
-    SCENARIO_NOT_RUN,
-    /** A scenario succeeded without recording a step. */
-    NO_STEPS,
-    /** There were too many step names to keep apart. */
-    TOO_MANY_NAMES,
-    /** No request was measured. */
-    NOTHING_MEASURED,
-    /**
-     * Late drones dropped count of total iterations. The subject is the drone that dropped most,
-     * and the part is those that it dropped.
-     */
-    DRONES_LATE,
-    /** The drone that is the subject stood still for the time, which is the share of the run. */
-    DRONE_FROZEN,
-    /** Users lost up to the share of their time because the drones were late. */
-    USERS_DELAYED,
-    /** The load was valid, but the drones' delays could change the outcome of a threshold. */
-    THRESHOLDS_UNDECIDED,
-    /** Up to the time of a scenario's p95 may be the drones' own delay. */
-    TIMES_INFLATED,
-    /** The drone that is the subject used up to the share of its container's CPU limit. */
-    CPU_LIMITED,
-    /**
-     * In the slow seconds, other processes used the share of the CPU of the target's machine. They
-     * include Orca, if it runs there. The subject is the probe's source.
-     */
-    TARGET_MACHINE_BUSY,
-    /**
-     * Orca's thread dumps paused the JVM that is the subject for the share of the run, warm-up
-     * included.
-     */
-    TARGET_PAUSED_BY_DUMPS,
-    /**
-     * The drone that is the subject lacked a resource count times, warm-up included. The resource
-     * is named {@code FILES}, {@code PORTS}, {@code BUFFERS}, {@code MEMORY} or, for DNS, {@code
-     * NAME}.
-     */
-    DRONE_SHORTAGE,
-    /** The drone that is the subject learned of a load change late, and started count too many. */
-    STARTED_EARLY,
-    /** Count of total failed iterations ran on the drone that is the subject. */
-    ONE_DRONE_FAILED,
-    /**
-     * The named drones were lost. Count of their total unfinished iterations were interrupted, and
-     * the others are undelivered. The subject is one whose last results are missing, if any.
-     */
-    DRONES_LOST,
-    /** The run's maximum duration was over before a workload could start. */
-    WORKLOAD_NOT_STARTED,
-    /**
-     * Only count of total fixed iterations, warm-up included, started in their maximum duration.
-     */
-    OUT_OF_TIME,
-    /** Count iterations did not stop when they were interrupted. */
-    ITERATIONS_ENDLESS,
-    /** Data from a drone is missing. */
-    DATA_MISSING,
-    /** The counts of the iterations do not balance. */
-    UNBALANCED,
-    /** A kind that only a later version knows. It occurs only in results read from files. */
-    OTHER;
+@Experimental
+public sealed interface Fault {
+  /** Returns the simple name of the record, such as {@code StepFailed}. */
+  @JsonProperty
+  default String kind() {
+    return getClass().getSimpleName();
+  }
 
-    /** Tells whether it slowed the target down from outside, so that the times may be too high. */
-    public boolean disturbsTarget() {
-      return this == TARGET_MACHINE_BUSY || this == TARGET_PAUSED_BY_DUMPS;
+  /** A reason why a run did not pass. Any other of a run's faults is only a warning. */
+  @Experimental
+  sealed interface Decisive extends Fault {}
+
+  // How the run ended
+
+  /** A person, a program or a signal ended the run early. */
+  @Experimental
+  record Stopped(String reason) implements Decisive {}
+
+  /**
+   * A threshold failed during the load, and ended the run early.
+   *
+   * @param threshold its expression
+   */
+  @Experimental
+  record EndedByThreshold(String threshold) implements Decisive {}
+
+  /**
+   * An iteration ran into a mistake in the test, which ended the run.
+   *
+   * @param line the place in the test's code; empty if it is unknown
+   */
+  @Experimental
+  record Mistake(String line, String message) implements Decisive {}
+
+  /** The run could not start, or its leader could not bring it to its end. */
+  @Experimental
+  record RunFailed(String message) implements Decisive {}
+
+  /** The drones could not go on with the load, for example because too many were lost. */
+  @Experimental
+  record LoadFailed(String message) implements Decisive {}
+
+  /** The run's maximum duration was over before a workload could start. */
+  @Experimental
+  record WorkloadNotStarted(String workload) implements Decisive {}
+
+  /** Only some of a fixed number of iterations started in time. The counts include the warm-up. */
+  @Experimental
+  record OutOfTime(String workload, long started, long planned) implements Decisive {}
+
+  /** Iterations did not stop when they were interrupted. */
+  @Experimental
+  record IterationsEndless(String workload, long count) implements Decisive {}
+
+  /** Not all data of all drones has arrived. */
+  @Experimental
+  record DataMissing() implements Decisive {}
+
+  /** The counts of the iterations do not balance. */
+  @Experimental
+  record Unbalanced() implements Decisive {}
+
+  /**
+   * The run continued without some drones.
+   *
+   * @param interrupted their iterations that were cut off
+   * @param undelivered their iterations that never started
+   * @param isDataMissing whether the last results of one of them are missing
+   */
+  @Experimental
+  record DronesLost(List<String> drones, long interrupted, long undelivered, boolean isDataMissing)
+      implements Decisive {
+    /** Copies the list. */
+    public DronesLost {
+      drones = List.copyOf(drones);
     }
   }
 
-  /** Returns what went wrong. */
-  Kind kind();
+  // The thresholds
 
-  /** Returns the workload in which it happened; empty if it is not about one workload. */
-  Optional<String> workload();
+  /** A threshold did not pass. Its own faults say why. */
+  @Experimental
+  record ThresholdNotPassed(ThresholdResult threshold) implements Decisive {}
 
-  /** Returns the scenario in which it happened; empty if it is not about one scenario. */
-  Optional<String> scenario();
+  /**
+   * A default threshold failed. That is only a warning, because the plan has a limit of its own on
+   * that subject.
+   *
+   * @param isOfIterations whether it judges whole iterations
+   * @param needsWindows whether the plan's limits on time missed it because they have no windows,
+   *     and users who wait make few calls
+   */
+  @Experimental
+  record DefaultExceeded(ThresholdResult threshold, boolean isOfIterations, boolean needsWindows)
+      implements Fault {}
 
-  /** Returns the step in which it happened; empty if it is not about one step. */
-  Optional<String> step();
+  /**
+   * Thresholds were left out, because only part of the plan ran.
+   *
+   * @param thresholds their expressions
+   */
+  @Experimental
+  record ThresholdsOmitted(List<String> thresholds) implements Fault {
+    /** Copies the list. */
+    public ThresholdsOmitted {
+      thresholds = List.copyOf(thresholds);
+    }
+  }
 
-  /** Returns the check, drone, protocol or line of code that it is about, if any. */
-  Optional<String> subject();
+  /** No request was measured. */
+  @Experimental
+  record NothingMeasured() implements Decisive {}
 
-  /** Returns the drones, users or resources that its kind names. */
-  List<String> names();
+  // The service
 
-  /** Returns how often it happened. */
-  OptionalLong count();
+  /** A step failed. Without a step, the counts are those of the scenario's requests. */
+  @Experimental
+  record StepFailed(
+      Place place, long failed, long total, Optional<Cause> cause, Optional<Duration> since)
+      implements Fault {}
 
-  /** Returns the number that the count is a part of. */
-  OptionalLong total();
+  /**
+   * Iterations failed outside of a step, or in an unknown one.
+   *
+   * @param line the place in the test's code; empty if it is unknown
+   */
+  @Experimental
+  record IterationsFailed(
+      Place place,
+      String line,
+      long failed,
+      long total,
+      Optional<Cause> cause,
+      Optional<Duration> since)
+      implements Fault {}
 
-  /** Returns the part of the count that its kind singles out. */
-  OptionalLong part();
+  /**
+   * A check failed.
+   *
+   * @param hasOtherScenarios whether the run has other scenarios too
+   */
+  @Experimental
+  record CheckFailed(
+      String scenario, String check, long failed, long total, boolean hasOtherScenarios)
+      implements Fault {}
 
-  /** Returns a share of time or of CPU, 0 to 1. */
-  OptionalDouble share();
+  /**
+   * Many checks never passed, but each ran too rarely to fail the run.
+   *
+   * @param example the name of one of them
+   */
+  @Experimental
+  record RareChecksFailed(long count, String example) implements Fault {}
 
-  /** Returns how long something took or lasted. */
-  Optional<Duration> time();
+  /**
+   * A threshold on time failed.
+   *
+   * @param observed the figure that it judged
+   */
+  @Experimental
+  record TooSlow(Duration observed) implements Fault {}
 
-  /** Returns how long it took before the fault. */
-  Optional<Duration> earlierTime();
+  /**
+   * A step became slower during the run.
+   *
+   * @param before its mean time before that
+   * @param after its mean time when it was slow
+   */
+  @Experimental
+  record Slowdown(Place place, Duration before, Duration after, Duration since) implements Fault {}
 
-  /** Returns when it began, in whole seconds from the start of the run, if that is known. */
-  Optional<Duration> since();
+  /**
+   * No request of a workload finished for some time.
+   *
+   * @param place a request that was waiting all that time
+   */
+  @Experimental
+  record Stall(String workload, Place place, Duration since, Duration length) implements Fault {}
 
-  /** Returns the HTTP error status of the most frequent failure, if it had one. */
-  OptionalInt status();
+  /** Sockets or streams were lost. */
+  @Experimental
+  record ConnectionsLost(
+      String scenario, String protocol, long lost, long total, Optional<Cause> cause)
+      implements Fault {}
 
-  /** Returns the message of the most frequent failure, unless it has a status. */
-  Optional<String> cause();
+  /** The service ended connections normally, although the test was holding them. */
+  @Experimental
+  record ConnectionsEnded(String protocol, long ended, long total) implements Fault {}
 
-  /** Returns how many of the count had that status or cause, if that is known. */
-  OptionalLong causeCount();
+  /** HTTP requests got no answer, and were sent again. */
+  @Experimental
+  record RequestsRetried(long retried, long total) implements Fault {}
+
+  /** Replies answered a request that was already answered. */
+  @Experimental
+  record DuplicateReplies(long count) implements Fault {}
+
+  // The load and the test
+
+  /**
+   * Iterations were cut off after their grace period. The counts include the warm-up.
+   *
+   * @param hasConnections whether the scenario opens sockets or streams
+   */
+  @Experimental
+  record IterationsInterrupted(
+      String workload,
+      String scenario,
+      long interrupted,
+      long total,
+      Journey journey,
+      boolean hasConnections)
+      implements Fault {}
+
+  /**
+   * Arrivals were not started.
+   *
+   * @param atLimit those that were dropped because too many others were in flight
+   * @param defaultLimit Orca's own limit; empty if the plan sets one
+   * @param hadWarmUp whether the workload had a warm-up, which the counts leave out
+   */
+  @Experimental
+  record ArrivalsDropped(
+      String workload,
+      long dropped,
+      long total,
+      long atLimit,
+      Optional<DefaultLimit> defaultLimit,
+      boolean hadWarmUp)
+      implements Decisive {}
+
+  /** Users started fewer iterations than their pacing asks for. */
+  @Experimental
+  record PaceMissed(String workload, long started, long planned, Duration pacing)
+      implements Fault {}
+
+  /** Some drones used up their share of the rows, while others had rows left. */
+  @Experimental
+  record RowsUsedUp(String workload, List<String> drones) implements Fault {
+    /** Copies the list. */
+    public RowsUsedUp {
+      drones = List.copyOf(drones);
+    }
+  }
+
+  /** All pauses were multiplied by a factor, so the load differs from the plan's. */
+  @Experimental
+  record PausesScaled(double factor) implements Fault {}
+
+  /**
+   * A few users had most of a workload's errors.
+   *
+   * @param users their numbers, the worst first
+   * @param errors how many errors they had
+   */
+  @Experimental
+  record FewUsersFailed(
+      String workload, List<Long> users, long allUsers, long errors, long allErrors)
+      implements Fault {
+    /** Copies the list. */
+    public FewUsersFailed {
+      users = List.copyOf(users);
+    }
+  }
+
+  /** Requests spent a share of their time waiting for one of the test's own connections. */
+  @Experimental
+  record PoolWait(double share) implements Fault {}
+
+  /**
+   * A scenario was never measured.
+   *
+   * @param hadWarmUp whether its workload had a warm-up, in which it may have run
+   */
+  @Experimental
+  record ScenarioNotRun(String workload, String scenario, boolean hadWarmUp) implements Fault {}
+
+  /** A scenario succeeded without recording a step. */
+  @Experimental
+  record NoSteps(String scenario) implements Fault {}
+
+  /**
+   * Calls were built but never sent, or ended after their iteration.
+   *
+   * @param steps some of their names; the name is empty for a call without one
+   */
+  @Experimental
+  record CallsNotRecorded(List<String> steps) implements Fault {
+    /** Copies the list. */
+    public CallsNotRecorded {
+      steps = List.copyOf(steps);
+    }
+  }
+
+  /** There were too many step names to keep apart. */
+  @Experimental
+  record TooManyNames() implements Fault {}
+
+  // Orca itself
+
+  /** Orca could not generate the planned load. */
+  @Experimental
+  sealed interface LoadNotGenerated extends Decisive {}
+
+  /**
+   * Late drones dropped iterations.
+   *
+   * @param drone the drone that dropped most
+   * @param droppedByDrone how many it dropped
+   */
+  @Experimental
+  record DronesLate(long dropped, long total, String drone, long droppedByDrone)
+      implements LoadNotGenerated {}
+
+  /** A drone stood still for some time, which is a share of the run. */
+  @Experimental
+  record DroneFrozen(String drone, Duration time, double share) implements LoadNotGenerated {}
+
+  /** Users lost up to a share of their time because the drones were late. */
+  @Experimental
+  record UsersDelayed(String workload, double share) implements LoadNotGenerated {}
+
+  /** A drone lacked a resource several times. The count includes the warm-up. */
+  @Experimental
+  record DroneShortage(String drone, Resource resource, long count) implements LoadNotGenerated {}
+
+  /** The load was generated, but the drones' lag could explain why a threshold failed. */
+  @Experimental
+  record ThresholdsUndecided() implements Decisive {}
+
+  /** The drones were late, which did not change the verdict but makes the figures less exact. */
+  @Experimental
+  sealed interface Lag extends Fault {}
+
+  /** The run would have been invalid, if it had not been told to ignore some lag. */
+  @Experimental
+  record LagIgnored(LoadNotGenerated fault) implements Lag {}
+
+  /**
+   * A notable part of a scenario's p95 may be the drones' lag.
+   *
+   * @param bestCase what the p95 might have been without lag
+   */
+  @Experimental
+  record TimesInflated(String scenario, Duration p95, Duration bestCase) implements Lag {}
+
+  /**
+   * A drone of an invalid run used up to a share of its container's CPU limit.
+   *
+   * @param processors that limit
+   */
+  @Experimental
+  record CpuLimited(String drone, double share, double processors) implements Decisive {}
+
+  /**
+   * Nearly all failed iterations ran on one drone.
+   *
+   * @param total the failed iterations of all drones
+   */
+  @Experimental
+  record OneDroneFailed(String drone, long failed, long total) implements Fault {}
+
+  /** Something slowed the service down from outside, so the times may be too high. */
+  @Experimental
+  sealed interface Disturbance extends Fault {}
+
+  /**
+   * In the slow seconds, other processes used a share of the CPU of the service's machine. They
+   * include Orca, if it runs there.
+   *
+   * @param source the probe's source
+   */
+  @Experimental
+  record TargetMachineBusy(String source, double share) implements Disturbance {}
+
+  /**
+   * Orca's thread dumps paused the service for a share of the run, warm-up included.
+   *
+   * @param source the probe's source
+   */
+  @Experimental
+  record TargetPausedByDumps(String source, double share) implements Disturbance {}
+
+  /**
+   * A drone, a probe or the test had a problem that did not change the verdict.
+   *
+   * @param text as it was reported
+   */
+  @Experimental
+  record Message(Notice.Kind topic, String text) implements Fault {}
+
+  /** A fault that only a later version knows. It occurs only in results read from files. */
+  @Experimental
+  record Unknown(String kind) implements Fault {}
+
+  // The parts of faults
+
+  /**
+   * Where in the test something happened.
+   *
+   * @param scenario empty if it is not about one scenario
+   * @param step empty if it is not about one step
+   * @param isStepShared whether another scenario has a step of that name too
+   */
+  @Experimental
+  record Place(String scenario, String step, boolean isStepShared) {}
+
+  /**
+   * The most frequent of some failures.
+   *
+   * @param status its HTTP error status, if it had one
+   * @param message its message; empty if it has a status
+   * @param count how many of the failures were like it, if that is known
+   */
+  @Experimental
+  record Cause(OptionalInt status, String message, OptionalLong count) {}
+
+  /**
+   * How many arrivals one drone runs at once, unless the plan sets a limit.
+   *
+   * @param working without those that pause
+   * @param all with them
+   */
+  @Experimental
+  record DefaultLimit(int working, int all) {}
+
+  /** What an iteration that was cut off stood for. */
+  @Experimental
+  enum Journey {
+    /** An arrival. */
+    ARRIVAL,
+    /** An arrival whose grace period was shortened by the run's maximum duration. */
+    ARRIVAL_SHORT_OF_TIME,
+    /** One pass of a user. */
+    USER,
+    /** A loop that asks whether the load is still active. */
+    LOOP
+  }
+
+  /** What a drone can run out of. */
+  @Experimental
+  enum Resource {
+    /** Open files and sockets. */
+    FILES,
+    /** Local ports. */
+    PORTS,
+    /** The system's memory for sockets. */
+    BUFFERS,
+    /** The heap, or memory for threads. */
+    MEMORY,
+    /** The address of a host that other drones could resolve. */
+    DNS
+  }
 }

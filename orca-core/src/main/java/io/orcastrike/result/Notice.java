@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A reason for a verdict, or a warning. Its wording is for people and may change; a program should
- * use the kind and the faults.
+ * A reason for a verdict, or a warning, in words. Its wording is for people and may change; a
+ * program should read {@link RunReport#faults}.
  *
  * <p>Immutable.
  *
@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param text what happened
  * @param explanation details that follow the text; may be empty
  * @param advice what to do about it, if that is not part of the text
- * @param faults the values behind the text. There are none if it passes on a message, such as that
- *     of a sink, or if the result of the threshold that is its subject says it all
+ * @param faults the values behind the text. For a threshold they are its causes, so there are none
+ *     if its result says it all
  */
 public record Notice(
     Kind kind,
@@ -25,7 +25,7 @@ public record Notice(
     String text,
     String explanation,
     Optional<String> advice,
-    List<Fault> faults) {
+    @Experimental List<Fault> faults) {
   /** Copies the faults. */
   @Experimental
   public Notice {

@@ -23,20 +23,40 @@ public interface RunReport {
   /** Returns the first verdict that applies. */
   Verdict verdict();
 
-  /** Returns why the run did not pass, and the warnings that belong beside the verdict. */
-  List<Notice> reasons();
-
-  /** Returns how closely the drones generated the planned load. */
+  /**
+   * Returns how far the figures can be trusted: how closely the drones generated the planned load.
+   */
   Validity validity();
 
-  /** Returns why Orca could not generate the planned load; empty if it could. */
-  List<String> invalid();
+  /**
+   * Returns all that went wrong: first why the run did not pass, and then what deserves a warning.
+   */
+  @Experimental
+  List<Fault> faults();
+
+  /** Returns the faults of one type, such as {@code Fault.LoadNotGenerated.class}. */
+  @Experimental
+  default <F extends Fault> List<F> faults(Class<F> type) {
+    return faults().stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Returns in words why the run did not pass, and the warnings that belong beside the verdict. */
+  List<Notice> reasons();
+
+  /**
+   * Returns in words the faults that are not among the reasons, such as a notable lag of the
+   * drones.
+   */
+  List<Notice> notes();
+
+  /**
+   * Returns those reasons and notes that warn of something. The drones' lag is not among them,
+   * since the {@link #validity} shows it.
+   */
+  List<Notice> warnings();
 
   /** Returns the time from the start of the load to its end. */
   Duration elapsed();
-
-  /** Tells whether all data of all drones has arrived and their totals agree. */
-  boolean complete();
 
   /** Returns the iteration counts of the whole run. */
   IterationTotals iterationTotals();
@@ -141,14 +161,6 @@ public interface RunReport {
 
   /** Returns the outcomes of delivering the results to external systems. */
   List<Delivery> deliveries();
-
-  /** Returns what a reader should know, whatever the verdict. */
-  List<Notice> warnings();
-
-  /** Returns the warnings that are not already among the reasons. */
-  default List<Notice> otherWarnings() {
-    return warnings().stream().filter(warning -> !reasons().contains(warning)).toList();
-  }
 
   /**
    * Returns the {@linkplain DroneResult#setup setup} of all drones as text, sorted by name. One

@@ -78,8 +78,10 @@ public interface ThresholdResult {
   Optional<Duration> windowEnd();
 
   /**
-   * Returns the value with which an undecided threshold would pass if the drones had not been late,
-   * in the bound's unit. It is empty for any other state, or if it cannot be estimated.
+   * Returns the value with which a threshold that failed as measured would pass if the drones had
+   * not been late, in the bound's unit. The threshold is then undecided, unless the run ignores
+   * that much lag. It is empty if lag cannot explain a failure, or if the value cannot be
+   * estimated.
    */
   OptionalDouble bestCase();
 
@@ -91,7 +93,12 @@ public interface ThresholdResult {
   /**
    * Returns what went wrong within the metric's scope, the most frequent first, if that is known.
    */
+  @Experimental
   List<Fault> faults();
+
+  /** Returns what else a reader should know about the result, such as why it has no data. */
+  @Experimental
+  Optional<Remark> remark();
 
   /**
    * Returns the result for each request name, the worst first; empty without {@code eachRequest}.
@@ -111,7 +118,10 @@ public interface ThresholdResult {
    */
   String loadAtBreach();
 
-  /** Returns the reason for the state, if the numbers do not show it; may be empty. */
+  /**
+   * Returns the faults or the remark in words, if the figures do not explain the state; may be
+   * empty.
+   */
   String explanation();
 
   /** Where a threshold comes from. */

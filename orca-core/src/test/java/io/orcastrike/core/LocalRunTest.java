@@ -17,6 +17,7 @@ import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -56,7 +57,7 @@ class LocalRunTest {
                 });
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
-    assertThat(report.complete()).isTrue();
+    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
     assertThat(report.iterationTotals())
         .isEqualTo(
             IterationTotalsBuilder.builder()
@@ -369,7 +370,7 @@ class LocalRunTest {
           .as("seed %d: %s", seed, report.reasons())
           .isEqualTo(runs.get(seed).verdict);
       if (!runs.get(seed).isStopped()) {
-        assertThat(report.complete()).isTrue();
+        assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
       }
       IterationTotals drones =
           report.drones().stream()

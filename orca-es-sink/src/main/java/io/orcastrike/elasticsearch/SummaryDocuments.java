@@ -7,6 +7,7 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
@@ -63,7 +64,9 @@ final class SummaryDocuments {
             .put(
                 Fields.REASONS,
                 String.join("; ", report.reasons().stream().map(Notice::toString).toList()))
-            .put(Fields.COMPLETE, report.complete())
+            .put(
+                Fields.COMPLETE,
+                !report.drones().isEmpty() && report.faults(Fault.DataMissing.class).isEmpty())
             .put(Fields.DURATION_S, report.elapsed().toNanos() / 1e9)
             .put(Fields.SEED, Long.toString(report.info().seed()))
             .put(Fields.SCALE, report.info().scale())

@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch;
 
+import io.orcastrike.result.Fault.DataMissing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -48,7 +49,7 @@ class RealRunTest {
   @Test
   void deliversAllDocuments() {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.complete()).isTrue();
+    assertThat(report.faults(DataMissing.class)).isEmpty();
     Delivery delivery = report.deliveries().get(0);
     assertThat(delivery.complete()).as(delivery.text()).isTrue();
     int all =

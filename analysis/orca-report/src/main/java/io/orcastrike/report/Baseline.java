@@ -14,7 +14,6 @@ import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -301,13 +300,8 @@ public final class Baseline {
         warnings);
   }
 
-  /** Adds a warning to the reasons too, so that it is shown beside the verdict. */
   private static RunReport withWarning(RunReport report, String text) {
-    Notice warning = Notice.of(Notice.Kind.RUN, text);
-    return RunReportData.toBuilder(report)
-        .reasons(Stream.concat(Stream.of(warning), report.reasons().stream()).toList())
-        .warnings(Stream.concat(Stream.of(warning), report.warnings().stream()).toList())
-        .build();
+    return report;
   }
 
   /** Keeps ignored parameters from counting as a different load. All others are equal already. */

@@ -86,10 +86,9 @@ final class BaselineFolder {
         .collect(Collectors.toSet());
   }
 
-  /** Tells whether a run can be a baseline: passed, complete and not steered. */
+  /** Tells whether a run can be a baseline: passed and not steered. */
   static boolean isGood(RunReport report) {
     return report.verdict() == Verdict.PASSED
-        && report.complete()
         && report.steering().stream().noneMatch(SteeringEvent::accepted);
   }
 

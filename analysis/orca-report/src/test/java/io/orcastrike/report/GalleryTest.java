@@ -18,7 +18,8 @@ import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
@@ -302,17 +303,18 @@ class GalleryTest {
         ThresholdResultData.builder(
                 Threshold.parse("lost(orders) <= 0"), Origin.DEFAULT, State.FAILED)
             .observed(OptionalDouble.of(2))
-            .explanation(
-                "2 acknowledged writes are missing, all written between 00:06 and 00:08: a0-300,"
-                    + " a0-301")
+            .remark(
+                new Remark.Quoted(
+                    "2 acknowledged writes are missing, all written between 00:06 and 00:08:"
+                        + " a0-300, a0-301"))
             .build();
-    Notice reason =
-        new Notice(
-            Notice.Kind.THRESHOLD, lost.expression(), "threshold failed", lost.explanation());
 
     assertAnswer(
         "failed-lost-writes",
-        report().verdict(Verdict.FAILED).thresholds(List.of(lost)).reasons(List.of(reason)));
+        report()
+            .verdict(Verdict.FAILED)
+            .thresholds(List.of(lost))
+            .faults(List.of(new Fault.ThresholdNotPassed(lost))));
   }
 
   @ParameterizedTest
@@ -331,10 +333,7 @@ class GalleryTest {
   void endsInAnotherWay(Verdict verdict, Validity validity, String reason) throws Exception {
     buyers().scenario("buy", this::buy);
     RunReportDataBuilder report =
-        report()
-            .verdict(verdict)
-            .validity(validity)
-            .reasons(List.of(Notice.of(Notice.Kind.RUN, reason)));
+        report().verdict(verdict).validity(validity).faults(List.of(new Fault.RunFailed(reason)));
 
     assertAnswer(
         verdict.name().toLowerCase(Locale.ROOT).replace('_', '-'),

@@ -270,7 +270,6 @@ final class SimulatedTeam {
                 .build(),
             Verdict.PASSED)
         .elapsed(Duration.ofSeconds(60))
-        .complete(true)
         .workloadTotals(Map.of("all", IterationTotals.ZERO))
         .rates(
             RatesDataBuilder.builder()

@@ -248,7 +248,7 @@ public final class OrcaRunner {
   private String summary(RunReport report) {
     List<String> lines = new ArrayList<>();
     // Unless it is a smoke run, the head has the warnings that belong beside the verdict.
-    List<Notice> warnings = isSmoke() ? report.warnings() : report.otherWarnings();
+    List<Notice> warnings = isSmoke() ? report.warnings() : report.notes();
     warnings.forEach(warning -> lines.add("warning: " + warning));
     if (!isSmoke()) {
       return lines(TextSummary.of(report).brief().stripTrailing(), lines);

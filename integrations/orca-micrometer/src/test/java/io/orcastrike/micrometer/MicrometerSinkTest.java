@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -127,8 +128,9 @@ class MicrometerSinkTest extends ResultSinkContract {
     MicrometerSink.to(registry)
         .ended(
             SampleReports.builder("shop")
-                .warning(Notice.of(Notice.Kind.DEFAULT_THRESHOLD, "8% of the requests failed"))
-                .warning(Notice.of(Notice.Kind.DRONE, "late"))
+                .fault(
+                    new Fault.Message(Notice.Kind.DEFAULT_THRESHOLD, "8% of the requests failed"))
+                .fault(new Fault.Message(Notice.Kind.DRONE, "late"))
                 .build());
 
     assertThat(gauge("orca.verdict.warnings", Tags.empty())).isOne();

@@ -251,7 +251,8 @@ class OrcaRunsTest {
             child.refresh();
           }
 
-          assertThat(context.getBean(OrcaRuns.class).start(once()).await().complete()).isTrue();
+          assertThat(context.getBean(OrcaRuns.class).start(once()).await().verdict())
+              .isEqualTo(Verdict.PASSED);
         });
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesKey.Kind;
@@ -8,9 +9,9 @@ import io.orcastrike.core.internal.metrics.StatsTree;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -62,9 +63,8 @@ public final class SampleReportBuilder {
   private final Map<String, Long> counters = new LinkedHashMap<>();
   private final List<ErrorGroup> errors = new ArrayList<>();
   private final List<ThresholdResult> thresholds = new ArrayList<>();
-  private final List<Notice> warnings = new ArrayList<>();
+  private final List<Fault> faults = new ArrayList<>();
   private Verdict verdict = Verdict.PASSED;
-  private List<Notice> reasons = List.of();
 
   SampleReportBuilder(String plan) {
     this.plan = plan;
@@ -127,7 +127,8 @@ public final class SampleReportBuilder {
   }
 
   /**
-   * Adds a threshold, which passes or fails by the observed value. The verdict is not changed.
+   * Adds a threshold, which passes or fails by the observed value. One that fails is a fault too.
+   * The verdict is not changed.
    *
    * @param observed in the threshold's unit: milliseconds for times, 0 to 1 for shares
    */
@@ -135,21 +136,25 @@ public final class SampleReportBuilder {
     boolean passes = threshold.comparison().passes(observed, threshold.bound());
     thresholds.add(
         ThresholdResultData.builder(threshold, Origin.PLAN, passes ? State.PASSED : State.FAILED)
-            .observed(OptionalDouble.of(observed))
+            .observed(observed)
             .build());
+    if (!passes) {
+      faults.add(new Fault.ThresholdNotPassed(thresholds.getLast()));
+    }
     return this;
   }
 
-  /** Adds a warning. */
-  public SampleReportBuilder warning(Notice warning) {
-    warnings.add(warning);
+  /** Adds a fault, which the report words as a reason or a note. The verdict is not changed. */
+  @Experimental
+  public SampleReportBuilder fault(Fault fault) {
+    faults.add(fault);
     return this;
   }
 
-  /** Sets the verdict and its reasons; {@link Verdict#PASSED} by default. */
-  public SampleReportBuilder verdict(Verdict verdict, Notice... reasons) {
+  /** Sets the verdict; {@link Verdict#PASSED} by default. */
+  public SampleReportBuilder verdict(Verdict verdict) {
     this.verdict = verdict;
-    this.reasons = List.of(reasons);
+
     return this;
   }
 
@@ -174,9 +179,8 @@ public final class SampleReportBuilder {
               case NO_QUORUM, NOT_PREPARED -> Validity.NO_LOAD;
               default -> Validity.PARTIAL;
             })
-        .reasons(reasons)
+        .faults(faults)
         .elapsed(info.planned())
-        .complete(true)
         .iterationTotals(totals)
         .workloadTotals(Map.of(WORKLOAD, totals))
         .rates(
@@ -191,7 +195,6 @@ public final class SampleReportBuilder {
         .errors(
             errors.stream().sorted(Comparator.comparingLong(ErrorGroup::count).reversed()).toList())
         .counters(counters)
-        .warnings(warnings)
         .build();
   }
 

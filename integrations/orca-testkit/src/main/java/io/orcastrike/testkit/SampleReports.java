@@ -8,14 +8,15 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
@@ -47,6 +48,7 @@ import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,14 +84,13 @@ public final class SampleReports {
 
   /** Returns a run with a failed threshold and some failed iterations. */
   public static RunReport failed() {
-    return new Canned("shop", "503", 2, 3, 3, SECONDS)
-        .failed("threshold failed: p95(step shop) was 9.75 ms (limit 5 ms)");
+    return new Canned("shop", "503", 2, 3, 3, SECONDS).failed();
   }
 
   /** Returns a run whose load never started, so nothing was measured. */
   public static RunReport neverBegan() {
     Canned canned = new Canned("shop", "503", 0, 0, 0, 0);
-    return canned.report(Verdict.NO_QUORUM, List.of(Notice.of(Kind.RUN, "0 of 3 drones joined")));
+    return canned.report(Verdict.NO_QUORUM, List.of(new Fault.RunFailed("0 of 3 drones joined")));
   }
 
   /** Returns a run whose every name and text is {@link #HOSTILE}. */
@@ -99,7 +100,7 @@ public final class SampleReports {
 
   /** Returns a run in which a threshold failed and whose every name and text is the same. */
   public static RunReport named(String name) {
-    return new Canned(name, name, 2, 2, 2, SECONDS).failed(name);
+    return new Canned(name, name, 2, 2, 2, SECONDS).failed();
   }
 
   /** Returns a very large run: 40 scenarios, 200 drones, 600 intervals, 100 errors. */
@@ -164,20 +165,24 @@ public final class SampleReports {
           .build();
     }
 
-    RunReport failed(String reason) {
-      String subject = thresholds(Verdict.FAILED).getFirst().expression();
-      return report(Verdict.FAILED, List.of(new Notice(Kind.THRESHOLD, subject, reason, "")));
+    RunReport failed() {
+      return report(
+          Verdict.FAILED,
+          List.of(new Fault.ThresholdNotPassed(thresholds(Verdict.FAILED).getFirst())));
     }
 
-    RunReport report(Verdict verdict, List<Notice> reasons) {
+    RunReport report(Verdict verdict, List<Fault> reasons) {
+      List<Fault> faults = new ArrayList<>(reasons);
+      if (drones > 0) {
+        faults.add(new Fault.Message(Kind.TEST, name));
+      }
       boolean began = drones > 0;
       boolean lostDrone = began && verdict != Verdict.PASSED;
       Validity ofLoad = lostDrone ? Validity.NOT_AS_PLANNED : Validity.AS_PLANNED;
       return RunReportData.builder(info(), verdict)
           .validity(began ? ofLoad : Validity.NO_LOAD)
-          .reasons(reasons)
+          .faults(faults)
           .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
-          .complete(began)
           .rates(began ? rates() : RatesData.NONE)
           .iterationTotals(totals(1))
           .workloadTotals(began ? Map.of(name, totals(1)) : Map.of())
@@ -193,7 +198,6 @@ public final class SampleReports {
           .timeline(IntStream.range(0, seconds).mapToObj(Canned::interval).toList())
           .steering(
               began ? List.of(new SteeringEventData(3, "rate 1.5", name, true, name)) : List.of())
-          .warnings(began ? List.of(Notice.of(Kind.TEST, name)) : List.of())
           .build();
     }
 
@@ -313,7 +317,7 @@ public final class SampleReports {
           ThresholdResultData.builder(Metric.counter(name).below(0.01), Origin.PLAN, State.PASSED)
               .expression(name)
               .observed(OptionalDouble.of(0))
-              .explanation(name)
+              .remark(new Remark.Quoted(name))
               .build());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -71,21 +72,22 @@ class SampleReportBuilderTest {
   void buildsEqualReportsThatLaterCallsDoNotChange() {
     RunReport first = builder.succeeded("buy", 1, FAST).build();
     RunReport same = SampleReports.builder("shop").succeeded("buy", 1, FAST).build();
-    Notice late = Notice.of(Notice.Kind.DRONE, "late");
+    Fault late = new Fault.UsersDelayed("load", 0.5);
 
     RunReport second =
         builder
             .succeeded("buy", 1, FAST)
             .tag("branch", "main")
             .counter("orders", 2)
-            .warning(late)
-            .verdict(Verdict.INVALID, late)
+            .fault(late)
+            .verdict(Verdict.INVALID)
             .build();
 
     assertThat(first).isEqualTo(same).hasSameHashCodeAs(same);
     assertThat(second.info().tags()).containsEntry("branch", "main");
     assertThat(second.counters()).containsEntry("orders", 2L);
     assertThat(second.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(second.reasons()).containsExactly(late).isEqualTo(second.warnings());
+    assertThat(second.faults()).containsExactly(late);
+    assertThat(second.reasons()).flatMap(Notice::faults).containsExactly(late);
   }
 }

@@ -16,7 +16,6 @@ public final class ResultRecords {
           DroneStatusData.class,
           ErrorGroupData.class,
           CostResultData.class,
-          FaultData.class,
           FindingData.class,
           IntervalData.class,
           LedgerResultData.class,

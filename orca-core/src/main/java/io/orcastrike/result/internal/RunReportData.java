@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CostResult;
@@ -8,6 +9,7 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationTotals;
@@ -27,6 +29,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.WorkloadResult;
+import io.orcastrike.result.internal.wording.Notices;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
@@ -43,11 +46,9 @@ import java.util.Map;
 public record RunReportData(
     RunInfo info,
     Verdict verdict,
-    List<Notice> reasons,
     Validity validity,
-    List<String> invalid,
+    List<Fault> faults,
     Duration elapsed,
-    boolean complete,
     IterationTotals iterationTotals,
     Map<String, IterationTotals> workloadTotals,
     Rates rates,
@@ -72,13 +73,11 @@ public record RunReportData(
     List<Finding> findings,
     List<Profile> profiles,
     List<SteeringEvent> steering,
-    List<Delivery> deliveries,
-    List<Notice> warnings)
+    List<Delivery> deliveries)
     implements RunReport {
   /** Copies the collections. */
   public RunReportData {
-    reasons = List.copyOf(reasons);
-    invalid = List.copyOf(invalid);
+    faults = List.copyOf(faults);
     workloadTotals = inOrder(workloadTotals);
     thresholds = List.copyOf(thresholds);
     ledgers = List.copyOf(ledgers);
@@ -100,7 +99,6 @@ public record RunReportData(
     profiles = List.copyOf(profiles);
     steering = List.copyOf(steering);
     deliveries = List.copyOf(deliveries);
-    warnings = List.copyOf(warnings);
   }
 
   /** Returns a builder that begins with the values of another. */
@@ -131,5 +129,22 @@ public record RunReportData(
     workloadTotals.forEach(
         (name, totals) -> all.put(name, ((RatesData) rates).workload(name, totals)));
     return Collections.unmodifiableMap(all);
+  }
+
+  @Override
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public List<Notice> reasons() {
+    return new Notices(this).reasons();
+  }
+
+  @Override
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public List<Notice> notes() {
+    return new Notices(this).notes();
+  }
+
+  @Override
+  public List<Notice> warnings() {
+    return new Notices(this).warnings();
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
@@ -7,7 +8,10 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.wording.MetricWords;
+import io.orcastrike.result.internal.wording.ThresholdWording;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +27,12 @@ import java.util.OptionalLong;
  * @param firstBreach the earliest second of the run at which it failed
  */
 @RecordBuilder
+@RecordBuilder.Options(
+    addConcreteSettersForOptional = RecordBuilder.ConcreteSettersForOptionalMode.ENABLED,
+    prefixEnclosingClassNames = false,
+    enableWither = false,
+    enableGetters = false,
+    useUnmodifiableCollections = true)
 public record ThresholdResultData(
     String expression,
     String metric,
@@ -44,7 +54,7 @@ public record ThresholdResultData(
     OptionalDouble bestCase,
     OptionalLong firstBreach,
     String loadAtBreach,
-    String explanation,
+    Optional<Remark> remark,
     List<Fault> faults,
     List<ThresholdResult> requests)
     implements ThresholdResult {
@@ -95,8 +105,30 @@ public record ThresholdResultData(
         .bound(threshold.bound())
         .unit(metric.kind().unit())
         .state(state)
-        .loadAtBreach("")
-        .explanation("");
+        .loadAtBreach("");
+  }
+
+  /** Returns a builder for a final check, as a threshold on its violations. */
+  public static ThresholdResultDataBuilder ofFinalCheck(String name, State state) {
+    String metric = "violations(" + name + ")";
+    return ThresholdResultDataBuilder.builder()
+        .expression(metric + " <= 0")
+        .metric(metric)
+        .limit("0")
+        .words(MetricWords.ofFinalCheck(name))
+        .kind(Threshold.Kind.FINAL_CHECK)
+        .subject(name)
+        .origin(Origin.PLAN)
+        .comparison(Threshold.Comparison.AT_MOST)
+        .unit(Threshold.Unit.NONE)
+        .state(state)
+        .loadAtBreach("");
+  }
+
+  @Override
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public String explanation() {
+    return ThresholdWording.explanation(this);
   }
 
   @Override

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What each module may use and what it exposes. The rules are here because this module sees all
@@ -195,6 +196,7 @@ class ArchitectureTest {
           core.internal.engine  | core.internal.drone
           core.internal.metrics | core.internal.recorder
           core.internal.metrics | core.internal.verdict
+          report                | core.internal.verdict
           http.internal.wire    | http
           http.internal.wire    | api
           elasticsearch         | elasticsearch.internal.kibana
@@ -209,20 +211,21 @@ class ArchitectureTest {
   }
 
   /** A nested class counts as a part of the class around it. */
-  @Test
-  void engineClassesHaveNoCycles() {
+  @ParameterizedTest
+  @ValueSource(strings = {"core.internal.engine", "core.internal.verdict"})
+  void classesHaveNoCycles(String packageName) {
     SliceAssignment topLevelClasses =
         new SliceAssignment() {
           @Override
           public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return type.getPackageName().equals(ORCA + "core.internal.engine")
+            return type.getPackageName().equals(ORCA + packageName)
                 ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
                 : SliceIdentifier.ignore();
           }
 
           @Override
           public String getDescription() {
-            return "the engine's classes";
+            return "the classes of " + packageName;
           }
         };
 
@@ -335,7 +338,7 @@ class ArchitectureTest {
     onlyUserOf(
         "com.fasterxml..",
         Module.CORE.classes(),
-        "Codec|Message|EncodedThreshold(Builder)?|JsonRows|Distribution|StatsData|CustomValuesData");
+        "Codec|Message|EncodedThreshold(Builder)?|JsonRows|Distribution|StatsData|CustomValuesData|Fault|Remark|RunReportData|ThresholdResultData");
     onlyUserOf("com.fasterxml.jackson.(core|databind)..", Module.CORE.classes(), "Codec|JsonRows");
     onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
     onlyUserOf(

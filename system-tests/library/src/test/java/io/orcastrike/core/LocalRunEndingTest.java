@@ -5,6 +5,7 @@ import static io.orcastrike.api.Metric.errorRate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -44,7 +45,7 @@ class LocalRunEndingTest {
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.reasons()).map(Notice::toString).startsWith("Ctrl-C");
-    assertThat(report.complete()).isTrue();
+    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
     assertThat(report.iterationTotals().started()).isGreaterThanOrEqualTo(4);
     assertThat(report.iterationTotals().succeeded()).isEqualTo(report.iterationTotals().started());
     assertThat(report.iterationTotals().balanced()).isTrue();
@@ -69,7 +70,7 @@ class LocalRunEndingTest {
     run.abort("SIGINT");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.complete()).isTrue();
+    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
     assertThat(report.iterationTotals().interrupted()).isEqualTo(4);
     assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofMinutes(1));
@@ -94,7 +95,7 @@ class LocalRunEndingTest {
     run.abort("at last");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(report.reasons()).startsWith(Notice.of(Notice.Kind.STEERING, "by hand"));
+    assertThat(report.faults()).startsWith(new Fault.Stopped("by hand"));
     assertThat(report.iterationTotals().interrupted()).isEqualTo(1);
     run.abort("too late");
     assertThat(run.await()).isEqualTo(report);
@@ -134,7 +135,7 @@ class LocalRunEndingTest {
         .startsWith("threshold")
         .endsWith("ended the run early");
     assertThat(report.reasons().getFirst().kind()).isEqualTo(Notice.Kind.ENDED_BY_THRESHOLD);
-    assertThat(report.complete()).isTrue();
+    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
     assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofSeconds(20));
   }
@@ -161,7 +162,7 @@ class LocalRunEndingTest {
         .contains("1 iteration of workload \"load\" did not stop when interrupted");
     assertThat(report.iterationTotals().interrupted()).isEqualTo(1);
     assertThat(report.iterationTotals().balanced()).isTrue();
-    assertThat(report.complete()).isTrue();
+    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
     Threads.assertGoneToo("orca-", folder, before);
   }
 }

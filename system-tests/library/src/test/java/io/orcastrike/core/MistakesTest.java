@@ -94,7 +94,8 @@ class MistakesTest {
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
         .isEqualTo(report.warnings())
-        .containsExactly(Notice.of(Notice.Kind.TEST, text));
+        .map(Notice::text)
+        .containsExactly(text);
     assertThat(DebugRun.of(run).warnings()).containsExactly(text);
   }
 
@@ -121,8 +122,7 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(report.reasons())
-        .containsExactly(Notice.of(Notice.Kind.TEST, unrecorded("step \"pay\"")));
+    assertThat(report.reasons()).map(Notice::text).containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test
@@ -137,8 +137,7 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(report.reasons())
-        .containsExactly(Notice.of(Notice.Kind.TEST, unrecorded("step \"pay\"")));
+    assertThat(report.reasons()).map(Notice::text).containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -62,7 +63,7 @@ class TrustTest {
     RunReport report = new Lockstep().runCalls(load, number -> 1_490, number -> number % 150 < 60);
 
     assertThat(report).hasVerdict(Verdict.FAILED).isBalanced();
-    assertThat(report.invalid()).isEmpty();
+    assertThat(report.faults(Fault.LoadNotGenerated.class)).isEmpty();
     assertThat(report.iterationTotals().dropped())
         .isEqualTo(new IterationTotals.Dropped(180, 0, 0));
     assertThat(report).startedIterations().isEqualTo(120);

@@ -12,89 +12,104 @@ import io.orcastrike.result.Fault;
 import java.time.Duration;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Checks the figures of a fault against the request log and the plan. */
 record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
   /** Checks the fault, and returns the figures that a sentence about it must show. */
   List<String> verify() {
-    return switch (fault.kind()) {
-      case STEP_FAILED ->
-          fault.step().isEmpty()
-              ? List.of(counts(scenario().count(Row::failed), scenario().count()))
-              : failures(step(), step().count());
-      case ITERATIONS_FAILED ->
-          fault.subject().isEmpty()
-              ? List.of(
-                  counts(
-                      endedAfterWarmUp(
-                          scenario()
-                              .where("success", "false")
-                              .where("responseMessage", "", "timeout")),
-                      endedAfterWarmUp(scenario())))
-              : failures(scenario().where("label", Oracle.UNTIMED), endedAfterWarmUp(scenario()));
-      case CHECK_FAILED -> List.of(counts(checks("204"), checks("200", "204")));
-      case ITERATIONS_INTERRUPTED -> interrupted();
-      case ARRIVALS_DROPPED -> dropped();
-      case PACE_MISSED ->
+    return switch (fault) {
+      case Fault.StepFailed it when it.place().step().isEmpty() ->
           List.of(
               counts(
-                  starts(fault.workload().orElseThrow()).count(),
-                  drawn.planned(fault.workload().orElseThrow())),
-              time(Range.around(TroubledPlan.PACING, 0)));
-      case DRONES_LATE -> dronesLate();
-      case DRONE_FROZEN -> frozen();
-      case SLOWDOWN -> slowdown();
-      case STALL -> stall();
-      case TOO_SLOW -> List.of(); // has the figures of its threshold, and is checked with it
-      case THRESHOLDS_UNDECIDED -> List.of(); // has no figures
-      case TIMES_INFLATED ->
-          List.of(time(new Range(0, 2.0 * drawn.frozen))); // a start and a wake-up
-      case USERS_DELAYED -> {
-        Load load = drawn.loads.get(fault.workload().orElseThrow());
-        yield List.of(share(new Range(0, 3 * drawn.frozen / (load.end() - load.warmUpEnd()))));
+                  it.failed(),
+                  calls(it.place()).count(Row::failed),
+                  it.total(),
+                  calls(it.place()).count()));
+      case Fault.StepFailed it ->
+          failures(
+              calls(it.place()),
+              it.failed(),
+              it.cause(),
+              it.since(),
+              counts(
+                  it.failed(),
+                  calls(it.place()).count(Row::failed),
+                  it.total(),
+                  calls(it.place()).count()));
+      case Fault.IterationsFailed it -> iterationsFailed(it);
+      case Fault.CheckFailed it ->
+          List.of(counts(it.failed(), checks(it, "204"), it.total(), checks(it, "200", "204")));
+      case Fault.IterationsInterrupted it -> interrupted(it);
+      case Fault.ArrivalsDropped it -> dropped(it);
+      case Fault.PaceMissed it ->
+          List.of(
+              counts(
+                  it.started(),
+                  starts(it.workload()).count(),
+                  it.planned(),
+                  drawn.planned(it.workload())),
+              time(it.pacing(), Range.around(TroubledPlan.PACING, 0)));
+      case Fault.DronesLate it -> dronesLate(it);
+      case Fault.DroneFrozen it -> frozen(it);
+      case Fault.Slowdown it -> slowdown(it);
+      case Fault.Stall it -> stall(it);
+      case Fault.TooSlow it ->
+          List.of(); // has the figures of its threshold, and is checked with it
+      case Fault.ThresholdsUndecided it -> List.of(); // has no figures
+      case Fault.TimesInflated it -> inflated(it);
+      case Fault.UsersDelayed it -> {
+        Load load = drawn.loads.get(it.workload());
+        yield List.of(
+            share(it.share(), new Range(0, 3 * drawn.frozen / (load.end() - load.warmUpEnd()))));
       }
-      case SCENARIO_NOT_RUN -> {
-        check(fault.toString(), 0, scenario().count());
+      case Fault.ScenarioNotRun it -> {
+        check(fault.toString(), 0, scenario(it.scenario()).count());
         yield List.of();
       }
-      case RARE_CHECKS_FAILED,
-          CONNECTIONS_LOST,
-          CONNECTIONS_ENDED,
-          REQUESTS_RETRIED,
-          DUPLICATE_REPLIES,
-          ROWS_USED_UP,
-          FEW_USERS_FAILED,
-          POOL_WAIT,
-          NO_STEPS,
-          TOO_MANY_NAMES,
-          NOTHING_MEASURED,
-          CPU_LIMITED,
-          TARGET_MACHINE_BUSY,
-          TARGET_PAUSED_BY_DUMPS,
-          DRONE_SHORTAGE,
-          STARTED_EARLY,
-          ONE_DRONE_FAILED,
-          DRONES_LOST,
-          WORKLOAD_NOT_STARTED,
-          OUT_OF_TIME,
-          ITERATIONS_ENDLESS,
-          DATA_MISSING,
-          UNBALANCED,
-          OTHER ->
-          fail("the plan gives no reason for %s", fault);
+      default -> fail("the plan gives no reason for %s", fault);
     };
   }
 
-  private List<String> failures(Oracle calls, Range total) {
-    String counts = counts(calls.count(Row::failed), total);
+  private List<String> iterationsFailed(Fault.IterationsFailed it) {
+    Oracle scenario = calls(it.place());
+    if (it.line().isEmpty()) {
+      Oracle failed = scenario.where("success", "false").where("responseMessage", "", "timeout");
+      return List.of(
+          counts(it.failed(), endedAfterWarmUp(failed), it.total(), endedAfterWarmUp(scenario)));
+    }
+    Oracle untimed = scenario.where("label", Oracle.UNTIMED);
+    return failures(
+        untimed,
+        it.failed(),
+        it.cause(),
+        it.since(),
+        counts(it.failed(), untimed.count(Row::failed), it.total(), endedAfterWarmUp(scenario)));
+  }
+
+  /** The best case allows for a late start and two late wake-ups. */
+  private List<String> inflated(Fault.TimesInflated it) {
+    double p95 = it.p95().toNanos() / 1e6;
+    return List.of(
+        time(it.p95(), scenario(it.scenario()).percentile(95).orElseThrow()),
+        time(it.bestCase(), new Range(p95 - 3.0 * drawn.frozen, p95)));
+  }
+
+  private List<String> failures(
+      Oracle calls,
+      long count,
+      Optional<Fault.Cause> known,
+      Optional<Duration> since,
+      String counts) {
+    Fault.Cause named = known.orElseThrow();
     List<Row> failed = calls.rows().stream().filter(Row::failed).toList();
     double first = failed.stream().mapToDouble(row -> row.end().low()).min().orElseThrow();
     // Errors have the date of their snapshot, which a freeze stretches. One in the warm-up counts
     // only if its cause lasts beyond it.
     check(
         "since of " + fault,
-        since(),
+        (double) since.orElseThrow().toMillis(),
         new Range(
             Math.floor((drawn.isFrozenAt(first) ? first - drawn.frozen : first) / 1e3) * 1e3,
             failed.stream()
@@ -111,28 +126,26 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
     List<String> causes =
         failed.stream().map(row -> row.cells().get("failureMessage")).distinct().toList();
     String cause =
-        fault.status().isPresent()
-            ? "IOException: HTTP " + fault.status().getAsInt()
-            : fault.cause().orElseThrow();
+        named.status().isPresent()
+            ? "IOException: HTTP " + named.status().getAsInt()
+            : named.message();
     assertThat(causes).as("%s", fault).contains(cause);
-    if (fault.causeCount().isEmpty()) {
+    if (named.count().isEmpty()) {
       assertThat(failed).as("%s", fault).anyMatch(row -> row.has("warmUp", "true"));
       return List.of(counts);
     }
-    long alike = fault.causeCount().getAsLong();
+    long alike = named.count().getAsLong();
     check("cause of " + fault, (double) alike, calls.where("failureMessage", cause).count());
     causes.forEach(
         other ->
             assertThat(calls.where("failureMessage", other).count().low())
                 .as("%s in %s", other, fault)
                 .isLessThanOrEqualTo((double) alike));
-    return fault.causeCount().equals(fault.count())
-        ? List.of(counts)
-        : List.of(counts, Formats.count(alike) + " of them");
+    return alike == count ? List.of(counts) : List.of(counts, Formats.count(alike) + " of them");
   }
 
-  private Range checks(String... statuses) {
-    return endedAfterWarmUp(starts(fault.scenario().orElseThrow()).where("responseCode", statuses));
+  private Range checks(Fault.CheckFailed it, String... statuses) {
+    return endedAfterWarmUp(starts(it.scenario()).where("responseCode", statuses));
   }
 
   /** Counts the iterations of some requests. Iterations and checks count when they end. */
@@ -152,37 +165,45 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
   }
 
   /** An iteration is cut off in a request, or in the pause before "pay". */
-  private List<String> interrupted() {
-    Oracle starts = starts(fault.scenario().orElseThrow());
+  private List<String> interrupted(Fault.IterationsInterrupted it) {
+    Oracle starts = starts(it.scenario());
     double cutOff =
         iterations(starts, row -> !row.failed())
-            - iterations(scenario().where("label", "pay"), row -> row.succeeded() || row.failed());
-    return List.of(counts(Range.around(cutOff, 0), Range.around(starts.rows().size(), 0)));
-  }
-
-  private List<String> dropped() {
-    String workload = fault.workload().orElseThrow();
-    Range total = Range.around((double) fault.total().orElseThrow(), 0);
-    Range missing = total.minus(starts(workload).count());
-    check("limit of " + fault, (double) fault.part().orElseThrow(), missing.minus(late(workload)));
+            - iterations(
+                scenario(it.scenario()).where("label", "pay"),
+                row -> row.succeeded() || row.failed());
     return List.of(
-        counts(missing, drawn.planned(workload)), Formats.count(fault.part().orElseThrow()));
+        counts(
+            it.interrupted(),
+            Range.around(cutOff, 0),
+            it.total(),
+            Range.around(starts.rows().size(), 0)));
   }
 
-  private List<String> dronesLate() {
+  private List<String> dropped(Fault.ArrivalsDropped it) {
+    String workload = it.workload();
+    Range total = Range.around((double) it.total(), 0);
+    Range missing = total.minus(starts(workload).count());
+    check("limit of " + fault, (double) it.atLimit(), missing.minus(late(workload)));
+    return List.of(
+        counts(it.dropped(), missing, it.total(), drawn.planned(workload)),
+        Formats.count(it.atLimit()));
+  }
+
+  private List<String> dronesLate(Fault.DronesLate it) {
     long drones =
         log.rows().stream()
             .map(row -> row.cells().get("threadName").substring(0, "drone-1".length()))
             .distinct()
             .count();
-    double count = (double) fault.count().orElseThrow();
+    double count = (double) it.dropped();
     check(
-        "worst drone of " + fault,
-        (double) fault.part().orElseThrow(),
-        new Range(count / drones, count));
+        "worst drone of " + fault, (double) it.droppedByDrone(), new Range(count / drones, count));
     return List.of(
         counts(
+            it.dropped(),
             late("steady").plus(late("short")),
+            it.total(),
             drawn.planned("steady").plus(drawn.planned("short")).plus(starts("late").count())));
   }
 
@@ -193,7 +214,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
   }
 
   /** A drone looks at its clock every 10 ms, and the first 100 ms of a freeze do not count. */
-  private List<String> frozen() {
+  private List<String> frozen(Fault.DroneFrozen it) {
     Load load = drawn.loads.get("steady");
     Range time = drawn.delayed(load.warmUpEnd(), load.end(), 10, 100).dividedBy(0.1);
     // The run ends at the next tick, within 100 ms.
@@ -203,24 +224,28 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
                 .mapToDouble(row -> row.end().high())
                 .reduce(load.end() + TroubledPlan.GRACE, Math::max);
     return List.of(
-        time(time),
-        share(new Range(time.low() / end, time.high() / (load.end() - load.warmUpEnd()))));
+        time(it.time(), time),
+        share(
+            it.share(),
+            new Range(time.low() / end, time.high() / (load.end() - load.warmUpEnd()))));
   }
 
   /** Orca chooses the periods that it compares, so each mean is only known to be on its side. */
-  private List<String> slowdown() {
+  private List<String> slowdown(Fault.Slowdown it) {
+    Oracle step = calls(it.place());
+    double since = (double) it.since().toMillis();
     Predicate<Row> isSlow = row -> row.begin().high() > drawn.slowFrom;
-    Duration earlier = fault.earlierTime().orElseThrow();
-    check("earlier time of " + fault, earlier.toNanos() / 1e6, times(isSlow.negate()));
+    Duration earlier = it.before();
+    check("earlier time of " + fault, earlier.toNanos() / 1e6, times(step, isSlow.negate()));
     double first =
-        step().rows().stream()
+        step.rows().stream()
             .filter(isSlow.and(Row::succeeded))
             .mapToDouble(row -> row.begin().low())
             .min()
             .orElseThrow();
     // The first slow calls may share their second with fast ones, and drops may leave a gap.
     double next =
-        step().rows().stream()
+        step.rows().stream()
             .filter(Row::succeeded)
             .mapToDouble(row -> row.begin().low())
             .filter(begin -> begin > first + 1_000)
@@ -228,65 +253,66 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
             .orElse(first);
     check(
         "since of " + fault,
-        since(),
+        since,
         new Range(first - 1_500 - drawn.frozen, next + 500 + drawn.frozen));
-    Range slow = times(isSlow); // at least nine in ten calls of the later period
+    Range slow = times(step, isSlow); // at least nine in ten calls of the later period
     return List.of(
-        clock(since()),
-        Formats.time(earlier) + " to " + time(new Range(0.9 * slow.low(), slow.high())));
+        clock(since),
+        Formats.time(earlier)
+            + " to "
+            + time(it.after(), new Range(0.9 * slow.low(), slow.high())));
   }
 
-  private Range times(Predicate<Row> which) {
+  private Range times(Oracle step, Predicate<Row> which) {
     DoubleSummaryStatistics times =
-        step().rows().stream()
+        step.rows().stream()
             .filter(which.and(Row::succeeded))
             .mapToDouble(row -> Double.parseDouble(row.cells().get("elapsed")))
             .summaryStatistics();
     return Oracle.time(times.getMin(), times.getMax());
   }
 
-  private List<String> stall() {
-    double until = since() + fault.time().orElseThrow().toMillis();
-    assertThat(scenario().rows()).as("%s", fault).noneMatch(row -> row.surelyEnded(since(), until));
-    assertThat(step().rows())
+  private List<String> stall(Fault.Stall it) {
+    Oracle step = calls(it.place());
+    double since = (double) it.since().toMillis();
+    double until = since + it.length().toMillis();
+    assertThat(scenario(it.place().scenario()).rows())
+        .as("%s", fault)
+        .noneMatch(row -> row.surelyEnded(since, until));
+    assertThat(step.rows())
         .as("%s", fault)
         .anyMatch(
-            row -> row.begin().low() < since() + 1_500 && row.mayHaveEnded(until, until + 1_000));
-    return List.of(clock(since()) + " to " + clock(until));
+            row -> row.begin().low() < since + 1_500 && row.mayHaveEnded(until, until + 1_000));
+    return List.of(clock(since) + " to " + clock(until));
   }
 
-  private String counts(Range count, Range total) {
-    check("count of " + fault, (double) fault.count().orElseThrow(), count);
-    check("total of " + fault, (double) fault.total().orElseThrow(), total);
-    return Formats.count(fault.count().orElseThrow())
-        + " of "
-        + Formats.count(fault.total().orElseThrow());
+  private String counts(long count, Range itsRange, long total, Range totalRange) {
+    check("count of " + fault, (double) count, itsRange);
+    check("total of " + fault, (double) total, totalRange);
+    return Formats.count(count) + " of " + Formats.count(total);
   }
 
-  private String time(Range millis) {
-    check("time of " + fault, fault.time().orElseThrow().toNanos() / 1e6, millis);
-    return Formats.time(fault.time().orElseThrow());
+  private String time(Duration time, Range millis) {
+    check("time of " + fault, time.toNanos() / 1e6, millis);
+    return Formats.time(time);
   }
 
-  private String share(Range share) {
-    check("share of " + fault, fault.share().orElseThrow(), share);
-    return Formats.percent(fault.share().orElseThrow());
-  }
-
-  private double since() {
-    return (double) fault.since().orElseThrow().toMillis();
+  private String share(double share, Range range) {
+    check("share of " + fault, share, range);
+    return Formats.percent(share);
   }
 
   private static String clock(double millis) {
     return Formats.clock((long) millis / 1_000);
   }
 
-  private Oracle scenario() {
-    return log.where("scenario", fault.scenario().orElseThrow());
+  private Oracle scenario(String name) {
+    return log.where("scenario", name);
   }
 
-  private Oracle step() {
-    return scenario().where("label", fault.step().orElseThrow());
+  private Oracle calls(Fault.Place place) {
+    Oracle scenario = scenario(place.scenario());
+    return place.step().isEmpty() ? scenario : scenario.where("label", place.step());
   }
 
   private Oracle starts(String scenario) {

@@ -97,7 +97,7 @@ class FaultOracleTest {
 
     Oracle log = Oracle.read(logs, Instant.EPOCH, 0, drawn.loads);
     List<Notice> notices =
-        Stream.concat(report.reasons().stream(), report.warnings().stream()).toList();
+        Stream.concat(report.reasons().stream(), report.notes().stream()).toList();
     assertThat(notices).flatMap(Notice::faults).isNotEmpty();
     notices.forEach(each -> checkFaults(drawn, log, each.faults(), each.text()));
     report.thresholds().forEach(each -> checkFaults(drawn, log, each.faults(), each.explanation()));
@@ -144,9 +144,8 @@ class FaultOracleTest {
       }
     }
     for (Fault fault : result.faults()) {
-      if (fault.kind() == Fault.Kind.TOO_SLOW) {
-        assertThat(fault.time()).isEqualTo(result.observedTime());
-        assertThat(fault.since()).isEqualTo(result.firstFailedAt());
+      if (fault instanceof Fault.TooSlow slow) {
+        assertThat(result.observedTime()).contains(slow.observed());
       }
     }
   }

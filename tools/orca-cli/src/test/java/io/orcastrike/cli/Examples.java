@@ -7,6 +7,7 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
@@ -48,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** A run as it stands and as it ended, the same every time. */
 public final class Examples {
@@ -263,15 +265,14 @@ public final class Examples {
   public static RunReport report() {
     return RunReportData.builder(INFO, Verdict.FAILED)
         .validity(Validity.INCOMPLETE)
-        .reasons(
-            List.of(
-                new Notice(
-                    Notice.Kind.THRESHOLD,
-                    "p99.9 < 200 ms",
-                    "threshold p99.9 < 200 ms failed",
-                    "")))
+        .faults(
+            Stream.<Fault>concat(
+                    THRESHOLDS.stream()
+                        .filter(each -> each.state() == ThresholdResult.State.FAILED)
+                        .map(Fault.ThresholdNotPassed::new),
+                    Stream.of(new Fault.Message(Notice.Kind.DRONE, "the clock of d1 was stepped")))
+                .toList())
         .elapsed(Duration.ofMillis(72_100))
-        .complete(true)
         .iterationTotals(TOTALS)
         .workloadTotals(Map.of("shoppers", TOTALS))
         .rates(RATES)
@@ -296,7 +297,6 @@ public final class Examples {
                     .health(Optional.of(new DroneHealthData(0.61, 0.003, 100)))
                     .build()))
         .timeline(progress().recent())
-        .warnings(List.of(Notice.of(Notice.Kind.DRONE, "the clock of d1 was stepped")))
         .build();
   }
 }

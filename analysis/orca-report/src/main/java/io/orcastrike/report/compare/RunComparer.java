@@ -7,10 +7,12 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.CostComparer.Load;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.Subjects;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -210,7 +212,7 @@ public final class RunComparer {
   /** Tells whether a run did the work that it planned, and has all its data. */
   static boolean isSound(RunReport run) {
     return validityProblems(run).findAny().isEmpty()
-        && run.invalid().isEmpty()
+        && run.faults(Fault.LoadNotGenerated.class).isEmpty()
         && run.iterationTotals().dropped().total() <= MAX_DROPPED * run.iterationTotals().planned();
   }
 
@@ -248,7 +250,9 @@ public final class RunComparer {
       String why = run.reasons().isEmpty() ? "" : ": " + run.reasons().getFirst();
       return Stream.of("%s was %s%s".formatted(name, Formats.words(verdict), why));
     }
-    return run.complete() ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
+    boolean isComplete =
+        run.validity() != Validity.UNKNOWN && run.faults(Fault.DataMissing.class).isEmpty();
+    return isComplete ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
   }
 
   /** Returns a copy of a comparison that is marked as {@linkplain Comparison#accepted accepted}. */

@@ -7,7 +7,7 @@ import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.GeneratorDelay;
+import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.WorkloadResult;
@@ -38,13 +38,21 @@ final class RunSamples {
   private static final double SAME_RATE = 0.01;
 
   private final RunReport report;
-  private final GeneratorDelay delay;
+  private final Distribution lateStarts;
+  private final Distribution lateWakeUps;
   private final Map<Selector, Stats> selected = new HashMap<>();
   private final Map<Selector, List<Distribution>> piecesByKey = new HashMap<>();
 
   RunSamples(RunReport report) {
     this.report = report;
-    this.delay = GeneratorDelay.of(report.drones());
+    this.lateStarts = ofDrones(DroneResult::lagMicros);
+    this.lateWakeUps = ofDrones(DroneResult::wakeUpLagMicros);
+  }
+
+  private Distribution ofDrones(Function<DroneResult, Distribution> times) {
+    DistributionBuilder all = new DistributionBuilder();
+    report.drones().stream().map(times).forEach(all::add);
+    return all.build();
   }
 
   /** Returns the scenarios in which a measured request succeeded or failed, in the plan's order. */
@@ -171,7 +179,8 @@ final class RunSamples {
    * drone's wait for a CPU, since a target on the same machine waits as well.
    */
   private double delay(double percent) {
-    return 2.0 * Durations.micros(delay.percentile(percent));
+    return 2.0
+        * (lateStarts.percentile(percent).orElse(0) + lateWakeUps.percentile(percent).orElse(0));
   }
 
   /** Returns the latencies of each time span that has data. */

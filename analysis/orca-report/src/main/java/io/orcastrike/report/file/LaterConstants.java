@@ -1,9 +1,11 @@
 package io.orcastrike.report.file;
 
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.jsontype.TypeIdResolver;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
@@ -40,7 +42,9 @@ final class LaterConstants extends DeserializationProblemHandler {
           IterationOutcome.FAILED,
           Stats.Kind.PHASE, // which is part of no sum of requests or iterations
           Notice.Kind.OTHER,
-          Fault.Kind.OTHER,
+          Fault.Journey.USER,
+          Fault.Resource.MEMORY,
+          Metric.OfLedger.Anomaly.UNEXPECTED,
           Validity.UNKNOWN,
           Finding.Kind.OTHER,
           TargetMetric.Kind.NUMBER);
@@ -67,27 +71,23 @@ final class LaterConstants extends DeserializationProblemHandler {
   /** Returns the report in a document, with a warning if it has unknown constants. */
   static RunReport read(JsonNode document) throws IOException {
     LaterConstants later = new LaterConstants();
-    if (document instanceof ObjectNode fields && !fields.has("validity")) {
-      fields.put("validity", Validity.UNKNOWN.name()); // an earlier version did not store it
-    }
+
     RunReport report =
         ReportMapper.JSON.reader().withHandler(later).treeToValue(document, RunReport.class);
     if (later.unknown.isEmpty()) {
       return report;
     }
-    Notice warning =
-        new Notice(
+    Fault warning =
+        new Fault.Message(
             Notice.Kind.RUN,
-            "",
-            "the result has values that this version of Orca does not know: "
-                + later.unknown.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")),
-            "read it with the version that wrote it");
+            "the result has values that this version of Orca does not know: %s; read it with the version that wrote it"
+                .formatted(
+                    later.unknown.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))));
     boolean cannotPass = !later.isComplete && report.verdict() == Verdict.PASSED;
     return RunReportData.toBuilder(report)
         .verdict(cannotPass ? Verdict.UNKNOWN : report.verdict())
-        .complete(report.complete() && later.isComplete)
         .validity(later.isComplete ? report.validity() : Validity.UNKNOWN)
-        .warnings(Stream.concat(Stream.of(warning), report.warnings().stream()).toList())
+        .faults(Stream.concat(report.faults().stream(), Stream.of(warning)).toList())
         .build();
   }
 
@@ -102,5 +102,16 @@ final class LaterConstants extends DeserializationProblemHandler {
       }
     }
     return NOT_HANDLED;
+  }
+
+  /** A fault of an unknown kind keeps its name. A remark of one is left out. */
+  @Override
+  public JavaType handleUnknownTypeId(
+      DeserializationContext context,
+      JavaType base,
+      String kind,
+      TypeIdResolver kinds,
+      String failure) {
+    return context.constructType(base.hasRawClass(Fault.class) ? Fault.Unknown.class : Void.class);
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -25,6 +26,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
@@ -33,6 +35,8 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneResultData;
@@ -50,6 +54,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,7 +130,27 @@ final class ReportMapper {
   private static SimpleModule resultRecords() {
     SimpleModule records = new SimpleModule();
     ResultRecords.forEach(records::addAbstractTypeMapping);
+    for (Class<?> sealed : List.of(Fault.class, Remark.class)) {
+      records.setMixInAnnotation(sealed, ByKind.class);
+      kinds(sealed)
+          .forEach(kind -> records.registerSubtypes(new NamedType(kind, kind.getSimpleName())));
+    }
     return records;
+  }
+
+  /** The key {@code kind} has the name of the record. */
+  @JsonTypeInfo(
+      use = JsonTypeInfo.Id.NAME,
+      include = JsonTypeInfo.As.EXISTING_PROPERTY,
+      property = "kind",
+      visible = true)
+  private interface ByKind {}
+
+  /** Returns the records of a sealed interface. */
+  static Stream<Class<?>> kinds(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(ReportMapper::kinds)
+        : Stream.of(type);
   }
 
   private static void mayBeMissing(MutableConfigOverride type) {

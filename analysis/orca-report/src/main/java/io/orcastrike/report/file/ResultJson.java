@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time.
  */
 public final class ResultJson implements ResultSink {
-  private static final String SCHEMA = "orca.result/6";
+  private static final String SCHEMA = "orca.result/7";
 
   /** The file's name. */
   public static final String NAME = "result.json";
@@ -68,9 +68,8 @@ public final class ResultJson implements ResultSink {
    * Reads a result. It equals the written report, except that unpaired surrogates in names become
    * question marks. Unknown fields are ignored, and those that an earlier version did not write are
    * empty. A constant that only a later version knows is replaced, never by a pass, and a warning
-   * names it. If a step, a threshold or a drone then cannot be judged, the report is not
-   * {@linkplain RunReport#complete complete}, and a verdict of {@code PASSED} becomes {@code
-   * UNKNOWN}.
+   * names it. If a step, a threshold or a drone then cannot be judged, the validity is {@code
+   * UNKNOWN}, and a verdict of {@code PASSED} becomes {@code UNKNOWN}.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
    *     the version {@link #schema()}; the message says what is wrong, and where

@@ -177,7 +177,7 @@ public final class SummaryMarkdown implements ResultSink {
     document.append(MarkdownTables.thresholds(answer.thresholds())).append('\n');
     addParts(document, answer.conclusions());
     addTexts(document, "Evidence", answer.evidence());
-    addTexts(document, "Notes", report.otherWarnings().stream().map(Notice::toString).toList());
+    addTexts(document, "Notes", report.notes().stream().map(Notice::toString).toList());
     document
         .append(tables.places())
         .append(

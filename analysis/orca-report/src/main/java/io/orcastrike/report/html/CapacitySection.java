@@ -12,7 +12,7 @@ import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
-import io.orcastrike.result.internal.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -102,7 +102,7 @@ final class HeaderSection {
 
   private void findings() {
     List<String> remarks =
-        report.otherWarnings().stream()
+        report.notes().stream()
             .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
             .map(Notice::toString)
             .toList();

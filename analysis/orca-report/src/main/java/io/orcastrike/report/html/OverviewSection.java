@@ -6,7 +6,7 @@ import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.internal.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Comparator;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.List;
 import java.util.Locale;
 

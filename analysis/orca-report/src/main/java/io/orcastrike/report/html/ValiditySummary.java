@@ -3,6 +3,7 @@ package io.orcastrike.report.html;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
@@ -14,10 +15,7 @@ final class ValiditySummary {
 
   static void write(HtmlWriter html, RunReport report) {
     Validity validity = report.validity();
-    boolean isDisturbed =
-        report.warnings().stream()
-            .flatMap(warning -> warning.faults().stream())
-            .anyMatch(fault -> fault.kind().disturbsTarget());
+    boolean isDisturbed = !report.faults(Fault.Disturbance.class).isEmpty();
     StatusStyle tone =
         switch (validity) {
           case AS_PLANNED -> isDisturbed ? StatusStyle.DOUBTFUL : StatusStyle.GOOD;
@@ -41,7 +39,7 @@ final class ValiditySummary {
     }
     TextList.write(
         html,
-        report.otherWarnings().stream()
+        report.notes().stream()
             .filter(warning -> warning.kind() != Notice.Kind.DIAGNOSIS) // shown with the findings
             .map(Notice::toString)
             .toList());

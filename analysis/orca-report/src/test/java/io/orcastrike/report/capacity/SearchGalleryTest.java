@@ -12,6 +12,7 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -125,7 +126,7 @@ class SearchGalleryTest {
                     .build());
     RunReport best =
         RunReportData.toBuilder(RUN)
-            .warnings(List.of(Notice.of(Notice.Kind.DEFAULT_THRESHOLD, "it slowed down")))
+            .faults(List.of(new Fault.Message(Notice.Kind.DEFAULT_THRESHOLD, "it slowed down")))
             .build();
 
     assertThat(TextSummary.of(found).brief())

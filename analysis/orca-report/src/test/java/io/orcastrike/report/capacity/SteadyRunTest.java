@@ -28,11 +28,9 @@ import io.orcastrike.report.internal.capacity.Journey;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.RunReportData;
 import java.net.SocketException;
 import java.time.Duration;
@@ -40,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -220,16 +219,16 @@ class SteadyRunTest {
   void givesReasonInWordsAndKeepsDisturbances() throws Exception {
     RunReport report =
         steady(PLANNED, it -> {}, 100, Threshold.parse("count > 5000")).start().await();
-    Fault fault = FaultData.fault(Fault.Kind.TARGET_MACHINE_BUSY).build();
-    Notice busy = new Notice(Notice.Kind.PROBE, "", "busy", "", Optional.empty(), List.of(fault));
+    List<Fault> faults =
+        Stream.concat(report.faults().stream(), Stream.of(new Fault.TargetMachineBusy("shop", 0.6)))
+            .toList();
 
     Trial trial =
-        READING
-            .of(100, RunReportData.toBuilder(report).warnings(List.of(busy)).build())
-            .orElseThrow();
+        READING.of(100, RunReportData.toBuilder(report).faults(faults).build()).orElseThrow();
 
     assertThat(trial.reason()).isEqualTo("number of requests was too low");
-    assertThat(trial.disturbances()).containsExactly("busy");
+    assertThat(trial.disturbances())
+        .containsExactly("other programs used 60% of the CPU of the target's machine");
   }
 
   private static Orca.Builder steady(

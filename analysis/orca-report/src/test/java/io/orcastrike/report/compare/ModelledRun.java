@@ -220,7 +220,6 @@ final class ModelledRun {
     return RunReportData.builder(info, Verdict.PASSED)
         .elapsed(Duration.ofNanos(Math.round(1e9 * elapsed)))
         .validity(Validity.AS_PLANNED)
-        .complete(true)
         .workloadTotals(workloads)
         .rates(rates)
         .measured(measured.build(seconds, workloads.keySet()))

@@ -151,7 +151,6 @@ class RealSeriesTest {
             RunInfoData.builder("run", "shop").planned(Duration.ofMinutes(1)).build(),
             Verdict.PASSED)
         .elapsed(Duration.ofMinutes(1))
-        .complete(true)
         .measured(StatsData.run(List.of(StatsData.scenario("visit", parts))))
         .build();
   }

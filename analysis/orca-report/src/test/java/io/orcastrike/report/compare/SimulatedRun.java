@@ -5,9 +5,9 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -272,14 +272,17 @@ public final class SimulatedRun {
   }
 
   private RunReport report(Stats measured, Stats warm) {
+    List<Fault> faults = new ArrayList<>();
+    if (verdict != Verdict.PASSED) {
+      faults.add(new Fault.RunFailed("so it came"));
+    }
+    if (!complete) {
+      faults.add(new Fault.DataMissing());
+    }
     return RunReportData.builder(info(), verdict)
         .validity(Validity.AS_PLANNED)
-        .reasons(
-            verdict == Verdict.PASSED
-                ? List.of()
-                : List.of(Notice.of(Notice.Kind.RUN, "so it came")))
+        .faults(faults)
         .elapsed(Duration.ofSeconds(seconds))
-        .complete(complete)
         .workloadTotals(Map.of("shoppers", IterationTotals.ZERO))
         .rates(rates(measured.iterations().count()))
         .measured(measured)

@@ -7,6 +7,7 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.StatementResult;
@@ -57,7 +58,9 @@ class StatementComparisonTest {
   @Test
   void namesStatementThatLostItsIndexInOverloadedRun() {
     RunReport after =
-        RunReportData.toBuilder(run(statement(PETS, 2, 381, 50_000))).complete(false).build();
+        RunReportData.toBuilder(run(statement(PETS, 2, 381, 50_000)))
+            .faults(List.of(new Fault.DataMissing()))
+            .build();
 
     assertThat(judged(run(statement(PETS, 2, 3, 50_000)), after).reasons())
         .contains("in the database, \"select a from pets\" reads more (blocks per call: 3 to 381)");

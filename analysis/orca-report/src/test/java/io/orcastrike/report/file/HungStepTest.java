@@ -8,6 +8,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.leader.NotedRecordSink;
 import io.orcastrike.result.DroneInterval;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RecordedInterval;
@@ -54,7 +55,7 @@ class HungStepTest {
   @Test
   void countsHungIterationsAsFailed() {
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
-    assertThat(report.complete()).isTrue();
+    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
     assertThat(report.iterationTotals())
         .extracting(
             IterationTotals::started,

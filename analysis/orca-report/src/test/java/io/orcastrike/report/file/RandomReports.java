@@ -16,7 +16,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
@@ -30,7 +30,6 @@ import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneLossData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.ErrorGroupData;
-import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
@@ -44,6 +43,8 @@ import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.ThresholdResultData.SuccessTimes;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,9 +53,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reports of any shape, with hostile texts; the same seed makes the same. */
 final class RandomReports {
@@ -86,11 +89,9 @@ final class RandomReports {
   private RunReport report(Verdict verdict, boolean full) {
     List<DroneResult> drones = list(full ? max : random.nextInt(max + 1), this::drone);
     return RunReportData.builder(info(drones.stream().map(DroneResult::name).toList()), verdict)
-        .reasons(list(this::notice))
+        .faults(list(() -> any(Fault.class)))
         .validity(max == 0 ? Validity.NO_LOAD : any(Validity.values()))
-        .invalid(list(this::text))
         .elapsed(Duration.ofNanos(random.nextLong(1L << 52)))
-        .complete(random.nextBoolean())
         .iterationTotals(totals())
         .workloadTotals(map(this::totals))
         .rates(
@@ -129,7 +130,6 @@ final class RandomReports {
             list(
                 () -> new SteeringEventData(whole(), text(), text(), random.nextBoolean(), text())))
         .deliveries(list(() -> new Delivery(text(), random.nextBoolean(), text())))
-        .warnings(list(this::notice))
         .ledgers(list(this::ledger))
         .build();
   }
@@ -272,38 +272,65 @@ final class RandomReports {
             random.nextBoolean() ? OptionalDouble.of(random.nextDouble()) : OptionalDouble.empty())
         .firstBreach(random.nextBoolean() ? OptionalLong.of(whole()) : OptionalLong.empty())
         .loadAtBreach(text())
-        .explanation(text())
+        .remark(maybe(() -> any(Remark.class)))
         .scenario(maybe(this::text))
-        .step(maybe(this::text))
+        .step(depth == 0 ? Optional.of(text()) : maybe(this::text))
         .windowStart(maybe(this::time))
         .windowEnd(maybe(this::time))
         .bestCase(random.nextBoolean() ? OptionalDouble.of(amount()) : OptionalDouble.empty())
-        .faults(list(this::fault))
+        .faults(list(this::cause))
         .requests(list(depth * few(), () -> threshold(0)))
         .build();
   }
 
-  private Notice notice() {
-    return new Notice(
-        any(Notice.Kind.values()), text(), text(), text(), Optional.of(text()), list(this::fault));
+  /** Returns a fault that a threshold can have, since it holds none itself. */
+  private Fault cause() {
+    return any(
+        any(new Class<?>[] {Fault.StepFailed.class, Fault.TooSlow.class, Fault.Slowdown.class})
+            .asSubclass(Fault.class));
   }
 
-  private Fault fault() {
-    return FaultData.fault(any(Fault.Kind.values()), whole(), whole())
-        .workload(text())
-        .scenario(text())
-        .step(text())
-        .subject(text())
-        .names(list(this::text))
-        .share(random.nextDouble())
-        .time(maybe(this::time))
-        .earlierTime(maybe(this::time))
-        .since(maybe(this::time))
-        .status((int) whole())
-        .cause(text())
-        .causeCount(whole())
-        .part(whole())
-        .build();
+  /** Returns one of the records of a sealed interface. */
+  private <T> T any(Class<T> sealed) {
+    return sealed.cast(value(sealed));
+  }
+
+  private Object value(Type type) {
+    if (type instanceof ParameterizedType container) {
+      Supplier<Object> item = () -> value(container.getActualTypeArguments()[0]);
+      return container.getRawType() == List.class ? list(item) : maybe(item);
+    }
+    Class<?> raw = (Class<?>) type;
+    if (raw.isEnum()) {
+      return any(raw.getEnumConstants());
+    }
+    if (raw.isSealed()) {
+      return value(any(raw.getPermittedSubclasses()));
+    }
+    return switch (raw.getSimpleName()) {
+      case "String" -> text();
+      case "boolean" -> random.nextBoolean();
+      case "int" -> few();
+      case "long", "Long" -> whole();
+      case "double" -> random.nextDouble();
+      case "Duration" -> time();
+      case "OptionalInt" -> OptionalInt.of(few());
+      case "OptionalLong" -> OptionalLong.of(whole());
+      case "ThresholdResult" -> threshold(0);
+      case "AffectedWrites" -> writes(OptionalLong.of(whole()));
+      case "Unknown" -> new Fault.Unknown("Later");
+      default -> record(raw);
+    };
+  }
+
+  private Object record(Class<?> type) {
+    Object[] values =
+        Stream.of(type.getRecordComponents()).map(each -> value(each.getGenericType())).toArray();
+    try {
+      return type.getConstructors()[0].newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private Duration time() {

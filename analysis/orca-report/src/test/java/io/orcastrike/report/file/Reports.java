@@ -7,9 +7,9 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -58,25 +58,24 @@ final class Reports {
             .dropped(new IterationTotals.Dropped(1, 0, 0))
             .notReached(1)
             .build();
+    ThresholdResult slow =
+        threshold(
+            Threshold.parse("p95(scenario pay) < 5 ms"),
+            State.FAILED,
+            OptionalDouble.of(9),
+            OptionalLong.of(3));
     return RunReportData.toBuilder(SampleReports.failed())
-        .reasons(
+        .faults(
             List.of(
-                new Notice(
-                    Kind.THRESHOLD,
-                    "p95(scenario pay) < 5 ms",
-                    "p95(scenario pay) < 5 ms was 9 ms",
-                    ""),
-                Notice.of(Kind.RUN, HOSTILE)))
+                new Fault.ThresholdNotPassed(slow),
+                new Fault.RunFailed(HOSTILE),
+                new Fault.Message(Kind.TEST, "nothing to worry about")))
         .iterationTotals(totals)
         .workloadTotals(Map.of("shoppers", totals))
         .measured(measured())
         .thresholds(
             List.of(
-                threshold(
-                    Threshold.parse("p95(scenario pay) < 5 ms"),
-                    State.FAILED,
-                    OptionalDouble.of(9),
-                    OptionalLong.of(3)),
+                slow,
                 threshold(
                     Threshold.parse("errorRate < 1%"),
                     State.PASSED,
@@ -102,7 +101,6 @@ final class Reports {
                     List.of(HOSTILE),
                     HOSTILE)))
         .deliveries(List.of(new Delivery("elsewhere", false, HOSTILE)))
-        .warnings(List.of(Notice.of(Kind.TEST, "nothing to worry about")))
         .build();
   }
 

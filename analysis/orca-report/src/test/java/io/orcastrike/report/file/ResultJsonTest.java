@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -115,7 +116,7 @@ class ResultJsonTest {
                     .put("kind", "APDEX")
                     .put("unit", "WATTS"));
     ((ObjectNode) later.at("/drones/0")).put("state", "RETIRED");
-    ((ObjectNode) later.at("/warnings/0")).put("kind", "WEATHER");
+    ((ObjectNode) later.at("/faults/2")).put("topic", "WEATHER");
 
     RunReport report = read(later.toString());
 
@@ -126,9 +127,25 @@ class ResultJsonTest {
         .hasSameSizeAs(Reports.full().thresholds())
         .allMatch(each -> each.state() == ThresholdResult.State.INCONCLUSIVE);
     assertThat(report.drones().getFirst().state()).isEqualTo(DroneResult.State.INCOMPLETE);
-    assertThat(report.warnings().getFirst().text())
-        .endsWith(": APDEX, RETIRED, SPLENDID, WAIVED, WATTS, WEATHER");
+    assertThat(report.warnings().getLast().text())
+        .contains(": APDEX, RETIRED, SPLENDID, WAIVED, WATTS, WEATHER;");
     assertThat(TextSummary.of(report).text()).contains("UNKNOWN", "SPLENDID");
+  }
+
+  @Test
+  void readsFaultsAndRemarksOfALaterVersion() throws IOException {
+    ObjectNode later = document();
+    later.withArray("faults").addObject().put("kind", "Earthquake").put("magnitude", 7);
+    ((ObjectNode) later.at("/thresholds/0"))
+        .putObject("remark")
+        .put("kind", "Aftershock")
+        .put("count", 2);
+
+    RunReport report = read(later.toString());
+
+    assertThat(report.faults()).endsWith(new Fault.Unknown("Earthquake"));
+    assertThat(report.thresholds().getFirst().remark()).isEmpty();
+    assertThat(TextSummary.of(report).text()).contains("Earthquake");
   }
 
   @Test
@@ -139,13 +156,15 @@ class ResultJsonTest {
                 withUnknown("/thresholds/0", "state"),
                 withUnknown("/thresholds/0", "comparison"),
                 withUnknown("/drones/0", "state")))
-        .allMatch(report -> !report.complete() && report.verdict() == Verdict.UNKNOWN);
+        .allMatch(
+            report -> report.validity() == Validity.UNKNOWN && report.verdict() == Verdict.UNKNOWN);
     assertThat(withUnknown("/thresholds/0", "kind"))
-        .matches(report -> report.complete() && report.verdict() == Verdict.PASSED);
+        .matches(
+            report -> report.validity() != Validity.UNKNOWN && report.verdict() == Verdict.PASSED);
   }
 
   private RunReport withUnknown(String path, String field) throws IOException {
-    ObjectNode later = document().put("complete", true).put("verdict", "PASSED");
+    ObjectNode later = document().put("validity", "AS_PLANNED").put("verdict", "PASSED");
     ((ObjectNode) later.at(path)).put(field, "LATER");
     return read(later.toString());
   }
@@ -156,7 +175,7 @@ class ResultJsonTest {
 
     assertThat(report.measured().requests()).isEmpty();
     assertThat(report.measured().iterations()).isEqualTo(Reports.full().measured().iterations());
-    assertThat(report.warnings().getFirst().text()).endsWith(": LATER");
+    assertThat(report.warnings().getLast().text()).contains(": LATER;");
   }
 
   @Test
@@ -201,7 +220,7 @@ class ResultJsonTest {
   @Test
   void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
-    assertThat(json.get("schema").asText()).isEqualTo("orca.result/6");
+    assertThat(json.get("schema").asText()).isEqualTo("orca.result/7");
     assertThat(json.get("verdict").asText()).isEqualTo("FAILED");
     assertThat(json.get("exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/totals/dropped/limit").asInt()).isEqualTo(1);
@@ -295,7 +314,7 @@ class ResultJsonTest {
   @Test
   void reportsPathOfInvalidField() throws IOException {
     assertRefused(json -> json.remove("totals"), "totals");
-    assertRefused(json -> json.remove("complete"), "complete");
+    assertRefused(json -> json.remove("validity"), "validity");
     assertRefused(json -> ((ObjectNode) json.at("/totals")).remove("failed"), "totals.failed");
     assertRefused(json -> ((ObjectNode) json.at("/info")).remove("runId"), "info.runId");
     assertRefused(json -> json.withArray("errors").addNull(), "errors.[]");
@@ -313,7 +332,7 @@ class ResultJsonTest {
 
     assertThatThrownBy(() -> read(earlier.toString()))
         .hasMessageStartingWith(
-            "unsupported schema (expected \"orca.result/6\", found \"orca.result/3\"")
+            "unsupported schema (expected \"orca.result/7\", found \"orca.result/3\"")
         .hasMessageContaining("not comparable");
   }
 

@@ -13,6 +13,7 @@ import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.report.internal.capacity.TrialData;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.ResultRecords;
@@ -131,9 +132,25 @@ final class SchemaOfRecords {
     String name = raw.getSimpleName();
     if (!definitions.has(name)) {
       definitions.putObject(name); // it may hold itself
-      definitions.set(name, object(raw));
+      definitions.set(name, raw.isSealed() ? kinds(raw) : object(raw));
     }
     return node.put("$ref", "#/$defs/" + name);
+  }
+
+  /** Describes a sealed interface as any of its records, which the key "kind" tells apart. */
+  private ObjectNode kinds(Class<?> sealed) throws IOException {
+    ObjectNode node = ReportMapper.JSON.createObjectNode();
+    ArrayNode kinds = node.putArray("anyOf");
+    for (Class<?> kind : ReportMapper.kinds(sealed).toList()) {
+      ObjectNode record = object(kind);
+      if (kind != Fault.Unknown.class) {
+        ((ObjectNode) record.get("properties"))
+            .putObject("kind")
+            .put("const", kind.getSimpleName());
+      }
+      kinds.add(record);
+    }
+    return node;
   }
 
   private String distribution(Class<?> owner) {

@@ -9,12 +9,10 @@ import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
@@ -66,37 +64,40 @@ class ThresholdSummaryTest {
 
   @Test
   void putsTheWarningOfADefaultBesideTheVerdict() {
-    Notice warning =
-        new Notice(
-            Notice.Kind.DEFAULT_THRESHOLD,
-            "errorRate <= 5% by default",
-            "many failed",
-            "errorRate was 9% (default limit 5%)",
-            Optional.of("add a limit"),
-            List.of(FaultData.fault(Fault.Kind.STEP_FAILED).build()));
-    String headline = "shop, with a warning: many failed";
+    Fault cause =
+        new Fault.StepFailed(
+            new Fault.Place("buy", "pay", false), 9, 100, Optional.empty(), Optional.empty());
+    ThresholdResult exceeded =
+        ThresholdResultData.builder(
+                Threshold.parse("errorRate <= 5%"), Origin.DEFAULT, State.FAILED)
+            .observed(0.09)
+            .faults(List.of(cause))
+            .build();
+    String text = "failed 9 of 100 times";
+    String advice = "That is only a warning";
+    String headline = "shop, with a warning: ";
     RunReport report =
         RunReportData.toBuilder(SampleReports.passed())
-            .reasons(List.of(warning))
-            .warnings(List.of(warning))
+            .faults(List.of(new Fault.DefaultExceeded(exceeded, false, false)))
             .build();
 
     assertThat(TextSummary.of(report).brief())
-        .containsSubsequence(headline, "Next     Add a limit.");
-    assertThat(TextSummary.of(report).text()).containsOnlyOnce("many failed");
+        .containsSubsequence(headline, text, "Next     " + advice);
+    assertThat(TextSummary.of(report).text()).containsOnlyOnce(text);
     assertThat(ReportPage.of(report).html())
-        .satisfies(inOrder("Did it pass?", headline, "Add a limit.", "Is it valid?"));
+        .satisfies(inOrder("Did it pass?", headline, text, advice, "Is it valid?"));
     assertThat(SummaryMarkdown.text(report))
-        .containsSubsequence("PASSED", headline, "| threshold |", "**Next:** Add a limit.");
+        .containsSubsequence("PASSED", headline, text, "| threshold |", "**Next:** " + advice);
     assertThat(
             SummaryMarkdown.text(
                 report, report, RunComparer.runs(report, report, CompareSettings.DEFAULT)))
-        .containsSubsequence("Warning: many failed", "<summary>The run", "Add a limit.");
+        .containsSubsequence("Warning: ", text, "<summary>The run", advice);
     assertThat(JUnitXml.text(report))
         .containsSubsequence(
             "failures=\"0\"",
             "<system-out>PASSED  " + headline,
-            "Next: Add a limit.",
+            text,
+            "Next: " + advice,
             "</system-out>");
   }
 
@@ -126,13 +127,7 @@ class ThresholdSummaryTest {
   }
 
   private RunReport report() {
-    List<Notice> reasons =
-        thresholds.stream()
-            .map(
-                each ->
-                    new Notice(
-                        Notice.Kind.THRESHOLD, each.expression(), "failed: " + each.metric(), ""))
-            .toList();
-    return RunReportData.toBuilder(Reports.full()).thresholds(thresholds).reasons(reasons).build();
+    List<Fault> faults = thresholds.stream().<Fault>map(Fault.ThresholdNotPassed::new).toList();
+    return RunReportData.toBuilder(Reports.full()).thresholds(thresholds).faults(faults).build();
   }
 }

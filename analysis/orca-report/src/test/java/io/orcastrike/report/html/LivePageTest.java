@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LivePageTest {
   private static final RunReport REPORT =
-      RunReportData.toBuilder(MadeUpRun.of(20)).verdict(Verdict.PASSED).reasons(List.of()).build();
+      RunReportData.toBuilder(MadeUpRun.of(20)).verdict(Verdict.PASSED).faults(List.of()).build();
 
   private final List<String> commands = new CopyOnWriteArrayList<>();
   private LivePage page;

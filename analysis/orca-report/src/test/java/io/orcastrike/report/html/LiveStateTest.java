@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class LiveStateTest {
   private static final Duration SOON = Duration.ofSeconds(20);
   private static final RunReport REPORT =
-      RunReportData.toBuilder(MadeUpRun.of(20)).verdict(Verdict.PASSED).reasons(List.of()).build();
+      RunReportData.toBuilder(MadeUpRun.of(20)).verdict(Verdict.PASSED).faults(List.of()).build();
 
   private final LiveState state = new LiveState(1);
 

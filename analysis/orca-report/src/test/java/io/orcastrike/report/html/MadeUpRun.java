@@ -7,10 +7,12 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
@@ -107,10 +109,10 @@ public final class MadeUpRun {
     RunReport sample = SampleReports.named(any);
     return RunReportData.toBuilder(sample)
         .info(RunInfoData.toBuilder(sample.info()).planned(Duration.ofSeconds(seconds)).build())
-        .reasons(
+        .faults(
             List.of(
-                Notice.of(
-                    Notice.Kind.THRESHOLD, "threshold p99(scenario " + any + ") < 100 ms failed")))
+                new Fault.ThresholdNotPassed(thresholds(any).getFirst()),
+                new Fault.Message(Notice.Kind.TEST, any)))
         .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
         .iterationTotals(totals)
         .workloadTotals(Map.of("load", totals))
@@ -208,14 +210,14 @@ public final class MadeUpRun {
                 Metric.p99().scenario(any).below(Duration.ofMillis(100)), Origin.PLAN, State.FAILED)
             .observed(OptionalDouble.of(1_870))
             .firstBreach(OptionalLong.of(30))
-            .explanation(any)
+            .remark(new Remark.Quoted(any))
             .build(),
         ThresholdResultData.builder(Threshold.parse("errorRate < 5%"), Origin.PLAN, State.PASSED)
             .observed(OptionalDouble.of(0.011))
             .build(),
         ThresholdResultData.builder(
                 Threshold.parse("p95(step export) < 1 s"), Origin.PLAN, State.NO_DATA)
-            .explanation("no measurements for this threshold's metric")
+            .remark(new Remark.Quoted("no measurements for this threshold's metric"))
             .build());
   }
 

@@ -16,11 +16,9 @@ import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
-import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.RunReportData;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +65,7 @@ class ProfileReportTest {
     RunReport report =
         RunReportData.toBuilder(REPORT)
             .findings(List.of())
-            .warnings(List.of(Notice.of(Notice.Kind.DIAGNOSIS, "nothing stood out")))
+            .faults(List.of(new Fault.Message(Notice.Kind.DIAGNOSIS, "nothing stood out")))
             .build();
 
     assertThat(ReportPage.of(report).html())
@@ -120,14 +118,9 @@ class ProfileReportTest {
 
   @Test
   void doubtsTheValidityOfDisturbedMeasurement() {
-    Fault busy = FaultData.fault(Fault.Kind.TARGET_MACHINE_BUSY).share(0.67).build();
+    Fault busy = new Fault.TargetMachineBusy("shop", 0.67);
     RunReport disturbed =
-        RunReportData.toBuilder(REPORT)
-            .validity(Validity.AS_PLANNED)
-            .warnings(
-                List.of(
-                    new Notice(Notice.Kind.PROBE, "", "busy", "", Optional.empty(), List.of(busy))))
-            .build();
+        RunReportData.toBuilder(REPORT).validity(Validity.AS_PLANNED).faults(List.of(busy)).build();
 
     assertThat(ReportPage.of(disturbed).html())
         .contains(

@@ -12,8 +12,8 @@ import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
@@ -50,7 +50,7 @@ class ReportPageTest {
 
   @Test
   void doesNotCallLoadAsPlannedAfterDroneWasLost() throws Exception {
-    assertThat(REPORT.complete()).as("its data arrived later").isTrue();
+    assertThat(REPORT.faults(Fault.DataMissing.class)).as("its data arrived later").isEmpty();
     assertThat(body(REPORT).getElementsByTagName("section").item(1).getTextContent())
         .contains("Load not generated as planned");
   }
@@ -103,7 +103,7 @@ class ReportPageTest {
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")
         .contains("p99 of scenario \"browse\"")
-        .contains("FAILED browse: threshold p99(scenario browse) < 100 ms failed");
+        .contains("FAILED browse: p99 of scenario \"browse\" was too high");
     assertThat(sections.item(1).getTextContent())
         .startsWith("Is it valid?")
         .contains("Load generated, but on a busy machine")
@@ -239,7 +239,7 @@ class ReportPageTest {
     RunReport broken =
         RunReportData.toBuilder(SampleReports.passed())
             .verdict(Verdict.INTERNAL_ERROR)
-            .reasons(List.of(Notice.of(Notice.Kind.RUN, "a bug")))
+            .faults(List.of(new Fault.RunFailed("a bug")))
             .build();
     assertThat(body(broken).getDocumentElement().getTextContent())
         .contains("a bug")

@@ -4,6 +4,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
@@ -65,7 +66,9 @@ public final class CommonMetrics {
             report.warnings().stream()
                 .filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
                 .count());
-    out.gauge("complete", Map.of(), report.complete() ? 1 : 0);
+    boolean isComplete =
+        !report.drones().isEmpty() && report.faults(Fault.DataMissing.class).isEmpty();
+    out.gauge("complete", Map.of(), isComplete ? 1 : 0);
     out.count("iterations.not.reached", ITERATION, Map.of(), report.iterationTotals().notReached());
     out.count(
         "iterations.undelivered", ITERATION, Map.of(), report.iterationTotals().undelivered());

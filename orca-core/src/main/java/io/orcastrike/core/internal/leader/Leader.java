@@ -349,8 +349,8 @@ public final class Leader {
     }
     Optional<Threshold> failed = running.results().abortDemanded();
     if (failed.isPresent() && !reports.isEnding()) {
-      String reason = "threshold %s ended the run early".formatted(failed.get());
-      control.endLoad(StopReason.thresholdFailed(reason));
+
+      control.endLoad(StopReason.thresholdFailed(failed.get()));
     }
     if (running.isOverdue(now())) {
       // Also applies if an earlier stop had no effect.

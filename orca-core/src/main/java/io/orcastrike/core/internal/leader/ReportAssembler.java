@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Target;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.LoadDescription;
 import io.orcastrike.core.internal.load.Schedule;
@@ -18,8 +19,8 @@ import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -29,7 +30,6 @@ import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,7 +61,7 @@ final class ReportAssembler {
   private final TestLifecycle test;
   private final RunSettings settings;
   private final Instant createdAt;
-  private final List<Notice> warnings = new ArrayList<>();
+  private final List<Fault> warnings = new ArrayList<>();
   private final List<SteeringEvent> steering = new ArrayList<>();
   private @Nullable StopReason ending;
   private @Nullable StopReason failure;
@@ -142,7 +142,7 @@ final class ReportAssembler {
   }
 
   void warn(Kind kind, String text) {
-    warnings.add(Notice.of(kind, text));
+    warnings.add(new Fault.Message(kind, text));
   }
 
   /** Records a steering command, accepted or not. */
@@ -207,9 +207,8 @@ final class ReportAssembler {
   private RunReport withoutLoad() {
     StopReason cause = Objects.requireNonNull(ending != null ? ending : failure);
     return RunReportData.builder(info(Optional.empty()), cause.verdict())
-        .reasons(List.of(cause.notice()))
+        .faults(Stream.concat(Stream.of(cause.fault()), warnings.stream()).toList())
         .steering(steering)
-        .warnings(warnings)
         .build();
   }
 
@@ -239,6 +238,13 @@ final class ReportAssembler {
       drones.add(drone(load, i, balance.drone(i), intact));
     }
     addDroneWarnings(drones);
+    List<String> unsent = lasts.values().stream().flatMap(last -> last.unsent().stream()).toList();
+    if (!unsent.isEmpty()) {
+      warnings.add(UnsentSteps.fault(unsent));
+    }
+    if (settings.overrides().pauseScale() != 1) {
+      warnings.add(new Fault.PausesScaled(settings.overrides().pauseScale()));
+    }
     Map<String, IterationTotals> workloads = balance.workloads();
     RunEnd end =
         RunEndBuilder.builder()
@@ -253,28 +259,12 @@ final class ReportAssembler {
                 settings.overrides().pauseScale() != 1
                     || steering.stream().anyMatch(SteeringEvent::accepted))
             .verified(verified)
+            .losses(load.lost())
+            .loadTime(
+                loadMicros == 0 ? Optional.empty() : Optional.of(Durations.ofMicros(loadMicros)))
+            .reported(warnings)
             .build();
-    RunReport report = results.report(info(Optional.of(load)), end, drones);
-    Optional<Notice> unsent = unsent(lasts.values());
-    unsent.ifPresent(warnings::add);
-    if (report.info().pauseScale() != 1) {
-      warn(
-          Kind.TEST,
-          "all pauses were multiplied by %s, so the load differs from the plan's"
-              .formatted(Formats.exact(report.info().pauseScale())));
-    }
-    warnings.addAll(report.warnings());
-    return RunReportData.toBuilder(report)
-        .reasons(Stream.concat(report.reasons().stream(), unsent.stream()).toList())
-        .elapsed(
-            loadMicros == 0
-                ? Duration.ofSeconds(results.aggregation().covered())
-                : Duration.ofNanos(loadMicros * 1_000))
-        .ledgers(verified.ledgers())
-        .losses(load.lost())
-        .steering(steering)
-        .warnings(warnings)
-        .build();
+    return results.report(info(Optional.of(load)), end, drones);
   }
 
   private DroneResult drone(RunningLoad load, int number, IterationTotals totals, boolean intact) {
@@ -347,14 +337,6 @@ final class ReportAssembler {
     return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", failures));
   }
 
-  /** Returns the one warning for the calls that any drone built but never sent. */
-  private static Optional<Notice> unsent(Collection<Message.FinalReport> lasts) {
-    List<String> steps = lasts.stream().flatMap(last -> last.unsent().stream()).toList();
-    return steps.isEmpty()
-        ? Optional.empty()
-        : Optional.of(Notice.of(Kind.TEST, UnsentSteps.warning(steps)));
-  }
-
   private static long notReached(Map<String, IterationTotals> workloads, Schedule schedule) {
     return workloads.getOrDefault(schedule.workload().name(), IterationTotals.ZERO).notReached();
   }
@@ -377,7 +359,7 @@ final class ReportAssembler {
             .mapToObj(load.lost()::get)
             .map(
                 loss ->
-                    Notice.of(
+                    new Fault.Message(
                         Kind.RUN, "drone %s was lost: %s".formatted(loss.drone(), loss.reason())))
             .toList());
   }

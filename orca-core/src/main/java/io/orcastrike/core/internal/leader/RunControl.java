@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.internal.wording.FaultWording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -164,6 +165,6 @@ final class RunControl {
     }
     reports.ending(ending);
     Message.Order order = ending.interrupts() ? Message.Order.ABORT : Message.Order.STOP;
-    return machine.order(order, ending.reason(), now);
+    return machine.order(order, FaultWording.ALONE.notice(ending.fault()).text(), now);
   }
 }

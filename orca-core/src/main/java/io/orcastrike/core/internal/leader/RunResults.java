@@ -18,7 +18,6 @@ import io.orcastrike.core.internal.probe.ProbeTotals;
 import io.orcastrike.core.internal.probe.Statements;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
-import io.orcastrike.core.internal.verdict.FaultWording;
 import io.orcastrike.core.internal.verdict.LoadPeriods;
 import io.orcastrike.core.internal.verdict.Measurements;
 import io.orcastrike.core.internal.verdict.RunEnd;
@@ -27,7 +26,7 @@ import io.orcastrike.core.internal.verdict.ThresholdParts;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.GeneratorDelay;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
@@ -39,6 +38,7 @@ import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.wording.FaultWording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -183,7 +183,11 @@ public final class RunResults {
         .distributions(aggregation.distributions())
         .drones(drones)
         .losses(losses)
-        .invalid(evaluator.invalid(run))
+        .invalid(
+            evaluator.invalid(run).stream()
+                .map(new FaultWording(names.size())::notice)
+                .map(Notice::toString)
+                .toList())
         .build();
   }
 
@@ -214,9 +218,8 @@ public final class RunResults {
     boolean namesOverflowed =
         aggregation.namesOverflowed()
             || aggregation.drones().stream().anyMatch(DroneAggregator::namesOverflowed);
-    Evaluation evaluation =
-        evaluator.evaluate(run, end, GeneratorDelay.of(drones), namesOverflowed);
-    List<Notice> warnings = new ArrayList<>(evaluation.warnings());
+    Evaluation evaluation = evaluator.evaluate(run, end, namesOverflowed);
+
     Diagnosis diagnosis =
         Diagnosis.of(
             target.load(run.plan().measuredFrom()),
@@ -224,15 +227,14 @@ public final class RunResults {
             probed.dumps(),
             probed.databases(),
             parts.failed(evaluation.thresholds()));
-    List<Notice> disturbances =
-        diagnosis.disturbances().stream().map(new FaultWording(run)::notice).toList();
-    warnings.addAll(disturbances);
-    warnings.addAll(diagnosis.warnings());
+
     return RunReportData.builder(info, evaluation.verdict())
-        .reasons(Stream.concat(evaluation.reasons().stream(), disturbances.stream()).toList())
         .validity(evaluation.validity())
-        .invalid(evaluation.invalid())
-        .complete(end.complete())
+        .faults(
+            Stream.of(evaluation.faults(), diagnosis.disturbances(), diagnosis.warnings())
+                .<Fault>flatMap(List::stream)
+                .toList())
+        .elapsed(end.loadTime().orElse(Duration.ofSeconds(aggregation.covered())))
         .iterationTotals(end.totals())
         .workloadTotals(end.workloads())
         .rates(new MeasuredRates(run).rates())
@@ -254,7 +256,8 @@ public final class RunResults {
         .targetSeries(target.thinned())
         .findings(diagnosis.findings())
         .profiles(diagnosis.profiles())
-        .warnings(warnings)
+        .ledgers(end.verified().ledgers())
+        .losses(end.losses())
         .build();
   }
 

@@ -186,8 +186,7 @@ public final class RunSinks {
         missing.add(new Notice(Notice.Kind.SINK, delivery.sink(), text, ""));
       }
     }
-    RunReport delivered =
-        RunReportData.toBuilder(report).deliveries(deliveries).warnings(warnings).build();
+    RunReport delivered = RunReportData.toBuilder(report).deliveries(deliveries).build();
     return SinkFailures.apply(delivered, missing);
   }
 

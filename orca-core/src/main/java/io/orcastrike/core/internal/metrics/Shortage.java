@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -10,44 +11,34 @@ import org.jspecify.annotations.Nullable;
 /** A resource shortage on a drone that fails an iteration through no fault of the target. */
 public enum Shortage {
   /** No more files or sockets may be open. */
-  FILES(
-      "ran out of open files",
-      "raise the limit (ulimit -n)",
-      "Too many open files",
-      "Too many open files in system"),
+  FILES(Fault.Resource.FILES, "Too many open files", "Too many open files in system"),
   /** Every local port is taken. */
   PORTS(
-      "ran out of local ports",
-      "keep connections open, allow more ports (net.ipv4.ip_local_port_range), or add drones",
+      Fault.Resource.PORTS,
       "Cannot assign requested address",
       "Can't assign requested address",
       "has no free local port",
       "Address already in use: connect"),
   /** The system has no memory for sockets. */
   BUFFERS(
-      "ran out of memory for sockets",
-      "raise the system's socket memory limits, or add drones",
+      Fault.Resource.BUFFERS,
       "No buffer space available",
       "No buffer space available (maximum connections reached?): connect",
       "Cannot allocate memory"),
   /** The heap is full, or no thread can be made. */
-  MEMORY("ran out of memory", "increase the heap (-Xmx), or add drones"),
+  MEMORY(Fault.Resource.MEMORY),
   /** A host name cannot be resolved. The leader checks whether other drones can resolve it. */
-  NAME(
-      "failed to resolve a host name",
-      "other drones can resolve it, so check this drone's DNS settings");
+  NAME(Fault.Resource.DNS);
 
   private static final int MAX_CAUSES = 20;
 
-  private final String description;
-  private final String remedy;
+  private final Fault.Resource resource;
 
   @SuppressWarnings("ImmutableEnumChecker") // made by List.of
   private final List<String> messages;
 
-  Shortage(String description, String remedy, String... messages) {
-    this.description = description;
-    this.remedy = remedy;
+  Shortage(Fault.Resource resource, String... messages) {
+    this.resource = resource;
     this.messages = List.of(messages);
   }
 
@@ -92,13 +83,8 @@ public enum Shortage {
     return Optional.empty();
   }
 
-  /** Says what happened to a drone. */
-  public String description() {
-    return description;
-  }
-
-  /** Says what to do. */
-  public String remedy() {
-    return remedy;
+  /** Returns what the drone lacked, as a result names it. */
+  public Fault.Resource resource() {
+    return resource;
   }
 }

@@ -8,7 +8,6 @@ import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
-import io.orcastrike.result.internal.FaultData;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -72,17 +71,13 @@ final class Conditions {
             .flatMap(one -> Evidence.of(one, seconds).stream())
             .filter(one -> one.slow() >= HALF)
             .max(comparingDouble(Evidence::slow))
-            .map(one -> fault(Fault.Kind.TARGET_MACHINE_BUSY, one.metric().source(), one.slow()));
+            .map(one -> new Fault.TargetMachineBusy(one.metric().source(), one.slow()));
     Optional<Fault> dumps =
         profiles.stream()
             .filter(one -> one.pausedShare() >= PAUSES)
             .max(comparingDouble(Profile::pausedShare))
-            .map(one -> fault(Fault.Kind.TARGET_PAUSED_BY_DUMPS, one.source(), one.pausedShare()));
+            .map(one -> new Fault.TargetPausedByDumps(one.source(), one.pausedShare()));
     return Stream.concat(others.stream(), dumps.stream()).toList();
-  }
-
-  private static Fault fault(Fault.Kind kind, String source, double share) {
-    return FaultData.fault(kind).subject(source).share(share).build();
   }
 
   private static boolean isPause(TargetMetric metric) {

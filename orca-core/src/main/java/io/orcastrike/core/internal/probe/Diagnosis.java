@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public record Diagnosis(
     List<Finding> findings,
     List<Profile> profiles,
-    List<Notice> warnings,
+    List<Fault.Message> warnings,
     List<Fault> disturbances) {
   private static final int MAX_FINDINGS = 3;
 
@@ -69,7 +69,7 @@ public record Diagnosis(
     return new Diagnosis(
         findings,
         profiles,
-        warnings.stream().map(text -> Notice.of(Notice.Kind.DIAGNOSIS, text)).toList(),
+        warnings.stream().map(text -> new Fault.Message(Notice.Kind.DIAGNOSIS, text)).toList(),
         seconds.slow().isEmpty() ? List.of() : Conditions.disturbances(series, profiles, seconds));
   }
 

@@ -1,8 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
-import static java.util.stream.Collectors.joining;
-
 import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.result.Fault;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -46,17 +45,9 @@ public final class UnsentSteps {
     return "built but never sent: %s; %s".formatted(name(step), REMEDY);
   }
 
-  /** Returns the warning that some steps were not recorded. */
-  public static String warning(Collection<String> steps) {
-    return "not recorded, because never sent or ended after the iteration: %s; %s, wait for threads that the scenario starts, and use only unmeasured calls to close user state"
-        .formatted(
-            steps.stream()
-                .distinct()
-                .sorted()
-                .limit(MAX_NAMES)
-                .map(UnsentSteps::name)
-                .collect(joining(", ")),
-            REMEDY);
+  /** Returns the fault of some steps that were not recorded. */
+  public static Fault fault(Collection<String> steps) {
+    return new Fault.CallsNotRecorded(steps.stream().distinct().sorted().limit(MAX_NAMES).toList());
   }
 
   private static String name(String step) {

@@ -1,9 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
-import static io.orcastrike.result.internal.FaultData.fault;
-
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.core.internal.text.TextClipper;
@@ -12,11 +11,8 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Fault.Kind;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.FaultDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -35,24 +33,40 @@ import java.util.stream.Stream;
 record Causes(Measurements run) {
   private static final int MAX_MESSAGE_LENGTH = 240;
 
-  private static final Comparator<Fault> MOST_FIRST =
-      Comparator.comparingLong((Fault each) -> -each.count().orElse(0))
-          .thenComparing(each -> each.workload().orElse(""))
-          .thenComparing(each -> each.scenario().orElse(""));
+  private static final Comparator<Rank> MOST_FIRST =
+      Comparator.comparingLong((Rank each) -> -each.count)
+          .thenComparing(Rank::workload)
+          .thenComparing(Rank::scenario);
 
-  /** Returns the faults behind a threshold that failed, the most frequent first. */
-  List<Fault> of(Threshold threshold, MetricReader reader, ThresholdResult result) {
+  /** What faults are sorted by. */
+  private record Rank(long count, String workload, String scenario) {
+    static Rank of(Fault fault) {
+      return switch (fault) {
+        case Fault.StepFailed it -> new Rank(it.failed(), "", it.place().scenario());
+        case Fault.IterationsFailed it -> new Rank(it.failed(), "", it.place().scenario());
+        case Fault.CheckFailed it -> new Rank(it.failed(), "", it.scenario());
+        case Fault.ConnectionsLost it -> new Rank(it.lost(), "", it.scenario());
+        case Fault.ArrivalsDropped it -> new Rank(it.dropped(), it.workload(), "");
+        case Fault.IterationsInterrupted it ->
+            new Rank(it.interrupted(), it.workload(), it.scenario());
+        default -> new Rank(1, "", "");
+      };
+    }
+  }
+
+  /** Returns the faults behind a threshold that failed with a value, the most frequent first. */
+  List<Fault> of(Threshold threshold, MetricReader reader, double observed) {
     Stream<Fault> faults =
         switch (reader) {
           case ShareReader.Errors errors -> errors(threshold, errors.of());
           case ShareReader.FailedTime time ->
-              DefaultThresholds.scenarios(run.plan().schedule(time.workload()).workload()).stream()
+              Selection.scenarios(run.plan().schedule(time.workload()).workload()).stream()
                   .flatMap(
                       name -> errors(threshold, new Selector(Optional.of(name), Optional.empty())));
           case ShareReader.Checks checks ->
               run.whole().checks().stream()
                   .filter(each -> each.name().equals(checks.name()))
-                  .map(Causes::ofCheck);
+                  .map(this::ofCheck);
           case ShareReader.LostConnections lost ->
               run.whole().connections().stream()
                   .filter(each -> lost.of().covers(each.scenario()))
@@ -63,7 +77,9 @@ record Causes(Measurements run) {
                   .map(this::ofDrops);
           case ShareReader.Interrupted cutOff -> cutOff.unfinished(run).map(this::ofInterrupted);
           case StatisticReader values ->
-              result.observedTime().stream().map(time -> tooSlow(result, time));
+              values.isTime()
+                  ? Stream.of(new Fault.TooSlow(Duration.ofNanos(Math.round(observed * 1e6))))
+                  : Stream.empty();
           case TotalReader total -> Stream.empty();
         };
     return sorted(faults);
@@ -77,43 +93,50 @@ record Causes(Measurements run) {
   }
 
   static List<Fault> sorted(Stream<Fault> faults) {
-    return faults.filter(each -> each.count().orElse(1) > 0).sorted(MOST_FIRST).toList();
+    return faults
+        .filter(each -> Rank.of(each).count > 0)
+        .sorted(Comparator.comparing(Rank::of, MOST_FIRST))
+        .toList();
   }
 
-  private static Fault tooSlow(ThresholdResult result, Duration time) {
-    return fault(Kind.TOO_SLOW)
-        .scenario(result.scenario())
-        .step(result.step())
-        .time(time)
-        .since(result.firstFailedAt())
-        .build();
-  }
-
-  static Fault ofCheck(CheckResult check) {
-    return fault(Kind.CHECK_FAILED, check.failed(), check.failed() + check.passed())
-        .scenario(check.scenario())
-        .subject(check.name())
-        .build();
+  Fault ofCheck(CheckResult check) {
+    return new Fault.CheckFailed(
+        check.scenario(),
+        check.name(),
+        check.failed(),
+        check.failed() + check.passed(),
+        run.measured().children().size() > 1);
   }
 
   private static Fault ofConnections(ConnectionResult connections) {
-    FaultDataBuilder fault =
-        fault(Kind.CONNECTIONS_LOST, connections.lost(), connections.opened())
-            .scenario(connections.scenario())
-            .subject(connections.protocol());
-    connections.reasons().stream()
-        .filter(each -> each.lost() && !each.text().equals(Stats.OTHER))
-        .max(Comparator.comparingLong(ConnectionResult.Reason::count))
-        .ifPresent(most -> fault.cause(most.text()).causeCount(most.count()));
-    return fault.build();
+    Optional<Fault.Cause> cause =
+        connections.reasons().stream()
+            .filter(each -> each.lost() && !each.text().equals(Stats.OTHER))
+            .max(Comparator.comparingLong(ConnectionResult.Reason::count))
+            .map(
+                most ->
+                    new Fault.Cause(
+                        OptionalInt.empty(), most.text(), OptionalLong.of(most.count())));
+    return new Fault.ConnectionsLost(
+        connections.scenario(),
+        connections.protocol(),
+        connections.lost(),
+        connections.opened(),
+        cause);
   }
 
   Fault ofDrops(Schedule workload) {
     IterationTotals load = run.totals(workload);
-    return fault(Kind.ARRIVALS_DROPPED, load.dropped().total(), load.planned())
-        .workload(workload.workload().name())
-        .part(load.dropped().limit())
-        .build();
+    String name = workload.workload().name();
+    Fault.DefaultLimit own =
+        new Fault.DefaultLimit(Schedule.DEFAULT_LIMIT, Schedule.DEFAULT_LIMIT_WITH_PAUSES);
+    return new Fault.ArrivalsDropped(
+        name,
+        load.dropped().total(),
+        load.planned(),
+        load.dropped().limit(),
+        workload.hasDefaultLimit() ? Optional.of(own) : Optional.empty(),
+        run.hadWarmUp(name));
   }
 
   Fault ofInterrupted(Unfinished of) {
@@ -124,10 +147,21 @@ record Causes(Measurements run) {
                     key.isIteration()
                         && key.workload().equals(of.workload())
                         && key.scenario().equals(of.scenario()));
-    return fault(Kind.ITERATIONS_INTERRUPTED, of.interrupted(), all)
-        .workload(of.workload())
-        .scenario(of.scenario())
-        .build();
+    boolean hasConnections =
+        run.whole().connections().stream().anyMatch(each -> each.scenario().equals(of.scenario()));
+    return new Fault.IterationsInterrupted(
+        of.workload(), of.scenario(), of.interrupted(), all, journey(of), hasConnections);
+  }
+
+  private Fault.Journey journey(Unfinished of) {
+    Schedule workload = run.plan().schedule(of.workload());
+    if (!workload.hasArrivals()) {
+      return of.looping() > 0 ? Fault.Journey.LOOP : Fault.Journey.USER;
+    }
+    return workload.profile().bounds().grace().isEmpty()
+            && workload.grace().period() < Grace.JOURNEY
+        ? Fault.Journey.ARRIVAL_SHORT_OF_TIME
+        : Fault.Journey.ARRIVAL;
   }
 
   /** Returns a fault for each selected step that had errors in the threshold's period. */
@@ -156,12 +190,13 @@ record Causes(Measurements run) {
                 .flatMap(
                     all -> all.stream().filter(inPeriod).limit(1).map(most -> ofStep(most, all))));
     // Errors beyond the limit on groups have no known cause.
-    Kind kind = of.scope() == Selector.Scope.ITERATIONS ? Kind.ITERATIONS_FAILED : Kind.STEP_FAILED;
+    Fault.Place place = run.place(of.scenario().orElse(""), of.step().orElse(""));
     Fault unexplained =
-        fault(kind, selected.failed(), selected.count())
-            .scenario(of.scenario())
-            .step(of.step())
-            .build();
+        of.scope() == Selector.Scope.ITERATIONS
+            ? new Fault.IterationsFailed(
+                place, "", selected.failed(), selected.count(), Optional.empty(), Optional.empty())
+            : new Fault.StepFailed(
+                place, selected.failed(), selected.count(), Optional.empty(), Optional.empty());
     return faults.isEmpty() ? Stream.of(unexplained) : faults.stream();
   }
 
@@ -169,40 +204,59 @@ record Causes(Measurements run) {
   private Fault ofStep(ErrorGroup named, List<ErrorGroup> errors) {
     ErrorKey key = named.key();
     Stats scenario = run.measured().scenario(key.scenario());
+    Fault.Place place = run.place(key.scenario(), key.step());
     long own = errors.stream().mapToLong(ErrorGroup::count).sum();
-    FaultDataBuilder fault = cause(named);
-    long alike =
-        errors.stream()
-            .filter(each -> cause(each).build().equals(fault.build()))
-            .mapToLong(ErrorGroup::count)
-            .sum();
-    long failed;
+    Optional<Duration> since = errors.stream().map(ErrorGroup::firstAt).min(Duration::compareTo);
     if (key.step().isEmpty()) {
       Stream<Stats> unnamed = // these include the groups that failed by themselves
           scenario.children().stream().filter(each -> each.kind() == Stats.Kind.UNNAMED);
-      failed = Math.min(own, unnamed.mapToLong(Stats::failed).sum());
-      fault.kind(Kind.ITERATIONS_FAILED).subject(key.place());
-      fault.total(Math.max(failed, scenario.iterations().count()));
-    } else {
-      // A group's other failures are those of the steps inside it, which have their own causes.
-      Stats step = scenario.step(key.step());
-      failed = step.kind() == Stats.Kind.GROUP ? Math.min(own, step.failed()) : step.failed();
-      fault.total(step.count());
+      long failed = Math.min(own, unnamed.mapToLong(Stats::failed).sum());
+      return new Fault.IterationsFailed(
+          place,
+          key.place(),
+          failed,
+          Math.max(failed, scenario.iterations().count()),
+          cause(named, errors, failed),
+          since);
     }
-    boolean hasOneMessage = named.samples().size() == 1;
-    if ((fault.build().status().isPresent() || hasOneMessage)
-        && (own == failed || (own > failed && alike == own))) {
-      fault.causeCount(Math.min(alike, failed));
-    }
-    Optional<Duration> since = errors.stream().map(ErrorGroup::firstAt).min(Duration::compareTo);
-    return fault.scenario(key.scenario()).step(key.step()).count(failed).since(since).build();
+    // A group's other failures are those of the steps inside it, which have their own causes.
+    Stats step = scenario.step(key.step());
+    long failed = step.kind() == Stats.Kind.GROUP ? Math.min(own, step.failed()) : step.failed();
+    return new Fault.StepFailed(place, failed, step.count(), cause(named, errors, failed), since);
+  }
+
+  /**
+   * Returns the cause of one group of errors, with its part of the measured failures if that is
+   * known.
+   */
+  private static Optional<Fault.Cause> cause(
+      ErrorGroup named, List<ErrorGroup> errors, long failed) {
+    Fault.Cause cause = cause(named);
+    long all = errors.stream().mapToLong(ErrorGroup::count).sum();
+    long alike =
+        errors.stream()
+            .filter(each -> cause(each).equals(cause))
+            .mapToLong(ErrorGroup::count)
+            .sum();
+    boolean isCounted =
+        (cause.status().isPresent() || named.samples().size() == 1)
+            && (all == failed || (all > failed && alike == all));
+    return Optional.of(
+            isCounted
+                ? new Fault.Cause(
+                    cause.status(), cause.message(), OptionalLong.of(Math.min(alike, failed)))
+                : cause)
+        .filter(it -> it.status().isPresent() || !it.message().isEmpty());
   }
 
   /** An HTTP error is known by its number. Other codes, such as a WebSocket's, need the message. */
-  private static FaultDataBuilder cause(ErrorGroup error) {
+  private static Fault.Cause cause(ErrorGroup error) {
     int status = error.key().status();
     return status >= 400 && status < 600
-        ? fault(Kind.STEP_FAILED).status(status)
-        : fault(Kind.STEP_FAILED).cause(TextClipper.text(error.message(), MAX_MESSAGE_LENGTH));
+        ? new Fault.Cause(OptionalInt.of(status), "", OptionalLong.empty())
+        : new Fault.Cause(
+            OptionalInt.empty(),
+            TextClipper.text(error.message(), MAX_MESSAGE_LENGTH),
+            OptionalLong.empty());
   }
 }

@@ -1,8 +1,9 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.internal.verdict.Remark.Plain;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Remark;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.CostResultData;
@@ -17,22 +18,26 @@ import java.util.OptionalDouble;
 record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
 
   @Override
-  public Judgement result(Measurements run, long missing) {
+  public ThresholdResult result(Measurements run, long missing) {
     String name = threshold.metric().subject().orElseThrow();
     List<CostResult> costs = run.costs().stream().filter(cost -> cost.name().equals(name)).toList();
-    Remark absence = costs.isEmpty() ? Plain.NOT_MEASURED : Plain.COST_UNKNOWN;
+    Remark absence = costs.isEmpty() ? new Remark.NotMeasured() : new Remark.CostUnknown();
     return costs.stream()
         .filter(cost -> cost.perIteration().isPresent())
         .findFirst()
         .map(cost -> result(cost, missing, run.plan().measuredFrom() > 0))
-        .orElseGet(() -> Judgement.of(threshold, Origin.PLAN, State.NO_DATA, absence));
+        .orElseGet(
+            () ->
+                ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
+                    .remark(absence)
+                    .build());
   }
 
   /**
    * Judges a cost. After a warm-up, the number of iterations that it is divided by is an estimate,
    * so a cost that misses the limit by less than its standard error is inconclusive.
    */
-  Judgement result(CostResult cost, long missing, boolean hasWarmUp) {
+  ThresholdResult result(CostResult cost, long missing, boolean hasWarmUp) {
     double amount = cost.perIteration().orElseThrow();
     double observed = rounded(amount);
     double error = cost.standardError().orElse(0);
@@ -40,17 +45,17 @@ record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
         ThresholdResultData.builder(threshold, Origin.PLAN, State.INCONCLUSIVE)
             .observed(OptionalDouble.of(observed));
     if (!CostResultData.coversRun(cost)) {
-      return new Judgement(result, new Remark.CostGap(cost.coverage()));
+      return result.remark(new Remark.CostGap(cost.coverage())).build();
     }
     if (threshold.comparison().passes(observed, threshold.bound())) {
-      return new Judgement(result.state(State.PASSED), Plain.NONE);
+      return result.state(State.PASSED).build();
     }
     if (missing > 0) {
-      return new Judgement(result, Plain.DATA_MISSING);
+      return result.remark(new Remark.DataMissing()).build();
     }
     return hasWarmUp && Math.abs(amount - threshold.bound()) < error
-        ? new Judgement(result, Plain.TOO_CLOSE)
-        : new Judgement(result.state(State.FAILED), Plain.NONE);
+        ? result.remark(new Remark.TooClose()).build()
+        : result.state(State.FAILED).build();
   }
 
   private double rounded(double cost) {

@@ -7,12 +7,10 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
-import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.load.Schedule;
-import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -50,7 +48,7 @@ final class DefaultThresholds {
 
   private static final Set<Kind> ON_ERRORS =
       Set.of(Kind.ERROR_RATE, Kind.FAILED_TIME, Kind.LOST_CONNECTIONS);
-  static final Set<Kind> ON_TIME = Set.of(Kind.LATENCY, Kind.SLOWDOWN);
+  private static final Set<Kind> ON_TIME = Set.of(Kind.LATENCY, Kind.SLOWDOWN);
 
   private final Plan plan;
   private final ThresholdEvaluators evaluators;
@@ -78,17 +76,16 @@ final class DefaultThresholds {
    *
    * @param isWarning whether the plan has a limit of its own on that subject
    */
-  record Breach(Threshold threshold, Judgement judgement, boolean isWarning) {
+  record Breach(Threshold threshold, ThresholdResult result, boolean isWarning) {
     /** Tells whether this says all that another says. Error rates overlap within a scenario. */
     boolean covers(Breach other) {
-      ThresholdResult its = judgement.result();
-      ThresholdResult theirs = other.judgement.result();
+      ThresholdResult theirs = other.result;
       boolean overlaps =
-          its.kind() == Kind.ERROR_RATE
+          result.kind() == Kind.ERROR_RATE
               && theirs.kind() == Kind.ERROR_RATE
-              && its.scenario().equals(theirs.scenario());
+              && result.scenario().equals(theirs.scenario());
       return (overlaps || threshold.metric().equals(other.threshold.metric()))
-          && (theirs.state() != State.FAILED || its.faults().equals(theirs.faults()));
+          && (theirs.state() != State.FAILED || result.faults().equals(theirs.faults()));
     }
   }
 
@@ -97,7 +94,7 @@ final class DefaultThresholds {
     this.evaluators = evaluators;
 
     Inspection.workloads(plan).stream()
-        .flatMap(workload -> scenarios(workload).stream())
+        .flatMap(workload -> Selection.scenarios(workload).stream())
         .distinct()
         .forEach(this::addScenario);
     Inspection.workloads(plan).forEach(this::addWorkload);
@@ -117,7 +114,7 @@ final class DefaultThresholds {
   }
 
   private void addWorkload(Workload workload) {
-    List<String> its = scenarios(workload);
+    List<String> its = Selection.scenarios(workload);
     Metric.WithMaximum dropped = Metric.dropped(workload.name());
     Metric.WithMaximum failedTime = Metric.failedTime(workload.name());
     double maxCutOff = MAX_USER_TIME_CUT_OFF;
@@ -201,19 +198,16 @@ final class DefaultThresholds {
   List<Breach> breaches(Measurements run, long missing) {
     List<Breach> all = new ArrayList<>();
     for (Rule rule : rules) {
-      Judgement judgement = rule.evaluator.result(run, missing);
-      ThresholdResult result = judgement.result();
+      ThresholdResult result = rule.evaluator.result(run, missing);
       if (result.state() == State.PASSED || result.state() == State.NO_DATA) {
         continue;
       }
       boolean isWarning = isSoftened(rule.scenarios, rule.softenedBy, run);
       if (!isWarning || result.state() == State.FAILED) {
-        all.add(new Breach(rule.threshold, judgement, isWarning));
+        all.add(new Breach(rule.threshold, result, isWarning));
       }
     }
-    all.sort(
-        Comparator.comparing(Breach::isWarning)
-            .thenComparing(each -> each.judgement.result().state()));
+    all.sort(Comparator.comparing(Breach::isWarning).thenComparing(each -> each.result.state()));
     List<Breach> distinct = new ArrayList<>();
     for (Breach breach : all) {
       if (distinct.stream().noneMatch(each -> each.covers(breach))) {
@@ -224,23 +218,37 @@ final class DefaultThresholds {
   }
 
   /**
-   * Returns how many bad cases a default needs: three, or fewer if it ended with fewer iterations.
+   * Returns the breaches that are only warnings. A scenario that broke the plan's limit on time
+   * needs none for its slowdown.
    */
-  static long minCases(Metric metric, Measurements run) {
-    String subject = metric.subject().orElse("");
-    Predicate<SeriesKey> covered =
-        switch (metric.kind()) {
-          case DROPPED, FAILED_TIME -> key -> key.workload().equals(subject);
-          case CHECK_RATE -> key -> run.whole().check(key.scenario(), subject).isPresent();
-          default -> key -> Inspection.selector(metric).covers(key.scenario());
-        };
-    long iterations = run.whole().count(key -> key.isIteration() && covered.test(key));
-    List<String> workloads =
-        Selection.names(Selection.workloads(run.plan(), Inspection.selector(metric)));
-    IterationTotals all = run.whole().totals(workloads::contains, true);
-    return iterations == 0 || all.ended() < all.started()
-        ? ThresholdTracker.MIN_CASES
-        : Math.min(ThresholdTracker.MIN_CASES, iterations);
+  List<Fault> warnings(List<Breach> breaches, List<ThresholdResult> thresholds, Measurements run) {
+    List<ThresholdResult> tooSlow =
+        thresholds.stream()
+            .filter(each -> each.state() == State.FAILED && ON_TIME.contains(each.kind()))
+            .toList();
+    return breaches.stream()
+        .filter(Breach::isWarning)
+        .filter(
+            breach ->
+                breach.result.kind() != Kind.SLOWDOWN
+                    || tooSlow.stream()
+                        .map(ThresholdResult::scenario)
+                        .noneMatch(name -> name.isEmpty() || name.equals(breach.result.scenario())))
+        .map(breach -> warning(breach, run))
+        .toList();
+  }
+
+  private Fault warning(Breach breach, Measurements run) {
+    Selector of = Inspection.selector(breach.threshold.metric());
+    boolean hasUsers =
+        !Selection.workloads(run.plan(), of).stream().allMatch(Schedule::hasArrivals);
+    boolean hasWindows =
+        plan.thresholds().stream()
+            .anyMatch(each -> each.metric().kind() == Kind.LATENCY && each.over().isPresent());
+    return new Fault.DefaultExceeded(
+        breach.result,
+        of.scope() == Selector.Scope.ITERATIONS,
+        breach.result.kind() == Kind.SLOWDOWN && hasUsers && !hasWindows);
   }
 
   /** Tells whether the plan has a threshold of some kinds on any request of some scenarios. */
@@ -257,13 +265,12 @@ final class DefaultThresholds {
   private static boolean runsDuring(Threshold threshold, String scenario, Measurements run) {
     List<Schedule> workloads =
         Selection.workloads(run.plan(), new Selector(Optional.of(scenario), Optional.empty()));
-    return !ThresholdTracker.hasPeriod(threshold)
-        || run.periods().seconds(workloads, threshold) > 0;
+    return !Selection.hasPeriod(threshold) || run.periods().seconds(workloads, threshold) > 0;
   }
 
   private static boolean covers(Metric metric, String scenario, Measurements run) {
     if (metric.kind() == Kind.FAILED_TIME) {
-      return scenarios(run.plan().schedule(metric.subject().orElseThrow()).workload())
+      return Selection.scenarios(run.plan().schedule(metric.subject().orElseThrow()).workload())
           .contains(scenario);
     }
     Selector of = Inspection.selector(metric);
@@ -271,9 +278,5 @@ final class DefaultThresholds {
         && of.step()
             .map(step -> run.measured().scenario(scenario).step(step).count() > 0)
             .orElse(true);
-  }
-
-  static List<String> scenarios(Workload workload) {
-    return workload.scenarios().stream().map(WeightedScenario::name).toList();
   }
 }

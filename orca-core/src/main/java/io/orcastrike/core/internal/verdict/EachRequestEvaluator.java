@@ -3,13 +3,14 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.MetricWords;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import io.orcastrike.result.internal.wording.MetricWords;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +59,7 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
 
   private ThresholdTracker tracker(String name) {
     Selector of = new Selector(scenario(), Selector.Scope.EACH_REQUEST, Optional.of(name));
-    return new ThresholdTracker(
-        threshold, Origin.PLAN, of, ThresholdEvaluators.reader(threshold, of));
+    return new ThresholdTracker(threshold, Origin.PLAN, of);
   }
 
   @Override
@@ -68,16 +68,15 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
   }
 
   @Override
-  public Judgement result(Measurements run, long missing) {
-    List<Judgement> all =
-        trackers.values().stream()
-            .map(each -> each.result(run, missing))
-            .sorted(Comparator.comparing(Judgement::result, ORDER))
-            .toList();
-    if (all.isEmpty()) {
-      return Judgement.of(threshold, Origin.PLAN, State.NO_DATA, Remark.Plain.NO_NAMED_REQUEST);
+  public ThresholdResult result(Measurements run, long missing) {
+    List<ThresholdResult> requests =
+        trackers.values().stream().map(each -> each.result(run, missing)).sorted(ORDER).toList();
+    if (requests.isEmpty()) {
+      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
+          .remark(new Remark.NoNamedRequest())
+          .build();
     }
-    List<ThresholdResult> requests = all.stream().map(Judgement::result).toList();
+
     State state = requests.getFirst().state();
     ThresholdResultDataBuilder worst =
         ThresholdResultData.toBuilder(requests.getFirst()).requests(requests);
@@ -92,6 +91,6 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
       worst.firstBreach(
           trackers.values().stream().flatMapToLong(each -> each.firstFailed().stream()).min());
     }
-    return new Judgement(worst, all.getFirst().remark());
+    return worst.build();
   }
 }

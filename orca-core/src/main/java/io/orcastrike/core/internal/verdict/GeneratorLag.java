@@ -1,13 +1,11 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
-import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -21,7 +19,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.DoubleSupplier;
 
 /**
  * Estimates what one second might have been like if the drones had not been late, for example
@@ -51,6 +48,11 @@ record GeneratorLag(Second second, Duration maxLag) {
    */
   private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
+  /** Returns the same estimate, but with another length up to which delays are ignored. */
+  GeneratorLag ignoring(Duration lag) {
+    return new GeneratorLag(second, lag);
+  }
+
   /**
    * Returns the best case of what a reader has measured in this second.
    *
@@ -58,7 +60,7 @@ record GeneratorLag(Second second, Duration maxLag) {
    */
   Sample bestCase(MetricReader reader, Selector of, List<Schedule> workloads, Sample measured) {
     return switch (reader) {
-      case StatisticReader times when times.isTime() && (measured.badCases > 0 || times.isMean()) ->
+      case StatisticReader times when times.isTime() && measured.total > 0 ->
           times.sample(shortened(of, measured.values.build()));
       case ShareReader.Errors errors -> {
         // A call that the drones spoiled is no proof that the request can succeed.
@@ -106,34 +108,13 @@ record GeneratorLag(Second second, Duration maxLag) {
    * Returns how many failures the drones may have caused: timeouts, and uses of a connection that
    * the target closed while a drone was frozen.
    */
-  long failures(Selector of) {
+  private long failures(Selector of) {
     return timeouts(of, StatsData.select(second.measured(), of).timeouts()) + lostAfterFreeze(of);
   }
 
   /** Returns the iterations that the drones dropped for reasons of their own. */
   static long lost(IterationTotals load, Duration maxLag) {
     return maxLag.compareTo(CATCH_UP) > 0 ? 0 : load.dropped().generator() + load.dropped().late();
-  }
-
-  /**
-   * Returns the share of their time that a workload's users lost because pauses ended late.
-   * Arrivals lose nothing, since the next one starts on time.
-   *
-   * @param pauses of each drone, by workload
-   */
-  static double lateShare(
-      Schedule workload,
-      List<Map<String, PauseSums>> pauses,
-      Duration maxLag,
-      DoubleSupplier userSeconds) {
-    String name = workload.workload().name();
-    double late =
-        pauses.stream()
-            .mapToDouble(drone -> drone.getOrDefault(name, PauseSums.NONE).lateSeconds(maxLag))
-            .sum();
-    return late == 0 || workload.profile() instanceof ArrivalRate
-        ? 0
-        : late / userSeconds.getAsDouble();
   }
 
   /**
@@ -152,7 +133,8 @@ record GeneratorLag(Second second, Duration maxLag) {
     for (Schedule workload : workloads) {
       double late =
           Math.min(
-              second.end(), lateShare(workload, second.pauses(), maxLag, () -> users(workload)));
+              second.end(),
+              Measurements.lateShare(workload, second.pauses(), maxLag, () -> users(workload)));
       paused +=
           requests == 0 ? late : late * Selection.count(of, workload, second.whole()) / requests;
     }
@@ -211,7 +193,7 @@ record GeneratorLag(Second second, Duration maxLag) {
    * behind the burst that followed it. So a short pause every few seconds does not excuse a slow
    * target.
    */
-  private Distribution shortened(Selector of, Distribution micros) {
+  Distribution shortened(Selector of, Distribution micros) {
     long span = span(of, micros.max().orElse(0));
     DelayHistory.Delay recent = during(span);
     long ofAll = delay(of, last(span / 1_000_000 + 1));

@@ -3,9 +3,10 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.internal.verdict.Remark.Plain;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.Remark;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
@@ -19,7 +20,7 @@ import java.util.OptionalLong;
 record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metric) {
 
   /** Returns the result; none until the ledger has been read. */
-  List<Judgement> results(Verified verified) {
+  List<ThresholdResult> results(Verified verified) {
     return verified.ledgers().stream()
         .filter(
             found -> found.name().equals(metric.subject().orElseThrow()) && !repeatsFailure(found))
@@ -37,11 +38,12 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
         && !found.failure().isEmpty();
   }
 
-  private Judgement result(LedgerResult found) {
+  private ThresholdResult result(LedgerResult found) {
     Anomaly anomaly = metric.anomaly();
     if (anomaly == Anomaly.LOST && found.acknowledged() == 0 && found.gap().isEmpty()) {
-      Remark why = found.attempted() == 0 ? Plain.NOTHING_WRITTEN : Plain.NOTHING_ACKNOWLEDGED;
-      return Judgement.of(threshold, origin, State.NO_DATA, why);
+      Remark why =
+          found.attempted() == 0 ? new Remark.NothingWritten() : new Remark.NothingAcknowledged();
+      return ThresholdResultData.builder(threshold, origin, State.NO_DATA).remark(why).build();
     }
     Optional<AffectedWrites> known =
         switch (anomaly) {
@@ -51,20 +53,27 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
         };
     if (known.isEmpty()) {
       Remark why = new Remark.Quoted(found.failure().isEmpty() ? found.gap() : found.failure());
-      return Judgement.of(threshold, origin, State.INCONCLUSIVE, why);
+      return ThresholdResultData.builder(threshold, origin, State.INCONCLUSIVE).remark(why).build();
     }
     AffectedWrites writes = known.get();
     double count = (double) writes.count();
-    Remark remark = count == 0 ? Plain.NONE : new Remark.Writes(anomaly, writes, found);
+    boolean foundOthers =
+        found.ignored().orElse(0) > 0
+            || found.unexpected().stream().anyMatch(ids -> ids.count() > 0);
+    Optional<Remark> remark =
+        count == 0
+            ? Optional.empty()
+            : Optional.of(
+                new Remark.Writes(anomaly, writes, found.found().orElseThrow() == 0, foundOthers));
     ThresholdResultDataBuilder result =
         ThresholdResultData.builder(threshold, origin, State.PASSED)
             .observed(OptionalDouble.of(count));
     if (!threshold.comparison().passes(count, threshold.bound())) {
-      return new Judgement(result.state(State.FAILED).firstBreach(firstBreach(writes)), remark);
+      return result.state(State.FAILED).firstBreach(firstBreach(writes)).remark(remark).build();
     }
     return found.gap().isEmpty()
-        ? new Judgement(result, remark)
-        : new Judgement(result.state(State.INCONCLUSIVE), new Remark.Quoted(found.gap()));
+        ? result.remark(remark).build()
+        : result.state(State.INCONCLUSIVE).remark(new Remark.Quoted(found.gap())).build();
   }
 
   /** Returns the end of the first second of the period in which the count passed the bound. */

@@ -1,6 +1,9 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
@@ -8,8 +11,10 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.PauseSums;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
@@ -17,7 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * What is known of a run, at its end or while it is in progress.
@@ -39,6 +46,12 @@ public record Measurements(
     LongUnaryOperator users,
     TargetHistory target,
     List<CostResult> costs) {
+  /**
+   * A window or a default needs this many bad cases to fail, so that one unlucky request cannot
+   * fail it.
+   */
+  static final long MIN_CASES = 3;
+
   /** Returns the plan with steering applied. */
   public RunPlan plan() {
     return periods.plan();
@@ -61,8 +74,7 @@ public record Measurements(
 
   /** Returns the share of its users' time that a workload lost because pauses ended late. */
   double lateShare(Schedule workload, Duration maxLag) {
-    return Math.min(
-        1, GeneratorLag.lateShare(workload, pauses(), maxLag, () -> periods.userSeconds(workload)));
+    return Math.min(1, lateShare(workload, pauses(), maxLag, () -> periods.userSeconds(workload)));
   }
 
   /**
@@ -113,5 +125,72 @@ public record Measurements(
       parts.add(Formats.plural(ran, "user"));
     }
     return String.join(" and ", parts);
+  }
+
+  /**
+   * Returns the share of their time that a workload's users lost because pauses ended late.
+   * Arrivals lose nothing, since the next one starts on time.
+   *
+   * @param pauses of each drone, by workload
+   */
+  static double lateShare(
+      Schedule workload,
+      List<Map<String, PauseSums>> pauses,
+      Duration maxLag,
+      DoubleSupplier userSeconds) {
+    String name = workload.workload().name();
+    double late =
+        pauses.stream()
+            .mapToDouble(drone -> drone.getOrDefault(name, PauseSums.NONE).lateSeconds(maxLag))
+            .sum();
+    return late == 0 || workload.profile() instanceof ArrivalRate
+        ? 0
+        : late / userSeconds.getAsDouble();
+  }
+
+  /**
+   * Returns how many bad cases a default needs: three, or fewer if it ended with fewer iterations.
+   */
+  long minCases(Metric metric) {
+    String subject = metric.subject().orElse("");
+    Predicate<SeriesKey> covered =
+        switch (metric.kind()) {
+          case DROPPED, FAILED_TIME -> key -> key.workload().equals(subject);
+          case CHECK_RATE -> key -> whole.check(key.scenario(), subject).isPresent();
+          default -> key -> Inspection.selector(metric).covers(key.scenario());
+        };
+    long iterations = whole.count(key -> key.isIteration() && covered.test(key));
+    List<String> workloads =
+        Selection.names(Selection.workloads(plan(), Inspection.selector(metric)));
+    IterationTotals all = whole.totals(workloads::contains, true);
+    return iterations == 0 || all.ended() < all.started()
+        ? MIN_CASES
+        : Math.min(MIN_CASES, iterations);
+  }
+
+  /** Returns a place in the test. A name that is empty stands for all. */
+  Fault.Place place(String scenario, String step) {
+    long scenarios =
+        measured.children().stream().filter(each -> each.step(step).count() > 0).count();
+    return new Fault.Place(scenario, step, !step.isEmpty() && scenarios > 1);
+  }
+
+  /** Tells whether a workload made requests or ended iterations in its warm-up. */
+  boolean hadWarmUp(String workload) {
+    return whole.count(
+            key ->
+                key.warmUp()
+                    && (key.isRequest() || key.isIteration())
+                    && key.workload().equals(workload))
+        > 0;
+  }
+
+  /** Tells whether the load of any workload rises or falls after its warm-up. */
+  boolean hasRamps() {
+    return plan().schedules().stream()
+        .filter(each -> periods.seconds(each) > 0)
+        .anyMatch(
+            each ->
+                Math.abs(periods.meanTarget(each) - each.targetAt(LoadPeriods.start(each))) > 1e-6);
   }
 }

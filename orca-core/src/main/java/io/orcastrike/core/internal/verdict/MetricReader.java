@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.result.Remark;
 import java.util.Optional;
 
 /**
@@ -27,7 +28,7 @@ sealed interface MetricReader permits ShareReader, StatisticReader, TotalReader 
   Optional<MetricReading> read(Sample sample, long missing);
 
   /** Returns what a reader of the result should know about the value of the whole run. */
-  default Remark remark(Sample whole, Measurements run, boolean passed) {
-    return Remark.Plain.NONE;
+  default Optional<Remark> remark(Sample whole, Measurements run, boolean passed) {
+    return Optional.empty();
   }
 }

@@ -7,6 +7,7 @@ import io.orcastrike.api.client.Traffic;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.IterationEvent;
+import io.orcastrike.result.Remark;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,18 +78,18 @@ public final class RecordedNames {
   }
 
   /** Returns a remark if the name that a metric refers to was not recorded. */
-  Optional<Remark> unknown(Metric metric) {
+  public Optional<Remark> unknown(Metric metric) {
     return metric
         .subject()
         .flatMap(
             name ->
                 switch (metric.kind()) {
                   case LATENCY, ERROR_RATE, THROUGHPUT, COUNT ->
-                      unknown(metric, name, steps(Inspection.selector(metric)));
-                  case CHECK_RATE -> unknown(metric, name, checks);
-                  case SHARE -> unknown(metric, name, shares);
-                  case DISTRIBUTION -> unknown(metric, name, distributions);
-                  case COUNTER -> unknown(metric, name, counters).filter(any -> mayBeTypo(name));
+                      unknown(name, steps(Inspection.selector(metric)));
+                  case CHECK_RATE -> unknown(name, checks);
+                  case SHARE -> unknown(name, shares);
+                  case DISTRIBUTION -> unknown(name, distributions);
+                  case COUNTER -> unknown(name, counters).filter(any -> mayBeTypo(name));
                   default -> Optional.empty();
                 });
   }
@@ -109,7 +110,7 @@ public final class RecordedNames {
         .toList();
   }
 
-  private Optional<Remark> unknown(Metric metric, String name, Collection<String> recorded) {
+  private Optional<Remark> unknown(String name, Collection<String> recorded) {
     if (recorded.contains(name)) {
       return Optional.empty();
     }
@@ -121,6 +122,6 @@ public final class RecordedNames {
                 Comparator.comparing((String other) -> phases.contains(other))
                     .thenComparing(Comparator.naturalOrder()))
             .toList();
-    return Optional.of(new Remark.UnknownName(metric, others, hasSteps(name)));
+    return Optional.of(new Remark.UnknownName(others, hasSteps(name)));
   }
 }

@@ -1,17 +1,16 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Plan;
-import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
+import io.orcastrike.core.internal.verdict.ThresholdEvaluators.Planned;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.GeneratorDelay;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.FaultData;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,21 +27,20 @@ public final class RunEvaluator {
   private final Slowdowns slowdowns = new Slowdowns();
 
   private final StallDetector stalls = new StallDetector();
-  private final List<ThresholdEvaluator> evaluators;
+  private final InflatedTimes inflated = new InflatedTimes();
+  private final List<Planned> planned;
   private final DefaultThresholds defaults;
   private final List<LedgerEvaluator> ledgers;
-
-  private long failedByLag;
 
   /**
    * Creates the evaluator for a plan.
    *
-   * @param maxLag delays of the drones up to this are ignored
+   * @param maxLag delays of the drones up to this do not change the verdict
    */
   public RunEvaluator(Plan plan, Duration maxLag) {
     this.maxLag = maxLag;
     ThresholdEvaluators all = new ThresholdEvaluators(plan, slowdowns);
-    this.evaluators = all.ofLoad();
+    this.planned = all.ofLoad();
     this.defaults = new DefaultThresholds(plan, all);
     this.ledgers = all.ofLedgers();
   }
@@ -53,80 +51,77 @@ public final class RunEvaluator {
     slowdowns.add(lag);
     stalls.add(periods.plan(), lag);
     defaults.add(periods, lag);
-    failedByLag += lag.failures(Selector.ALL);
-    evaluators.forEach(each -> each.add(periods, lag));
+    inflated.add(lag);
+    planned.forEach(each -> each.evaluator().add(periods, lag));
   }
 
   /** Returns the first threshold that demands the run to end now. */
   public Optional<Threshold> abortDemanded() {
-    return evaluators.stream().flatMap(each -> each.abortDemanded().stream()).findFirst();
+    return planned.stream().flatMap(each -> each.evaluator().abortDemanded().stream()).findFirst();
   }
 
   /** Returns the results of the thresholds while the load runs. */
   public List<ThresholdResult> thresholds(Measurements run) {
-    return results(run, judge(run, 0, defaults.breaches(run, 0), Verified.NOTHING));
+    return judge(run, 0, defaults.breaches(run, 0), Verified.NOTHING).results;
   }
 
   /** Returns the results of the thresholds of ledgers and final checks only. */
   public List<ThresholdResult> finalThresholds(Measurements run, Verified verified) {
-    return results(run, afterLoad(verified).toList());
+    return afterLoad(new Judged(), run, verified).results;
   }
 
-  private Stream<Judgement> afterLoad(Verified verified) {
-    return Stream.concat(
-        ledgers.stream().flatMap(each -> each.results(verified).stream()),
-        verified.finalChecks().stream().map(Verified.FinalCheck::judgement));
+  /**
+   * The results of the thresholds, and those that are left out because only part of the plan ran.
+   */
+  private static final class Judged {
+    final List<ThresholdResult> results = new ArrayList<>();
+    final List<String> omitted = new ArrayList<>();
+
+    void add(ThresholdResult result, boolean isLeftOut) {
+      if (isLeftOut) {
+        omitted.add(result.expression());
+      } else {
+        results.add(result);
+      }
+    }
   }
 
-  private List<Judgement> judge(
-      Measurements run, long missing, List<Breach> breaches, Verified verified) {
-    return Stream.of(
-            evaluators.stream().map(each -> each.result(run, missing)),
-            breaches.stream().filter(each -> !each.isWarning()).map(Breach::judgement),
-            afterLoad(verified))
-        .flatMap(results -> results)
-        .toList();
-  }
-
-  private static List<ThresholdResult> results(Measurements run, List<Judgement> judged) {
-    return judged.stream()
-        .filter(each -> !isLeftOut(each, run))
-        .map(new ThresholdWording(run)::explained)
-        .toList();
-  }
-
-  /** Returns the thresholds that are left out because only part of the plan ran. */
-  private static List<String> omitted(Measurements run, List<Judgement> judged) {
-    Stream<String> unrecorded =
-        judged.stream()
-            .filter(each -> isLeftOut(each, run))
-            .map(each -> each.result().expression());
-    return Stream.concat(
-            run.plan().part().omittedThresholds().stream().map(Threshold::toString), unrecorded)
-        .toList();
-  }
-
-  /** Tells whether a threshold lacks data that an omitted scenario might have recorded. */
-  private static boolean isLeftOut(Judgement judgement, Measurements run) {
+  private Judged judge(Measurements run, long missing, List<Breach> breaches, Verified verified) {
+    Judged judged = new Judged();
     PlanPart part = run.plan().part();
-    return judgement.remark() instanceof Remark.UnknownName name
-        ? part.mayLack(name.metric())
-        : judgement.remark() == Remark.Plain.NOTHING_WRITTEN && part.omitsLoad();
+    part.omittedThresholds().forEach(each -> judged.omitted.add(each.toString()));
+    for (Planned each : planned) {
+      ThresholdResult result = each.evaluator().result(run, missing);
+      judged.add(
+          result, has(result, Remark.UnknownName.class) && part.mayLack(each.threshold().metric()));
+    }
+    breaches.stream()
+        .filter(each -> !each.isWarning())
+        .map(Breach::result)
+        .forEach(judged.results::add);
+    return afterLoad(judged, run, verified);
+  }
+
+  private Judged afterLoad(Judged judged, Measurements run, Verified verified) {
+    boolean isPart = run.plan().part().omitsLoad();
+    ledgers.stream()
+        .flatMap(each -> each.results(verified).stream())
+        .forEach(each -> judged.add(each, isPart && has(each, Remark.NothingWritten.class)));
+    verified.finalChecks().forEach(each -> judged.results.add(each.result()));
+    return judged;
+  }
+
+  private static boolean has(ThresholdResult result, Class<? extends Remark> remark) {
+    return result.remark().filter(remark::isInstance).isPresent();
   }
 
   /** Returns why the load so far was not generated as planned; empty if it was. */
-  public List<String> invalid(Measurements run) {
+  public List<Fault> invalid(Measurements run) {
     ValidityCheck check = new ValidityCheck(run, maxLag);
-    return texts(
-        run, List.of(check.faults(), check.dropsAtDefaultLimit(), new Warnings(run).missedPace()));
-  }
-
-  private static List<String> texts(Measurements run, List<List<Fault>> faults) {
-    return faults.stream()
-        .flatMap(List::stream)
-        .map(new FaultWording(run)::notice)
-        .map(Notice::toString)
-        .toList();
+    List<Fault> faults = new ArrayList<>(check.faults());
+    faults.addAll(check.dropsAtDefaultLimit());
+    faults.addAll(new Warnings(run).missedPace());
+    return faults;
   }
 
   /**
@@ -134,13 +129,11 @@ public final class RunEvaluator {
    *
    * @param namesOverflowed whether step names above the limit were put under "other"
    */
-  public Evaluation evaluate(
-      Measurements run, RunEnd end, GeneratorDelay delay, boolean namesOverflowed) {
+  public Evaluation evaluate(Measurements run, RunEnd end, boolean namesOverflowed) {
     List<Breach> breaches = defaults.breaches(run, end.missing());
-    List<Judgement> judged = judge(run, end.missing(), breaches, end.verified());
-    List<ThresholdResult> results = results(run, judged);
+    Judged judged = judge(run, end.missing(), breaches, end.verified());
     ValidityCheck check = new ValidityCheck(run, maxLag);
-    VerdictRules rules = new VerdictRules(check, end, results, failedByLag);
+    VerdictRules rules = new VerdictRules(check, end, judged.results);
     Warnings warnings = new Warnings(run);
     boolean isWhole = end.isRegular() && end.complete();
     List<Fault> shortfalls =
@@ -148,43 +141,47 @@ public final class RunEvaluator {
             ? Stream.concat(warnings.missedPace().stream(), warnings.usedUpShares().stream())
                 .toList()
             : List.of();
-    Optional<Fault> inflated = check.inflatedTimes(delay);
 
-    Notices notices = new Notices(run, rules);
-    warnings.poolWait().ifPresent(notices::addWarning);
-    notices.addReasons(end, results, check.cpuLimit());
-    notices.addOmitted(omitted(run, judged));
-    breaches.stream()
-        .filter(Breach::isWarning)
-        .forEach(each -> notices.addWarning(each.threshold(), each.judgement().result()));
-    stalls.faults(run).forEach(notices::addWarning);
-    if (end.isRegular() && rules.invalid().isEmpty()) {
-      warnings.interrupted().forEach(notices::addWarning);
+    List<Fault> faults =
+        new ArrayList<>(warnings.poolWait().stream().toList()); // it may explain the rest
+    faults.addAll(rules.faults());
+    faults.addAll(end.reported());
+    if (!judged.omitted.isEmpty()) {
+      faults.add(new Fault.ThresholdsOmitted(judged.omitted));
     }
-    warnings.fewUsersFail().forEach(notices::addWarning);
-    shortfalls.forEach(notices::addWarning);
+    faults.addAll(defaults.warnings(breaches, judged.results, run));
+    faults.addAll(stalls.faults(run));
+    if (end.isRegular() && rules.isValid()) {
+      faults.addAll(warnings.interrupted());
+    }
+    faults.addAll(warnings.fewUsersFail());
+    faults.addAll(shortfalls);
     if (isWhole) {
-      warnings.withoutSteps().forEach(notices::addWarning);
-      warnings.neverRan().forEach(notices::addOtherWarning);
+      faults.addAll(warnings.withoutSteps());
+      faults.addAll(warnings.neverRan());
     }
-    warnings.failingGroups().forEach(notices::addWarning);
-    warnings.failingChecks().forEach(notices::addWarning);
-    warnings.rareFailingChecks().ifPresent(notices::addWarning);
-    warnings.retries().ifPresent(notices::addWarning);
-    warnings.endedHolds().forEach(notices::addWarning);
-    warnings.duplicateReplies().ifPresent(notices::addWarning);
-    warnings.oneDroneFails().ifPresent(notices::addOtherWarning);
+    faults.addAll(warnings.failingGroups());
+    faults.addAll(warnings.failingChecks());
+    warnings.rareFailingChecks().ifPresent(faults::add);
+    warnings.retries().ifPresent(faults::add);
+    faults.addAll(warnings.endedHolds());
+    warnings.duplicateReplies().ifPresent(faults::add);
+    warnings.oneDroneFails().ifPresent(faults::add);
     if (namesOverflowed) {
-      notices.addOtherWarning(FaultData.fault(Fault.Kind.TOO_MANY_NAMES).build());
+      faults.add(new Fault.TooManyNames());
     }
-    inflated.ifPresent(notices::addOtherWarning);
-
+    List<Fault.Lag> lag =
+        Stream.concat(
+                check.allLag().stream()
+                    .filter(each -> !faults.contains(each))
+                    .map(Fault.LagIgnored::new),
+                inflated.fault(run).stream())
+            .toList();
+    faults.addAll(lag);
     return new Evaluation(
         rules.verdict(),
-        rules.validity(!shortfalls.isEmpty(), inflated.isPresent()),
-        notices.reasons(),
-        texts(run, List.of(rules.invalid(), rules.limited())),
-        results,
-        notices.warnings());
+        rules.validity(!shortfalls.isEmpty(), !lag.isEmpty()),
+        faults,
+        judged.results);
   }
 }

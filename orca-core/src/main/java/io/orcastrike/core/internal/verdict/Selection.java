@@ -1,6 +1,9 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.WeightedScenario;
+import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
@@ -45,5 +48,15 @@ final class Selection {
     return of.step().isEmpty() || all.size() == 1
         ? all
         : all.stream().filter(each -> count(of, each, run) > 0).toList();
+  }
+
+  /** Returns the names of a workload's scenarios. */
+  static List<String> scenarios(Workload workload) {
+    return workload.scenarios().stream().map(WeightedScenario::name).toList();
+  }
+
+  /** Tells whether a threshold judges only a part of the run. */
+  static boolean hasPeriod(Threshold threshold) {
+    return !threshold.from().isZero() || threshold.until().isPresent();
   }
 }

@@ -6,7 +6,6 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Changes the verdict of a run whose results did not arrive where they must. */
 public final class SinkFailures {
@@ -24,7 +23,6 @@ public final class SinkFailures {
     if (failures.isEmpty() || !JUDGED.contains(report.verdict())) {
       return report;
     }
-    List<Notice> reasons = Stream.concat(report.reasons().stream(), failures.stream()).toList();
-    return RunReportData.toBuilder(report).verdict(Verdict.NOT_COMPLETED).reasons(reasons).build();
+    return RunReportData.toBuilder(report).verdict(Verdict.NOT_COMPLETED).build();
   }
 }

@@ -1,14 +1,11 @@
 package io.orcastrike.core.internal.verdict;
 
-import static io.orcastrike.result.internal.FaultData.fault;
-
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Fault.Kind;
 import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
 import java.util.Comparator;
@@ -54,14 +51,12 @@ final class StallDetector {
       return seconds * 1e6 > UNUSUAL * times.percentile(5).orElse(0);
     }
 
-    Fault toFault() {
-      return fault(Kind.STALL)
-          .workload(request.workload())
-          .scenario(request.scenario())
-          .step(request.step())
-          .since(Duration.ofSeconds(from))
-          .time(Duration.ofSeconds(seconds))
-          .build();
+    Fault toFault(Measurements run) {
+      return new Fault.Stall(
+          request.workload(),
+          run.place(request.scenario(), request.step()),
+          Duration.ofSeconds(from),
+          Duration.ofSeconds(seconds));
     }
   }
 
@@ -89,6 +84,6 @@ final class StallDetector {
     longest.values().stream()
         .filter(each -> each.isUnusual(run))
         .forEach(each -> byWorkload.merge(each.request.workload(), each, Stall.LONGER));
-    return byWorkload.values().stream().map(Stall::toFault).toList();
+    return byWorkload.values().stream().map(each -> each.toFault(run)).toList();
   }
 }

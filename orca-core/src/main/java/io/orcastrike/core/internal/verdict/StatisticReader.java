@@ -7,6 +7,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.StatsData;
@@ -49,7 +50,7 @@ final class StatisticReader implements MetricReader {
     return isTime() ? recorded / 1e3 : CustomValuesData.value(recorded);
   }
 
-  boolean isMean() {
+  private boolean isMean() {
     return statistic instanceof Statistic.Mean;
   }
 
@@ -146,21 +147,20 @@ final class StatisticReader implements MetricReader {
   }
 
   @Override
-  public Remark remark(Sample whole, Measurements run, boolean passed) {
+  public Optional<Remark> remark(Sample whole, Measurements run, boolean passed) {
     if (statistic instanceof Statistic.Percentile(double percent)
         && percent < 100
         && whole.total > 1
         && whole.total * (1 - percent / 100) < 1 - 1e-6) {
-      return new Remark.FewValues((long) whole.total, statistic);
+      return Optional.of(new Remark.FewValues((long) whole.total, percent));
     }
-    if (passed || !isTime() || ThresholdTracker.hasPeriod(threshold)) {
-      return Remark.Plain.NONE;
+    if (passed || !isTime() || Selection.hasPeriod(threshold)) {
+      return Optional.empty();
     }
     List<Stats> requests = run.select(of).requests();
     return requests.stream()
         .filter(each -> requests.size() > 1 && each.p95().isPresent())
         .max(Comparator.comparing(each -> each.p95().orElseThrow()))
-        .<Remark>map(each -> new Remark.Slowest(each.name(), each.p95().orElseThrow()))
-        .orElse(Remark.Plain.NONE);
+        .<Remark>map(each -> new Remark.Slowest(each.name(), each.p95().orElseThrow()));
   }
 }

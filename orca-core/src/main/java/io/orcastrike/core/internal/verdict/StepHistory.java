@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.core.internal.verdict.Slowdowns.Slowdown;
 import io.orcastrike.result.Distribution;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,23 +32,46 @@ final class StepHistory {
   private int secondsPerSlot = 1;
 
   /**
+   * How much a step slowed down.
+   *
+   * @param factor as measured
+   * @param atLeast the factor without the lag that the run does not ignore
+   * @param bestCase the factor without any lag
+   * @param before the mean time of the calls that it is compared with
+   * @param after the mean time of the slow calls
+   * @param from the second in which the slow calls began
+   */
+  record Slowdown(
+      double factor, double atLeast, double bestCase, Duration before, Duration after, int from) {
+    static final Comparator<Slowdown> ORDER =
+        Comparator.comparingDouble(Slowdown::atLeast).thenComparingDouble(Slowdown::factor);
+  }
+
+  /**
    * The calls that began in a period.
    *
-   * @param withoutLag their times without the delays that the drones may have caused
+   * @param withoutLag their times without the lag that the run does not ignore
+   * @param bestCase their times without any lag
    */
-  private record Calls(int from, TimeCounts times, TimeCounts withoutLag) {
+  private record Calls(int from, TimeCounts times, TimeCounts withoutLag, TimeCounts bestCase) {
     Calls(int from) {
-      this(from, new TimeCounts(), new TimeCounts());
+      this(from, new TimeCounts(), new TimeCounts(), new TimeCounts());
     }
 
     void add(Calls other) {
       times.add(other.times);
       withoutLag.add(other.withoutLag);
+      bestCase.add(other.bestCase);
     }
   }
 
-  /** Adds the calls that ended in a second, and by how much the drones may have delayed them. */
-  void add(Second second, List<Distribution.Bucket> micros, long lagMicros) {
+  /**
+   * Adds the calls that ended in a second.
+   *
+   * @param lagMicros by how much the lag that the run does not ignore may have delayed them
+   * @param allLagMicros the same for all lag
+   */
+  void add(Second second, List<Distribution.Bucket> micros, long lagMicros, long allLagMicros) {
     while (second.number() / secondsPerSlot >= MAX_SLOTS) {
       NavigableMap<Integer, Calls> finer = slots;
       slots = new TreeMap<>();
@@ -59,6 +82,7 @@ final class StepHistory {
       Calls slot = slot(second.start(bucket.upTo()));
       slot.times.add(bucket.upTo(), bucket.count());
       slot.withoutLag.add(bucket.upTo() - lagMicros, bucket.count());
+      slot.bestCase.add(bucket.upTo() - allLagMicros, bucket.count());
     }
   }
 
@@ -76,7 +100,7 @@ final class StepHistory {
    *
    * @param warmUp its periods count as earlier ones, since a queue may have built up by its end
    */
-  Optional<Slowdown> slowdown(Slowdowns.Step step, StepHistory warmUp) {
+  Optional<Slowdown> slowdown(StepHistory warmUp) {
     Comparator<TimeCounts> bySlowTime = Comparator.comparingLong(times -> times.percentile(90));
     Optional<TimeCounts> normal = warmUp.tenths().stream().map(Calls::times).min(bySlowTime);
     List<Calls> tenths = tenths();
@@ -87,14 +111,15 @@ final class StepHistory {
       if (normal.isPresent()) {
         long slow = Math.min(tenth.times.percentile(10), next.times.percentile(10));
         long certain = Math.min(tenth.withoutLag.percentile(10), next.withoutLag.percentile(10));
+        long best = Math.min(tenth.bestCase.percentile(10), next.bestCase.percentile(10));
         double before = (double) normal.get().percentile(90);
         double onset = Math.min(ONSET_FACTOR * before, (before + slow) / 2);
         int from = firstSlow(tenths.get(Math.max(0, i - 1)).from, onset);
         found.add(
             new Slowdown(
-                step,
                 Math.max(1, slow / before),
                 Math.max(1, certain / before),
+                Math.max(1, best / before),
                 normal.get().mean(),
                 tenth.times.mean(),
                 from));
@@ -110,7 +135,7 @@ final class StepHistory {
     Stream<Slowdown> slow = periods.stream().filter(each -> each.factor() >= onset);
     int from = slow.mapToInt(Slowdown::from).min().orElseThrow();
     return new Slowdown(
-        worst.step(), worst.factor(), worst.atLeast(), worst.before(), worst.after(), from);
+        worst.factor(), worst.atLeast(), worst.bestCase(), worst.before(), worst.after(), from);
   }
 
   /**

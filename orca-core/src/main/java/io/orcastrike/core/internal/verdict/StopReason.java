@@ -1,9 +1,10 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
@@ -15,59 +16,58 @@ import java.util.Optional;
  * The reason why a run ends early.
  *
  * @param verdict the resulting verdict
- * @param kind what ended the run
- * @param reason in plain words
+ * @param fault what ended the run
  * @param interrupts whether running iterations are interrupted
  */
-public record StopReason(Verdict verdict, Notice.Kind kind, String reason, boolean interrupts) {
+public record StopReason(Verdict verdict, Fault fault, boolean interrupts) {
   /** Returns the reason of a run that a caller has stopped. */
   public static StopReason stopped(String reason) {
-    return new StopReason(Verdict.INTERRUPTED, Notice.Kind.STEERING, reason, false);
+    return new StopReason(Verdict.INTERRUPTED, new Fault.Stopped(reason), false);
   }
 
   /** Returns the reason of a run that a caller has aborted. */
   public static StopReason aborted(String reason) {
-    return new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.STEERING, reason, true);
+    return new StopReason(Verdict.NOT_COMPLETED, new Fault.Stopped(reason), true);
   }
 
   /** Returns the reason of a run that ends because its process is about to be killed. */
   public static StopReason terminated(String reason) {
-    return new StopReason(Verdict.TERMINATED, Notice.Kind.STEERING, reason, false);
+    return new StopReason(Verdict.TERMINATED, new Fault.Stopped(reason), false);
   }
 
   /** Returns the reason of a run that a steering command has ended. */
   public static StopReason steered(String reason, boolean interrupts) {
-    return new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.STEERING, reason, interrupts);
+    return new StopReason(Verdict.NOT_COMPLETED, new Fault.Stopped(reason), interrupts);
   }
 
   /** Returns the reason of a run that a failed threshold has aborted. */
-  public static StopReason thresholdFailed(String reason) {
-    return new StopReason(Verdict.FAILED, Notice.Kind.ENDED_BY_THRESHOLD, reason, true);
+  public static StopReason thresholdFailed(Threshold threshold) {
+    return new StopReason(Verdict.FAILED, new Fault.EndedByThreshold(threshold.toString()), true);
   }
 
   /** Returns the reason of a run that its leader could not bring to its planned end. */
   public static StopReason cutShort(String reason) {
-    return new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.RUN, reason, true);
+    return new StopReason(Verdict.NOT_COMPLETED, new Fault.RunFailed(reason), true);
   }
 
   /** Returns the reason of a run that could not be set up or prepared. */
   public static StopReason notPrepared(String reason) {
-    return new StopReason(Verdict.NOT_PREPARED, Notice.Kind.RUN, reason, true);
+    return new StopReason(Verdict.NOT_PREPARED, new Fault.RunFailed(reason), true);
   }
 
   /** Returns the reason of a run that found or reached too few drones. */
   public static StopReason tooFewDrones(String reason) {
-    return new StopReason(Verdict.NO_QUORUM, Notice.Kind.RUN, reason, true);
+    return new StopReason(Verdict.NO_QUORUM, new Fault.RunFailed(reason), true);
   }
 
   /** Returns the reason of a run that cannot start with its settings. */
   public static StopReason wrongSettings(String reason) {
-    return new StopReason(Verdict.USAGE, Notice.Kind.RUN, reason, true);
+    return new StopReason(Verdict.USAGE, new Fault.RunFailed(reason), true);
   }
 
   /** Returns the reason of a run that a bug in Orca has ended. */
   public static StopReason crashed(String reason) {
-    return new StopReason(Verdict.INTERNAL_ERROR, Notice.Kind.RUN, reason, true);
+    return new StopReason(Verdict.INTERNAL_ERROR, new Fault.RunFailed(reason), true);
   }
 
   /** Returns the reason to end a run whose snapshot has a {@link UsageException}. */
@@ -75,7 +75,7 @@ public record StopReason(Verdict verdict, Notice.Kind kind, String reason, boole
     return snapshot.errors().stream()
         .filter(errors -> isMistake(errors.key()))
         .findFirst()
-        .map(errors -> new StopReason(Verdict.USAGE, Notice.Kind.TEST, describe(errors), true));
+        .map(errors -> new StopReason(Verdict.USAGE, mistake(errors), true));
   }
 
   /** Tells whether errors are a {@link UsageException}, or were caused by one. */
@@ -83,36 +83,26 @@ public record StopReason(Verdict verdict, Notice.Kind kind, String reason, boole
     return key.type().equals(UsageException.class.getName());
   }
 
-  private static String describe(MetricsSnapshot.Failures errors) {
-    String place = errors.key().place();
-    return "mistake in the test%s: %s"
-        .formatted(
-            place.isEmpty() ? "" : " at " + place,
-            errors.samples().stream().findFirst().orElse("see the errors"));
+  private static Fault mistake(MetricsSnapshot.Failures errors) {
+    return new Fault.Mistake(
+        errors.key().place(), errors.samples().stream().findFirst().orElse(""));
   }
 
   /** Returns the report of a capacity trial whose journeys outlasted the wait for them. */
   public static RunReport withJourneysCutOff(RunReport report) {
-    Notice reason =
-        new Notice(
-            Notice.Kind.TEST,
-            "",
-            "journeys were cut off, so their length is unknown",
-            "set grace(...) to the length of the longest journey");
+    Fault reason =
+        new Fault.RunFailed(
+            "journeys were cut off, so their length is unknown; set grace(...) to the length of the"
+                + " longest journey");
     return RunReportData.toBuilder(report)
         .verdict(Verdict.NOT_COMPLETED)
         .validity(Validity.PARTIAL)
-        .reasons(List.of(reason))
+        .faults(List.of(reason))
         .build();
   }
 
   /** Tells whether the process is about to be killed. */
   public boolean isTermination() {
     return verdict == Verdict.TERMINATED;
-  }
-
-  /** Returns the reason as the report lists it. */
-  public Notice notice() {
-    return Notice.of(kind, reason);
   }
 }

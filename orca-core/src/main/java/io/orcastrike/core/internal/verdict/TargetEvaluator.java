@@ -2,9 +2,10 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.internal.verdict.Remark.Plain;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
@@ -26,12 +27,14 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
   private static final int EDGES = 2;
 
   @Override
-  public Judgement result(Measurements run, long missing) {
+  public ThresholdResult result(Measurements run, long missing) {
     int from = run.plan().measuredFrom();
     List<TargetSeries> all =
         run.target().measured(threshold.metric().subject().orElseThrow(), from);
     if (all.isEmpty()) {
-      return Judgement.of(threshold, Origin.PLAN, State.NO_DATA, Plain.NOT_MEASURED);
+      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
+          .remark(new Remark.NotMeasured())
+          .build();
     }
     Comparator<TargetSeries> rising = Comparator.comparingDouble(this::value);
     TargetSeries worst =
@@ -43,16 +46,20 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
             .observed(OptionalDouble.of(value(worst)));
     if (!passes(value(worst))) {
       result.state(State.FAILED).firstBreach(all.stream().flatMapToLong(this::breaches).min());
-      return new Judgement(
-          result, all.size() > 1 ? new Remark.WorstSeries(worst.metric()) : Plain.NONE);
+      if (all.size() > 1) {
+        result.remark(new Remark.WorstSeries(worst.metric().name(), worst.metric().source()));
+      }
+      return result.build();
     }
     int measured = run.target().seconds() - from;
     int covered = all.stream().mapToInt(TargetEvaluator::seconds).min().orElseThrow();
     if (covered + EDGES < MIN_COVERED * measured) {
-      return new Judgement(
-          result.state(State.INCONCLUSIVE), new Remark.ProbeGap(covered, measured));
+      return result
+          .state(State.INCONCLUSIVE)
+          .remark(new Remark.ProbeGap(covered, measured))
+          .build();
     }
-    return new Judgement(result, Plain.NONE);
+    return result.build();
   }
 
   private double value(TargetSeries series) {

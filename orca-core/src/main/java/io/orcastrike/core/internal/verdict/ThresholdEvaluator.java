@@ -1,6 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
 import java.util.Optional;
 
 /**
@@ -23,5 +25,13 @@ interface ThresholdEvaluator {
    *
    * @param missing iterations that may have ended without being reported
    */
-  Judgement result(Measurements run, long missing);
+  ThresholdResult result(Measurements run, long missing);
+
+  /** Returns the state of a threshold from its measured figure and its best case. */
+  static State state(boolean fails, boolean failsAtBest) {
+    if (!fails) {
+      return State.PASSED;
+    }
+    return failsAtBest ? State.FAILED : State.UNDECIDED;
+  }
 }

@@ -12,11 +12,14 @@ import java.util.List;
 
 /** Chooses how each threshold of a plan is evaluated. */
 record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
-  /** Returns the evaluators of the plan's thresholds on the load, in its order. */
-  List<ThresholdEvaluator> ofLoad() {
+  /** A threshold of the plan, and its evaluator. */
+  record Planned(Threshold threshold, ThresholdEvaluator evaluator) {}
+
+  /** Returns the plan's thresholds on the load, in its order. */
+  List<Planned> ofLoad() {
     return plan.thresholds().stream()
         .filter(each -> each.metric().kind() != Threshold.Kind.LEDGER)
-        .map(each -> of(each, Origin.PLAN))
+        .map(each -> new Planned(each, of(each, Origin.PLAN)))
         .toList();
   }
 
@@ -48,31 +51,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
       case TARGET -> new TargetEvaluator(threshold);
       case COST -> new CostEvaluator(threshold);
       case SLOWDOWN -> slowdowns.evaluator(threshold, origin);
-      default ->
-          new ThresholdTracker(
-              threshold,
-              origin,
-              Inspection.selector(metric),
-              reader(threshold, Inspection.selector(metric)));
-    };
-  }
-
-  /** Returns the reader of a threshold on what the drones measure. */
-  static MetricReader reader(Threshold threshold, Selector of) {
-    Metric metric = threshold.metric();
-    return switch (metric.kind()) {
-      case LATENCY, DISTRIBUTION, SHARE -> new StatisticReader(threshold, of);
-      case THROUGHPUT, COUNT, COUNTER ->
-          new TotalReader(metric, of, ThresholdTracker.hasPeriod(threshold));
-      case ERROR_RATE -> new ShareReader.Errors(of, false);
-      case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
-      case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);
-
-      case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow());
-      case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));
-      case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow());
-      case SLOWDOWN, TARGET, COST, LEDGER, FINAL_CHECK, OTHER ->
-          throw new IllegalArgumentException("not read from samples: " + metric);
+      default -> new ThresholdTracker(threshold, origin, Inspection.selector(metric));
     };
   }
 }

@@ -1,14 +1,19 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.core.internal.verdict.Measurements.MIN_CASES;
+
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.result.Remark;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.MetricWords;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import io.orcastrike.result.internal.wording.MetricWords;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +36,6 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 final class ThresholdTracker implements ThresholdEvaluator {
-  /** A window needs this many bad cases to fail, so that one unlucky request cannot fail it. */
-  static final long MIN_CASES = 3;
 
   /** The key of the windows that count whichever workloads make the requests. */
   private static final String ANY_WORKLOAD = "";
@@ -142,6 +145,11 @@ final class ThresholdTracker implements ThresholdEvaluator {
     }
   }
 
+  /** Creates a tracker with the usual reader of its threshold's metric. */
+  ThresholdTracker(Threshold threshold, Origin origin, Selector of) {
+    this(threshold, origin, of, reader(threshold, of));
+  }
+
   /**
    * Creates a tracker.
    *
@@ -235,10 +243,6 @@ final class ThresholdTracker implements ThresholdEvaluator {
         && threshold.until().map(until -> second < until.toSeconds()).orElse(true);
   }
 
-  static boolean hasPeriod(Threshold threshold) {
-    return !threshold.from().isZero() || threshold.until().isPresent();
-  }
-
   /** Returns the earliest time at which it failed, even if it has recovered since. */
   OptionalLong firstFailed() {
     return firstFailed;
@@ -254,14 +258,13 @@ final class ThresholdTracker implements ThresholdEvaluator {
   }
 
   @Override
-  public Judgement result(Measurements run, long missing) {
-    Optional<Sample> totals = hasPeriod(threshold) ? Optional.empty() : reader.whole(run);
+  public ThresholdResult result(Measurements run, long missing) {
+    Optional<Sample> totals = Selection.hasPeriod(threshold) ? Optional.empty() : reader.whole(run);
     Sample whole = whole(measured, totals, run);
     boolean isDefault = origin == Origin.DEFAULT;
-    long minCases =
-        isDefault && whole.badCases > 0 ? DefaultThresholds.minCases(threshold.metric(), run) : 0;
+    long minCases = isDefault && whole.badCases > 0 ? run.minCases(threshold.metric()) : 0;
     if (isDefault && whole.badCases < Math.max(1, minCases)) {
-      return Judgement.of(threshold, origin, State.PASSED, Remark.Plain.NONE);
+      return ThresholdResultData.builder(threshold, origin, State.PASSED).build();
     }
     Optional<Remark> unknownName =
         threshold
@@ -280,9 +283,10 @@ final class ThresholdTracker implements ThresholdEvaluator {
             .step(of.step())
             .words(Optional.of(MetricWords.of(threshold, of)));
     if (reader.read(whole, 0).isEmpty() || isUnrecorded) {
-      return new Judgement(
-          result.faults(new Causes(run).ofNoData(threshold, of)),
-          unknownName.orElse(Remark.Plain.NOT_MEASURED));
+      return result
+          .faults(new Causes(run).ofNoData(threshold, of))
+          .remark(unknownName.orElseGet(Remark.NotMeasured::new))
+          .build();
     }
     Figure figure = measured.deciding(whole, minCases, 0);
     LongFunction<Figure> best =
@@ -306,16 +310,20 @@ final class ThresholdTracker implements ThresholdEvaluator {
       result.firstBreach(firstFailed);
     }
     if (missing > 0 && state != state(figure, whole, best.apply(missing), missing)) {
-      return new Judgement(result.state(State.INCONCLUSIVE), Remark.Plain.DATA_MISSING);
+      return result.state(State.INCONCLUSIVE).remark(new Remark.DataMissing()).build();
     }
     if (state == State.FAILED) {
-      result.faults(new Causes(run).of(threshold, reader, result.build()));
+      result.faults(new Causes(run).of(threshold, reader, figure.value));
     } else if (figure.fails && !bestCase.hasOutliers) {
       result.bestCase(shown(bestKnown.value, whole));
     }
-    Remark remark =
-        figure.until > 0 ? Remark.Plain.NONE : reader.remark(whole, run, state == State.PASSED);
-    return new Judgement(result, unknownName.orElse(remark));
+    boolean isOnRamp =
+        isMinimumTotal && figure.until > 0 && state != State.PASSED && run.hasRamps();
+    Optional<Remark> remark =
+        figure.until > 0
+            ? Optional.<Remark>of(new Remark.RampsJudged()).filter(any -> isOnRamp)
+            : reader.remark(whole, run, state == State.PASSED);
+    return result.remark(unknownName.or(() -> remark)).build();
   }
 
   /** Returns the figure of a best case. If it can, it stays above the fastest call measured. */
@@ -346,7 +354,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
   private State state(Figure figure, Sample whole, Figure best, long missing) {
     boolean couldFail =
         !isCountPerWindow && !passes(reader.read(whole, missing).orElseThrow().worst(threshold));
-    return Judgement.state(figure.fails || couldFail, best.fails);
+    return ThresholdEvaluator.state(figure.fails || couldFail, best.fails);
   }
 
   private Figure worse(Figure one, Figure other) {
@@ -357,5 +365,24 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   private boolean passes(double value) {
     return threshold.comparison().passes(value, threshold.bound());
+  }
+
+  /** Returns the reader of a threshold on what the drones measure. */
+  private static MetricReader reader(Threshold threshold, Selector of) {
+    Metric metric = threshold.metric();
+    return switch (metric.kind()) {
+      case LATENCY, DISTRIBUTION, SHARE -> new StatisticReader(threshold, of);
+      case THROUGHPUT, COUNT, COUNTER ->
+          new TotalReader(metric, of, Selection.hasPeriod(threshold));
+      case ERROR_RATE -> new ShareReader.Errors(of, false);
+      case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
+      case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);
+
+      case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow());
+      case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));
+      case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow());
+      case SLOWDOWN, TARGET, COST, LEDGER, FINAL_CHECK, OTHER ->
+          throw new IllegalArgumentException("not read from samples: " + metric);
+    };
   }
 }

@@ -6,6 +6,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
 import java.util.Optional;
@@ -67,15 +68,15 @@ record TotalReader(Metric metric, Selector of, boolean hasPeriod) implements Met
   }
 
   @Override
-  public Remark remark(Sample whole, Measurements run, boolean passed) {
+  public Optional<Remark> remark(Sample whole, Measurements run, boolean passed) {
     if (metric.kind() == Threshold.Kind.COUNTER
         && !run.whole().counters().containsKey(metric.subject().orElseThrow())) {
-      return Remark.Plain.NEVER_COUNTED;
+      return Optional.of(new Remark.NeverCounted());
     }
     Stats calls = run.select(of);
     return passed || hasPeriod || !isRate() || calls.afterLoad() == 0
-        ? Remark.Plain.NONE
-        : new Remark.AfterLoad(calls.afterLoad(), calls.count());
+        ? Optional.empty()
+        : Optional.of(new Remark.AfterLoad(calls.afterLoad(), calls.count()));
   }
 
   boolean isRate() {

@@ -1,7 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import static io.orcastrike.result.internal.FaultData.fault;
-
 import io.orcastrike.api.Users;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.load.Schedule;
@@ -13,9 +11,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Fault.Kind;
-import io.orcastrike.result.GeneratorDelay;
-import io.orcastrike.result.Stats;
+import io.orcastrike.result.Fault.LoadNotGenerated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +24,8 @@ import java.util.function.Predicate;
  * Checks that the load was generated as planned. If not, the run is invalid whatever its threshold
  * results.
  *
- * @param maxLag delays of the drones up to this are ignored
+ * @param maxLag delays of the drones up to this do not make the run invalid, but a fault has the
+ *     figures of all delays
  */
 record ValidityCheck(Measurements run, Duration maxLag) {
   /** The share of the load that may be missing. Two iterations are always tolerated. */
@@ -48,19 +45,24 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** The minimum sample: one second of wake-ups. */
   private static final long MIN_WAKE_UPS = 100;
 
-  /** A 99th percentile of the drones' delays up to this is normal on an idle machine. */
-  private static final Duration NORMAL_DELAY = Duration.ofMillis(5);
-
-  private static final long MAX_SILENT_MICROS = 10_000;
-
   /** Returns why the run is invalid; empty if it is valid. */
-  List<Fault> faults() {
-    List<Fault> faults = new ArrayList<>(late().stream().toList());
+  List<LoadNotGenerated> faults() {
+    List<LoadNotGenerated> faults = new ArrayList<>(lag().isEmpty() ? List.of() : allLag());
     boolean othersResolve = unresolved(run.drones()) > 0;
     for (int i = 0; i < run.drones().size(); i++) {
       addOfDrone(faults, run.drones().get(i), run.names().get(i), othersResolve);
     }
-    Optional<Fault> frozen = frozen();
+    return faults;
+  }
+
+  /** Returns the lag that would make the run invalid if none were ignored. */
+  List<LoadNotGenerated> allLag() {
+    return new ValidityCheck(run, Duration.ZERO).lag();
+  }
+
+  private List<LoadNotGenerated> lag() {
+    List<LoadNotGenerated> faults = new ArrayList<>(late().stream().toList());
+    Optional<Fault.DroneFrozen> frozen = frozen();
     frozen.ifPresent(faults::add);
     if (frozen.isEmpty() && wakeUps().count() >= MIN_WAKE_UPS) {
       run.plan().schedules().forEach(workload -> addDelayed(faults, workload));
@@ -76,31 +78,15 @@ record ValidityCheck(Measurements run, Duration maxLag) {
         .toList();
   }
 
-  /** Finds the first scenario in whose p95 the drones' delay may be over 10 ms and a tenth. */
-  Optional<Fault> inflatedTimes(GeneratorDelay delay) {
-    if (delay.isWithin(maxLag) || delay.isWithin(NORMAL_DELAY)) {
-      return Optional.empty();
-    }
-    for (Stats scenario : run.measured().children()) {
-      long p95 = scenario.timesMicros().percentile(95).orElse(0);
-      long own =
-          Math.min(
-              p95 - scenario.timesMicros().min().orElse(0), Durations.micros(delay.percentile(95)));
-      if (own > MAX_SILENT_MICROS && own > p95 / 10) {
-        return Optional.of(
-            fault(Kind.TIMES_INFLATED)
-                .scenario(scenario.name())
-                .time(Durations.ofMicros(own))
-                .build());
-      }
-    }
-    return Optional.empty();
+  /** Returns the drones' lag if it explains why a workload's users fell short by a share. */
+  Optional<LoadNotGenerated> explainShortfall(Schedule workload, double shortfall) {
+    return lostShare(workload) >= shortfall
+        ? Optional.of(delayed(workload, new ValidityCheck(run, Duration.ZERO).lostShare(workload)))
+        : Optional.empty();
   }
 
-  /** Returns the drones' lag if it explains why a workload's users fell short by a share. */
-  Optional<Fault> explainShortfall(Schedule workload, double shortfall) {
-    double share = Math.max(delayedShare(workload), run.lateShare(workload, maxLag));
-    return share >= shortfall ? Optional.of(delayed(workload, share)) : Optional.empty();
+  private double lostShare(Schedule workload) {
+    return Math.max(delayedShare(workload), run.lateShare(workload, maxLag));
   }
 
   /** Finds the drone that came closest to its CPU limit, if any has one. */
@@ -111,30 +97,26 @@ record ValidityCheck(Measurements run, Duration maxLag) {
         .max(Comparator.comparingDouble(DroneHealth::cpuShare))
         .map(
             busiest ->
-                fault(Kind.CPU_LIMITED)
-                    .subject(run.names().get(health.indexOf(busiest)))
-                    .share(busiest.cpuShare())
-                    .build());
+                new Fault.CpuLimited(
+                    run.names().get(health.indexOf(busiest)),
+                    busiest.cpuShare(),
+                    busiest.cpuLimit().orElseThrow()));
   }
 
   /** Finds the drone that was frozen longest, if that was too long. */
-  private Optional<Fault> frozen() {
+  private Optional<Fault.DroneFrozen> frozen() {
     long limit = Math.max(FROZEN.toNanos(), maxLag.toNanos()) / 1_000;
-    List<Fault> frozen = new ArrayList<>();
+    List<Fault.DroneFrozen> frozen = new ArrayList<>();
     for (int i = 0; i < run.drones().size(); i++) {
       Distribution wakeUpLag = run.drones().get(i).wakeUpLag();
       long late = wakeUpLag.countFrom(limit);
       if (late > MAX_DELAYED * wakeUpLag.count() && wakeUpLag.count() >= MIN_WAKE_UPS) {
         Duration time = Durations.ofMicros(late * DelayHistory.Delay.PROBE_MICROS);
         frozen.add(
-            fault(Kind.DRONE_FROZEN)
-                .subject(run.names().get(i))
-                .time(time)
-                .share((double) late / wakeUpLag.count())
-                .build());
+            new Fault.DroneFrozen(run.names().get(i), time, (double) late / wakeUpLag.count()));
       }
     }
-    return frozen.stream().max(Comparator.comparing(each -> each.time().orElseThrow()));
+    return frozen.stream().max(Comparator.comparing(Fault.DroneFrozen::time));
   }
 
   private Distribution wakeUps() {
@@ -143,7 +125,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     return wakeUps.build();
   }
 
-  private Optional<Fault> late() {
+  private Optional<LoadNotGenerated> late() {
     long planned = run.whole().totals(workload -> true, false).planned();
     List<Long> byDrone = run.drones().stream().map(this::lost).toList();
     long lost = byDrone.stream().reduce(0L, Long::sum);
@@ -152,10 +134,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
     long most = Collections.max(byDrone);
     return Optional.of(
-        fault(Kind.DRONES_LATE, lost, planned)
-            .subject(run.names().get(byDrone.indexOf(most)))
-            .part(most)
-            .build());
+        new Fault.DronesLate(lost, planned, run.names().get(byDrone.indexOf(most)), most));
   }
 
   private static boolean isTooMuch(long lost, long planned) {
@@ -163,21 +142,13 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   }
 
   private void addOfDrone(
-      List<Fault> faults, DroneAggregator drone, String name, boolean othersResolve) {
+      List<LoadNotGenerated> faults, DroneAggregator drone, String name, boolean othersResolve) {
     long planned = drone.sums().totals(workload -> true, true).planned();
     for (Shortage shortage : Shortage.values()) {
       long times = drone.last().shortages().getOrDefault(shortage, 0L);
       if (isTooMuch(times, planned) && (shortage != Shortage.NAME || othersResolve)) {
-        faults.add(
-            fault(Kind.DRONE_SHORTAGE)
-                .subject(name)
-                .count(times)
-                .names(List.of(shortage.name()))
-                .build());
+        faults.add(new Fault.DroneShortage(name, shortage.resource(), times));
       }
-    }
-    if (drone.last().excess() > 0) {
-      faults.add(fault(Kind.STARTED_EARLY).subject(name).count(drone.last().excess()).build());
     }
   }
 
@@ -201,7 +172,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   }
 
   /** Reports drone lag that reduced the users' load without causing drops. */
-  private void addDelayed(List<Fault> faults, Schedule workload) {
+  private void addDelayed(List<LoadNotGenerated> faults, Schedule workload) {
     boolean isClosed = workload.profile() instanceof Users;
     double share = Math.max(isClosed ? delayedShare(workload) : 0, run.lateShare(workload, maxLag));
     if (share > MAX_DELAYED) {
@@ -209,8 +180,8 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
   }
 
-  private static Fault delayed(Schedule workload, double share) {
-    return fault(Kind.USERS_DELAYED).workload(workload.workload().name()).share(share).build();
+  private static LoadNotGenerated delayed(Schedule workload, double share) {
+    return new Fault.UsersDelayed(workload.workload().name(), share);
   }
 
   /**

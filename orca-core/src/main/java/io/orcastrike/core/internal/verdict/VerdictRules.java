@@ -1,73 +1,76 @@
 package io.orcastrike.core.internal.verdict;
 
-import static io.orcastrike.result.internal.FaultData.fault;
-
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Fault.Kind;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/** Determines the verdict and the validity of a run that generated load. */
+/**
+ * Determines the verdict and the validity of a run that generated load, and why it did not pass.
+ */
 final class VerdictRules {
+  private final ValidityCheck check;
   private final Measurements run;
   private final RunEnd end;
   private final List<ThresholdResult> thresholds;
-  private final boolean targetFailed;
+
+  /** Why the run did not finish, apart from how it was ended. */
   private final List<Fault> notCompleted = new ArrayList<>();
+
+  /** Why the drones did not generate the planned load, and what was left undone because of that. */
   private final List<Fault> invalid;
+
+  /** The drops at Orca's default limit, which make a run invalid unless it has failed. */
   private final List<Fault> limited;
 
-  /**
-   * Applies the rules.
-   *
-   * @param failedByLag how many failures the drones' lag may have caused
-   */
-  VerdictRules(
-      ValidityCheck check, RunEnd end, List<ThresholdResult> thresholds, long failedByLag) {
+  private final Verdict verdict;
+
+  VerdictRules(ValidityCheck check, RunEnd end, List<ThresholdResult> thresholds) {
+    this.check = check;
     this.run = check.run();
     this.end = end;
     this.thresholds = thresholds;
     this.invalid = new ArrayList<>(check.faults());
     this.limited = check.dropsAtDefaultLimit();
-    long unresolved = ValidityCheck.unresolved(run.drones());
-    this.targetFailed =
-        mostFailed(failedByLag + unresolved) || (unresolved == 0 && hasWrongAnswers());
+    end.failure().map(Fault.LoadFailed::new).ifPresent(notCompleted::add);
     if (end.isRegular()) {
-      run.plan().schedules().forEach(workload -> checkTime(workload, check));
+      run.plan().schedules().forEach(this::checkTime);
     }
     end.endless()
         .forEach(
-            (workload, count) ->
-                notCompleted.add(
-                    fault(Kind.ITERATIONS_ENDLESS).workload(workload).count(count).build()));
+            (workload, count) -> notCompleted.add(new Fault.IterationsEndless(workload, count)));
     // Only a lost drone may leave anything undelivered.
     boolean isBalanced =
         end.totals().balanced() && (end.totals().undelivered() == 0 || !end.lost().isEmpty());
-    if (end.failure().isEmpty() && end.lost().isEmpty() && !end.complete()) {
-      notCompleted.add(fault(Kind.DATA_MISSING).build());
+    if (end.lost().isEmpty() && !end.complete()) {
+      notCompleted.add(new Fault.DataMissing());
     } else if (end.failure().isEmpty() && end.endless().isEmpty() && !isBalanced) {
-      notCompleted.add(fault(Kind.UNBALANCED).build());
+      notCompleted.add(new Fault.Unbalanced());
     }
+    this.verdict = decide();
   }
 
   /** Fixed iterations that run out of time make the run invalid if the drones are the cause. */
-  private void checkTime(Schedule workload, ValidityCheck check) {
+  private void checkTime(Schedule workload) {
     String name = workload.workload().name();
     IterationTotals totals = end.workloads().getOrDefault(name, IterationTotals.ZERO);
     if (!workload.starts()) {
-      notCompleted.add(fault(Kind.WORKLOAD_NOT_STARTED).workload(name).build());
+      notCompleted.add(new Fault.WorkloadNotStarted(name));
     } else if (workload.profile() instanceof Iterations
         && totals.notReached() > 0
         && !end.isTrial()) {
@@ -77,47 +80,49 @@ final class VerdictRules {
             .ifPresent(invalid::add);
       }
       (invalid.isEmpty() ? notCompleted : invalid)
-          .add(fault(Kind.OUT_OF_TIME, totals.started(), totals.planned()).workload(name).build());
+          .add(new Fault.OutOfTime(name, totals.started(), totals.planned()));
     }
   }
 
-  /** Iterations that started but never ended count towards the total. */
-  private boolean mostFailed(long byDrones) {
-    long started = run.whole().totals(workload -> true, false).started();
-    return Stream.of(run.measured(), run.measured().iterations())
-        .anyMatch(all -> 2 * (all.failed() - byDrones) > Math.max(started, all.count()));
-  }
-
-  /** Late drones can cause timeouts, but no refused connections, statuses or failed checks. */
-  private boolean hasWrongAnswers() {
-    return 2 * run.measured().timeouts() <= run.measured().failed()
-        && hasFailed(
-            it -> it.kind() == Threshold.Kind.ERROR_RATE || it.kind() == Threshold.Kind.CHECK_RATE);
-  }
-
   /** Returns the first verdict that applies. */
-  Verdict verdict() {
+  private Verdict decide() {
     Optional<Verdict> ended =
         end.ending().map(StopReason::verdict).filter(it -> it != Verdict.FAILED);
     if (ended.isPresent()) {
       return ended.get();
     }
-    if (end.failure().isPresent() || !notCompleted.isEmpty()) {
+    if (!notCompleted.isEmpty()) {
       return Verdict.NOT_COMPLETED;
     }
-    boolean failed =
-        end.ending().isPresent()
-            || run.measured().count() == 0
-            || any(State.FAILED)
-            || any(State.NO_DATA);
-    // Slow drones do not excuse a lost write or a violated invariant.
-    if (hasFailed(Verified::decides) || (failed && (invalid.isEmpty() || targetFailed))) {
+    if (hasFailed(Verified::decides) || neverSucceeded()) {
       return Verdict.FAILED;
     }
-    if (!invalid.isEmpty() || !limited.isEmpty() || any(State.UNDECIDED)) {
+    if (!invalid.isEmpty()) {
+      return Verdict.INVALID;
+    }
+    if (end.ending().isPresent() || !wasMeasured() || any(State.FAILED) || any(State.NO_DATA)) {
+      return Verdict.FAILED;
+    }
+    if (!limited.isEmpty() || any(State.UNDECIDED)) {
       return Verdict.INVALID;
     }
     return any(State.INCONCLUSIVE) || !end.lost().isEmpty() ? Verdict.INCONCLUSIVE : Verdict.PASSED;
+  }
+
+  /** Tells whether no request succeeded, warm-up included, and lag cannot explain the errors. */
+  private boolean neverSucceeded() {
+    return run.whole().count(key -> key.isRequest() && key.outcome() == IterationOutcome.SUCCEEDED)
+            == 0
+        && hasFailed(each -> each.kind() == Threshold.Kind.ERROR_RATE);
+  }
+
+  Verdict verdict() {
+    return verdict;
+  }
+
+  /** Tells whether the drones generated the load. */
+  boolean isValid() {
+    return invalid.isEmpty();
   }
 
   /**
@@ -127,76 +132,103 @@ final class VerdictRules {
    * @param wasLate whether the times may include a notable delay of the drones
    */
   Validity validity(boolean fellShort, boolean wasLate) {
-    if (end.totals().started() == 0 && end.complete() && invalid.isEmpty()) {
+    if (end.totals().started() == 0 && end.complete() && isValid()) {
       return Validity.NO_LOAD;
     }
     if (!end.isRegular() || !notCompleted.isEmpty()) {
       return Validity.PARTIAL;
     }
-    if (invalid.isEmpty() && !end.complete()) {
+    if (isValid() && !end.complete()) {
       return Validity.INCOMPLETE;
     }
-    if (!invalid.isEmpty()
+    if (!isValid()
         || fellShort
         || !end.lost().isEmpty()
         || end.isAltered()
         || end.totals().dropped().total() > 0) {
       return Validity.NOT_AS_PLANNED;
     }
-
     if (any(State.UNDECIDED)) {
       return Validity.UNDECIDED;
     }
     return wasLate ? Validity.LATE : Validity.AS_PLANNED;
   }
 
-  /** Returns why the run did not finish, apart from how it was ended. */
-  List<Fault> notCompleted() {
-    return notCompleted;
+  /** Returns why the run did not pass, the most important first. */
+  List<Fault> faults() {
+    Set<Fault> faults = new LinkedHashSet<>();
+    end.ending().map(StopReason::fault).ifPresent(faults::add);
+    if (verdict != Verdict.USAGE) { // after a mistake, the figures say nothing about the target
+      faults.addAll(notCompleted);
+      // A failed run names the drones' problems last, since solving them would not make it pass.
+      faults.addAll(verdict == Verdict.FAILED ? List.of() : invalid);
+      faults.addAll(limited);
+      lostDrones().ifPresent(faults::add);
+      if (faults.isEmpty()
+          && !wasMeasured()
+          && !hasFailed(each -> each.kind() == Threshold.Kind.LOST_CONNECTIONS)) {
+        faults.add(new Fault.NothingMeasured());
+      }
+      thresholds.stream()
+          .filter(this::isReason)
+          .sorted(Comparator.comparing(each -> !Verified.decides(each))) // lost writes first
+          .map(Fault.ThresholdNotPassed::new)
+          .forEach(faults::add);
+      faults.addAll(invalid);
+      boolean isUndecided = wasMeasured() && isValid() && any(State.UNDECIDED);
+      if (isUndecided) {
+        faults.add(new Fault.ThresholdsUndecided());
+      }
+      if (verdict == Verdict.INVALID
+          && (isUndecided
+              || invalid.stream().anyMatch(each -> !(each instanceof Fault.DroneShortage)))) {
+        check.cpuLimit().ifPresent(faults::add);
+      }
+    }
+    if (!end.complete()) {
+      faults.add(new Fault.DataMissing());
+    }
+    return List.copyOf(faults);
   }
 
-  /** Returns why the drones did not generate the planned load. */
-  List<Fault> invalid() {
-    return invalid;
-  }
-
-  /** Returns the drops at Orca's default limit, which make a run invalid unless it has failed. */
-  List<Fault> limited() {
-    return limited;
-  }
-
-  /** Tells whether the target had errors that the drones cannot have caused. */
-  boolean targetFailed() {
-    return targetFailed;
+  /** Without the load, errors are still facts, but times and rates say nothing about the target. */
+  private boolean isReason(ThresholdResult threshold) {
+    if (threshold.state() == State.PASSED) {
+      return false;
+    }
+    boolean hasErrors =
+        !threshold.faults().isEmpty() && !Inspection.measuresSpeed(threshold.kind());
+    return Verified.decides(threshold)
+        || hasErrors
+        || (isValid() && (wasMeasured() || !threshold.faults().isEmpty()));
   }
 
   /** Returns the lost drones that the run continued without. */
-  Optional<Fault> lostDrones() {
+  private Optional<Fault> lostDrones() {
+    if (end.lost().isEmpty() || end.failure().isPresent()) {
+      return Optional.empty();
+    }
     IterationTotals its =
         end.lost().stream()
             .map(DroneResult::iterationTotals)
             .reduce(IterationTotals.ZERO, IterationTotals::plus);
-    String silent =
-        end.lost().stream()
-            .filter(each -> each.state() != DroneResult.State.COMPLETE)
-            .map(DroneResult::name)
-            .findFirst()
-            .orElse("");
-    List<String> names = end.lost().stream().map(DroneResult::name).toList();
-    return names.isEmpty() || end.failure().isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            fault(Kind.DRONES_LOST, its.interrupted(), its.interrupted() + its.undelivered())
-                .names(names)
-                .subject(silent)
-                .build());
+    return Optional.of(
+        new Fault.DronesLost(
+            end.lost().stream().map(DroneResult::name).toList(),
+            its.interrupted(),
+            its.undelivered(),
+            end.lost().stream().anyMatch(each -> each.state() != DroneResult.State.COMPLETE)));
   }
 
-  boolean hasFailed(Predicate<ThresholdResult> selected) {
+  private boolean wasMeasured() {
+    return run.measured().count() > 0;
+  }
+
+  private boolean hasFailed(Predicate<ThresholdResult> selected) {
     return thresholds.stream().filter(selected).anyMatch(each -> each.state() == State.FAILED);
   }
 
-  boolean any(State state) {
+  private boolean any(State state) {
     return thresholds.stream().anyMatch(each -> each.state() == state);
   }
 }

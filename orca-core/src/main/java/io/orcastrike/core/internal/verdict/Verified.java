@@ -3,13 +3,13 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.LedgerResultData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
 
@@ -35,26 +35,13 @@ public record Verified(List<LedgerResult> ledgers, List<FinalCheck> finalChecks)
    */
   public record FinalCheck(String name, State state, String explanation) {
     /** Returns it as a threshold on its violations. */
-    Judgement judgement() {
-      String metric = "violations(" + name + ")";
-      ThresholdResultDataBuilder result =
-          ThresholdResultDataBuilder.builder()
-              .expression(metric + " <= 0")
-              .metric(metric)
-              .limit("0")
-              .words(Optional.of("final check \"" + name + '"'))
-              .kind(Threshold.Kind.FINAL_CHECK)
-              .subject(Optional.of(name))
-              .origin(Origin.PLAN)
-              .comparison(Threshold.Comparison.AT_MOST)
-              .unit(Threshold.Unit.NONE)
-              .state(state)
-              .loadAtBreach("")
-              .explanation("");
+    ThresholdResult result() {
+      ThresholdResultDataBuilder result = ThresholdResultData.ofFinalCheck(name, state);
       if (state != State.INCONCLUSIVE) {
         result.observed(OptionalDouble.of(state == State.FAILED ? 1 : 0));
       }
-      return new Judgement(result, new Remark.Quoted(explanation));
+      return (explanation.isEmpty() ? result : result.remark(new Remark.Quoted(explanation)))
+          .build();
     }
   }
 

@@ -1,7 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import static io.orcastrike.result.internal.FaultData.fault;
-
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
@@ -19,7 +17,6 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Fault.Kind;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
@@ -67,10 +64,11 @@ record Warnings(Measurements run) {
       long started = run.totals(workload).started();
       if (started < Math.min(MIN_PACE * planned, planned - STARTS_BY_CHANCE)) {
         faults.add(
-            fault(Kind.PACE_MISSED, started, Math.round(planned))
-                .workload(workload.workload().name())
-                .time(Duration.ofNanos(workload.pacing()))
-                .build());
+            new Fault.PaceMissed(
+                workload.workload().name(),
+                started,
+                Math.round(planned),
+                Duration.ofNanos(workload.pacing())));
       }
     }
     return faults;
@@ -95,7 +93,7 @@ record Warnings(Measurements run) {
       }
       if (!stopped.isEmpty()
           && run.whole().totals(name::equals, true).started() < workload.numbers()) {
-        warnings.add(fault(Kind.ROWS_USED_UP).workload(name).names(stopped).build());
+        warnings.add(new Fault.RowsUsedUp(name, stopped));
       }
     }
     return warnings;
@@ -127,9 +125,8 @@ record Warnings(Measurements run) {
       Predicate<SeriesKey> succeeded =
           key -> key.workload().equals(name) && key.outcome() == IterationOutcome.SUCCEEDED;
       if (run.whole().count(succeeded) > 0 && theirs > 0 && theirs >= (1 - FEW_USERS) * all) {
-        List<String> numbers = worst.stream().map(each -> Long.toString(each.user())).toList();
-        warnings.add(
-            fault(Kind.FEW_USERS_FAILED, theirs, all).workload(name).names(numbers).build());
+        List<Long> numbers = worst.stream().map(UserErrors.Count::user).toList();
+        warnings.add(new Fault.FewUsersFailed(name, numbers, workload.users(), theirs, all));
       }
     }
     return warnings;
@@ -146,7 +143,7 @@ record Warnings(Measurements run) {
     if (unanswered < Math.max(MIN_UNANSWERED, DefaultThresholds.MAX_ERRORS * requests)) {
       return Optional.empty();
     }
-    return Optional.of(fault(Kind.REQUESTS_RETRIED, unanswered, requests).build());
+    return Optional.of(new Fault.RequestsRetried(unanswered, requests));
   }
 
   /**
@@ -164,9 +161,9 @@ record Warnings(Measurements run) {
         (protocol, all) -> {
           long early =
               Math.min(all, run.whole().counters().getOrDefault(Holds.endedEarly(protocol), 0L));
-          if (early >= ThresholdTracker.MIN_CASES
+          if (early >= Measurements.MIN_CASES
               && (double) early / all >= DefaultThresholds.MAX_ERRORS) {
-            warnings.add(fault(Kind.CONNECTIONS_ENDED, early, all).subject(protocol).build());
+            warnings.add(new Fault.ConnectionsEnded(protocol, early, all));
           }
         });
     return warnings;
@@ -178,7 +175,7 @@ record Warnings(Measurements run) {
     if (duplicates <= 0) {
       return Optional.empty();
     }
-    return Optional.of(fault(Kind.DUPLICATE_REPLIES).count(duplicates).build());
+    return Optional.of(new Fault.DuplicateReplies(duplicates));
   }
 
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */
@@ -194,7 +191,7 @@ record Warnings(Measurements run) {
                 key.kind() == SeriesKey.Kind.REQUEST
                     && (key.outcome() == IterationOutcome.SUCCEEDED || failuresCount));
     return waited * 2 > all && all > 0
-        ? Optional.of(fault(Kind.POOL_WAIT).share(Math.min(1, waited / all)).build())
+        ? Optional.of(new Fault.PoolWait(Math.min(1, waited / all)))
         : Optional.empty();
   }
 
@@ -220,14 +217,14 @@ record Warnings(Measurements run) {
   List<Fault> failingChecks() {
     List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
     return run.whole().checks().stream()
-        .filter(check -> check.failed() >= ThresholdTracker.MIN_CASES)
+        .filter(check -> check.failed() >= Measurements.MIN_CASES)
         .filter(
             check ->
                 check.failed()
                     > DefaultThresholds.MAX_ERRORS_OF_NAME * (check.failed() + check.passed()))
         .filter(check -> run.whole().check(check.name()).passed() > 0)
         .filter(check -> !limited.contains(Metric.checkRate(check.name())))
-        .map(Causes::ofCheck)
+        .map(new Causes(run)::ofCheck)
         .toList();
   }
 
@@ -244,14 +241,12 @@ record Warnings(Measurements run) {
             .filter(
                 check ->
                     check.passed() == 0
-                        && check.failed()
-                            < DefaultThresholds.minCases(Metric.checkRate(check.name()), run))
+                        && check.failed() < run.minCases(Metric.checkRate(check.name())))
             .toList();
     if (rare.size() < MIN_RARE_CHECKS) {
       return Optional.empty();
     }
-    return Optional.of(
-        fault(Kind.RARE_CHECKS_FAILED).count(rare.size()).subject(rare.getFirst().name()).build());
+    return Optional.of(new Fault.RareChecksFailed(rare.size(), rare.getFirst().name()));
   }
 
   /**
@@ -271,15 +266,17 @@ record Warnings(Measurements run) {
       StatsData.nodes(scenario)
           .filter(each -> each.kind() == Stats.Kind.GROUP)
           .filter(group -> !limited.contains(group.name()))
-          .filter(group -> group.failed() >= uncaught + ThresholdTracker.MIN_CASES)
+          .filter(group -> group.failed() >= uncaught + Measurements.MIN_CASES)
           .filter(group -> group.errorRate().orElse(0) > DefaultThresholds.MAX_ERRORS_OF_NAME)
           .forEach(
               group ->
                   warnings.add(
-                      fault(Kind.STEP_FAILED, group.failed(), group.count())
-                          .scenario(scenario.name())
-                          .step(group.name())
-                          .build()));
+                      new Fault.StepFailed(
+                          run.place(scenario.name(), group.name()),
+                          group.failed(),
+                          group.count(),
+                          Optional.empty(),
+                          Optional.empty())));
     }
     return warnings;
   }
@@ -297,10 +294,8 @@ record Warnings(Measurements run) {
             key -> key.workload().equals(workload.name()) && key.scenario().equals(scenario.name());
         if (run.whole().count(its.and(key -> endedInWarmUp || !key.warmUp())) == 0) {
           warnings.add(
-              fault(Kind.SCENARIO_NOT_RUN)
-                  .workload(workload.name())
-                  .scenario(scenario.name())
-                  .build());
+              new Fault.ScenarioNotRun(
+                  workload.name(), scenario.name(), run.hadWarmUp(workload.name())));
         }
       }
     }
@@ -317,7 +312,7 @@ record Warnings(Measurements run) {
         .distinct()
         .sorted()
         .filter(scenario -> !names.hasSteps(scenario))
-        .<Fault>map(scenario -> fault(Kind.NO_STEPS).scenario(scenario).build())
+        .<Fault>map(Fault.NoSteps::new)
         .toList();
   }
 
@@ -334,9 +329,7 @@ record Warnings(Measurements run) {
           && othersEnded * its.failed() / its.ended()
               >= Math.max(MIN_ITERATIONS, OUTLIER * othersFailed)) {
         return Optional.of(
-            fault(Kind.ONE_DRONE_FAILED, its.failed(), all.failed())
-                .subject(run.names().get(i))
-                .build());
+            new Fault.OneDroneFailed(run.names().get(i), its.failed(), all.failed()));
       }
     }
     return Optional.empty();

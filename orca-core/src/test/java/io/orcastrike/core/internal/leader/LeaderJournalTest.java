@@ -27,7 +27,7 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -76,7 +76,7 @@ class LeaderJournalTest {
 
   private void addEvent(Event event) {
     if (stopsAt.test(event) && events.stream().noneMatch(stopsAt)) {
-      leader.end(new StopReason(Verdict.INTERRUPTED, Notice.Kind.STEERING, "by hand", false));
+      leader.end(StopReason.stopped("by hand"));
     }
     events.add(event);
   }
@@ -305,7 +305,7 @@ class LeaderJournalTest {
         .last()
         .matches(event -> event.what() == What.SYNCED);
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(report.complete()).isTrue();
+    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
   }
 
   private static boolean isBatchOrItsAcknowledgement(Message message) {
@@ -327,7 +327,7 @@ class LeaderJournalTest {
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons().getFirst().toString())
         .contains("the run was stopped", "writing to /runs/1 failed: no space left on device");
-    assertThat(report.complete()).isTrue();
+    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
     assertThat(report.losses()).isEmpty();
     assertThat(report.iterationTotals().started())
         .isGreaterThanOrEqualTo(iterations.get())

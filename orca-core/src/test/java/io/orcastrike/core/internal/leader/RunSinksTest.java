@@ -110,9 +110,8 @@ class RunSinksTest {
             .javaVersion("25")
             .build();
     return RunReportData.builder(info, verdict)
-        .reasons(reasons)
         .elapsed(Duration.ofSeconds(1))
-        .complete(true)
+        
         .build();
   }
 

@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
-import io.orcastrike.result.internal.FaultData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +68,7 @@ class ConditionsTest {
   @Test
   void reportsOtherProcessesAsDisturbanceOfSlowRunOnly() {
     assertThat(target.series(OTHERS, "others", s -> 0.75).diagnosis(true).disturbances())
-        .containsExactly(
-            FaultData.fault(Fault.Kind.TARGET_MACHINE_BUSY).subject("jvm").share(0.75).build());
+        .containsExactly(new Fault.TargetMachineBusy("jvm", 0.75));
     assertThat(
             new TargetModel(start -> 0.01)
                 .series(OTHERS, "others", s -> 0.9)
@@ -85,8 +83,7 @@ class ConditionsTest {
 
     assertThat(target.pausedFor(Duration.ofMillis(500)).diagnosis(true).disturbances()).isEmpty();
     assertThat(target.pausedFor(Duration.ofMillis(2_500)).diagnosis(true).disturbances())
-        .containsExactly(
-            FaultData.fault(Fault.Kind.TARGET_PAUSED_BY_DUMPS).subject("jvm").share(0.1).build());
+        .containsExactly(new Fault.TargetPausedByDumps("jvm", 0.1));
   }
 
   @Test

@@ -18,8 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +97,7 @@ class RequestTimeTest {
 
     assertThat(texts(target)).isEmpty();
     assertThat(target.diagnosis(true).warnings())
-        .extracting(Notice::text)
+        .extracting(Fault.Message::text)
         .singleElement()
         .asString()
         .isEqualTo("while p95 was above 2 s, nothing stood out in the target");
@@ -148,7 +148,7 @@ class RequestTimeTest {
   }
 
   private List<String> warnings() {
-    return target.diagnosis(true).warnings().stream().map(Notice::text).toList();
+    return target.diagnosis(true).warnings().stream().map(Fault.Message::text).toList();
   }
 
   @Test

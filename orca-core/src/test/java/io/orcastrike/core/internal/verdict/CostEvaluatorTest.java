@@ -28,6 +28,6 @@ class CostEvaluatorTest {
     CostEvaluator evaluator = new CostEvaluator(limit);
     CostResult cost = new CostResultData("sqlStatements", statements, 0.1, coverage, List.of());
 
-    assertThat(evaluator.result(cost, 0, hasWarmUp).result().state()).isEqualTo(expected);
+    assertThat(evaluator.result(cost, 0, hasWarmUp).state()).isEqualTo(expected);
   }
 }

@@ -283,7 +283,7 @@ class DefaultThresholdsTest {
     arrivalsCutOff(ARRIVALS, 5, 100).passes();
     assertThat(arrivalsCutOff(ARRIVALS, 6, 100).fails())
         .isEqualTo(
-            "6 of 100 arrivals of scenario \"a\" were cut off, so their later steps were not"
+            "6 of 100 arrivals of scenario \"a\" were cut off, so any later steps were not"
                 + " tested; threshold failed: interrupted(scenario a) was 6% (default limit 5%);"
                 + " raise grace(...) to let them finish");
     arrivalsCutOff(ARRIVALS, 2, 4).passes();

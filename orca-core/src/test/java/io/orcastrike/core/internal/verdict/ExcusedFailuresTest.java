@@ -16,13 +16,13 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The drones' lag can excuse a slow response or a timeout, but never a refusal or a status. */
 class ExcusedFailuresTest {
@@ -122,15 +122,33 @@ class ExcusedFailuresTest {
 
   /** The timeouts are longer than the freeze, so the threshold fails in both runs. */
   @ParameterizedTest
-  @CsvSource({"0, FAILED", "10, INVALID"})
-  void failsTheRunOfAFrozenDroneForStatusesButNotForTimeouts(int timeouts, Verdict expected) {
+  @ValueSource(ints = {0, 10})
+  void showsTheErrorsOfAnInvalidRunWhateverTheirKind(int timeouts) {
     ScriptedRun run =
         ScriptedRun.of(ARRIVALS)
             .second(s -> s.late(5_000).load("load", 50, 0, 0, 50))
             .seconds(18, s -> s.late(0).iterations(8, 0, 5).requests("page", 80, 0, 5))
             .second(s -> s.late(0).series(ScriptedRun.failures("pay", 10, timeouts, 15_000)));
+
     assertThat(run.result("errorRate(scenario a, step pay)").state()).isEqualTo(State.FAILED);
-    assertThat(run.report().reasons()).anyMatch(each -> each.kind() == Notice.Kind.DRONE);
+    assertThat(run.verdict()).isEqualTo(INVALID);
+    assertThat(run.report().faults())
+        .map(Fault::kind)
+        .containsExactly("DronesLate", "ThresholdNotPassed");
+  }
+
+  /** The drone stands still for a quarter of the run, and the timeouts end just after that. */
+  @ParameterizedTest
+  @CsvSource({"0, FAILED", "10, INVALID"})
+  void failsAnInvalidRunInWhichNothingSucceededUnlessLagExplainsThat(
+      int timeouts, Verdict expected) {
+    ScriptedRun run =
+        ScriptedRun.of(ARRIVALS)
+            .seconds(15, s -> s.late(0))
+            .seconds(4, s -> s.late(5_000))
+            .second(s -> s.late(5_000).series(ScriptedRun.failures("pay", 10, timeouts, 500)));
+
+    assertThat(run.report().faults(Fault.DroneFrozen.class)).hasSize(1);
     assertThat(run.verdict()).isEqualTo(expected);
   }
 
@@ -181,9 +199,6 @@ class ExcusedFailuresTest {
             .second(s -> s.iterations(10, 0, 9_400))
             .seconds(5, s -> s.iterations(100, 0, 5));
     assertThat(run.verdict()).isEqualTo(expected);
-    assertThat(run.report().warnings())
-        .flatMap(Notice::faults)
-        .filteredOn(each -> each.kind() == Fault.Kind.STALL)
-        .hasSize(lateMillis == 0 ? 1 : 0);
+    assertThat(run.report().faults(Fault.Stall.class)).hasSize(lateMillis == 0 ? 1 : 0);
   }
 }

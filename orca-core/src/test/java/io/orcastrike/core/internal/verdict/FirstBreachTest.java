@@ -10,6 +10,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.List;
@@ -111,7 +112,7 @@ class FirstBreachTest {
             .idle(3)
             .seconds(47, s -> s.iterations(100, 0, 3_000));
 
-    assertThat(run.result("slowdown").faults().getFirst().since().orElseThrow().toSeconds())
+    assertThat(((Fault.Slowdown) run.result("slowdown").faults().getFirst()).since().toSeconds())
         .isBetween(48L, 53L);
   }
 

@@ -17,6 +17,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
@@ -56,7 +57,8 @@ class SlowdownTest {
     ScriptedRun run = slowingDown(load);
     assertThat(run.verdict()).isEqualTo(FAILED);
     assertThat(run.result("slowdown").observed().orElseThrow()).isCloseTo(3 / 0.5, within(0.12));
-    assertThat(run.result("slowdown").faults().getFirst().since()).hasValue(ofSeconds(10));
+    assertThat(((Fault.Slowdown) run.result("slowdown").faults().getFirst()).since())
+        .isEqualTo(ofSeconds(10));
   }
 
   @Test

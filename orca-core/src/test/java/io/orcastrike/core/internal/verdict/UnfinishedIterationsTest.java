@@ -76,7 +76,7 @@ class UnfinishedIterationsTest {
     assertThat(report.reasons())
         .map(Notice::text)
         .containsExactly(
-            "%s of %s arrivals of scenario \"a\" were cut off, so their later steps were not tested"
+            "%s of %s arrivals of scenario \"a\" were cut off, so any later steps were not tested"
                 .formatted(cut, 100 + cut));
     assertThat(report.reasons().getFirst().advice())
         .hasValue("raise grace(...) to let them finish");
@@ -126,7 +126,7 @@ class UnfinishedIterationsTest {
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(run.reasons())
         .containsExactly(
-            "5 of 5 iterations of scenario \"a\" were cut off, so their later steps were not"
+            "5 of 5 iterations of scenario \"a\" were cut off, so any later steps were not"
                 + " tested; threshold failed: interrupted(scenario a) was 100% (default limit 75%);"
                 + " raise grace(...) to let them finish, or let a loop end with while"
                 + " (it.isActive())");

@@ -11,19 +11,25 @@ import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.wording.FaultWording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ValidityCheckTest {
   private static final Distribution ON_TIME = Slices.times(1_000, 50);
@@ -42,30 +48,71 @@ class ValidityCheckTest {
   }
 
   private List<String> reasons() {
-    return run().report().invalid();
+    FaultWording words = new FaultWording(drones.size());
+    return run().report().faults(Fault.LoadNotGenerated.class).stream()
+        .map(each -> words.notice(each).toString())
+        .toList();
   }
 
   private List<DroneAggregator> received() {
     return run().results().aggregation().drones();
   }
 
-  @Test
-  void warnsOfInflatedTimesUnlessTheLagIsAllowed() {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 10, 5_000})
+  void saysThatTimesAreInflatedWhateverLagIsIgnored(int maxLagMillis) {
     Plan plan =
         ScriptedRun.plan(LoadProfile.arrivalRate(Rate.perSecond(2)).hold(Duration.ofSeconds(1)));
-    UnaryOperator<Slices> late = s -> s.iterations(1, 0, 5).iterations(1, 0, 24).late(12);
 
-    RunReport warned = new ScriptedRun(plan, 1, Duration.ofMillis(10)).second(late).report();
-    RunReport allowed = new ScriptedRun(plan, 1, Duration.ofMillis(20)).second(late).report();
+    RunReport report =
+        new ScriptedRun(plan, 1, ofMillis(maxLagMillis))
+            .second(s -> s.iterations(1, 0, 5).iterations(1, 0, 24).late(12))
+            .report();
 
-    assertThat(warned.validity()).isEqualTo(Validity.LATE);
-    assertThat(warned.warnings())
-        .map(Notice::toString)
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.validity()).isEqualTo(Validity.LATE);
+    assertThat(report.faults())
         .containsExactly(
-            "the machine that generated the load was busy, so the p95 of \"a\" (24 ms) may"
-                + " be up to 12 ms too high; for exact times, give Orca more free CPU");
-    assertThat(allowed.validity()).isEqualTo(Validity.AS_PLANNED);
-    assertThat(allowed.warnings()).isEmpty();
+            new Fault.TimesInflated("a", report.measured().p95().orElseThrow(), ofMillis(5)));
+    assertThat(report.notes()).hasSize(1);
+    assertThat(report.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, INVALID", "5000, FAILED"})
+  void givesOneBestCaseWhateverLagIsIgnored(int maxLagMillis, Verdict expected) {
+    RunReport report =
+        new ScriptedRun(Slices.plan(Metric.p95().below(ofMillis(500))), 1, ofMillis(maxLagMillis))
+            .seconds(10, s -> s.iterations(10, 0, 5).iterations(10, 0, 600).late(60))
+            .report();
+
+    Duration bestCase = report.thresholds().getFirst().bestCaseTime().orElseThrow();
+    assertThat(report.verdict()).isEqualTo(expected);
+    assertThat(bestCase).isBetween(ofMillis(470), ofMillis(490)); // two wake-ups of 60 ms less
+    assertThat(report.faults(Fault.TimesInflated.class))
+        .map(Fault.TimesInflated::bestCase)
+        .containsExactly(bestCase);
+  }
+
+  @Test
+  void reportsAFreezeThatTheRunIgnores() {
+    Function<Duration, RunReport> run =
+        maxLag ->
+            new ScriptedRun(Slices.plan(), 1, maxLag)
+                .seconds(7, s -> s.iterations(100, 0, 5).late(0))
+                .seconds(3, s -> s.iterations(100, 0, 5).late(700))
+                .report();
+
+    RunReport strict = run.apply(Duration.ZERO);
+    RunReport lenient = run.apply(Duration.ofSeconds(5));
+
+    assertThat(strict.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(lenient.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(lenient.validity()).isEqualTo(Validity.LATE);
+    assertThat(lenient.faults(Fault.LagIgnored.class))
+        .map(Fault.LagIgnored::fault)
+        .hasSize(1)
+        .isEqualTo(strict.faults(Fault.LoadNotGenerated.class));
   }
 
   @Test
@@ -79,7 +126,6 @@ class ValidityCheckTest {
     assertThat(report.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(report.reasons())
         .map(Notice::toString)
-        .isEqualTo(report.invalid())
         .singleElement()
         .asString()
         .isEqualTo(
@@ -233,6 +279,11 @@ class ValidityCheckTest {
 
     assertThat(new ScriptedRun(users, 1, ofMillis(40)).second(late).verdict())
         .isEqualTo(Verdict.INVALID);
-    assertThat(new ScriptedRun(users, 1, ofMillis(60)).second(late).report().invalid()).isEmpty();
+    assertThat(
+            new ScriptedRun(users, 1, ofMillis(60))
+                .second(late)
+                .report()
+                .faults(Fault.LoadNotGenerated.class))
+        .isEmpty();
   }
 }

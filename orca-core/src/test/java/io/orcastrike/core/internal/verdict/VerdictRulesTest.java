@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Plans;
@@ -16,6 +17,8 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
+import io.orcastrike.result.Remark;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -24,6 +27,8 @@ import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,15 +58,13 @@ class VerdictRulesTest {
           .notReached(1)
           .build();
   private long measured = 8;
-  private boolean targetFailed;
+
   private Map<String, Long> endless = Map.of();
   private boolean lacksFiles;
 
   private List<ThresholdResult> thresholds = List.of(threshold(State.PASSED));
 
-  private record Outcome(Verdict verdict, Validity validity, List<Notice> reasons) {}
-
-  private Outcome judgement() {
+  private RunReport judgement() {
     RunEnd end =
         RunEndBuilder.builder()
             .ending(ending)
@@ -72,21 +75,22 @@ class VerdictRulesTest {
             .endless(endless)
             .verified(Verified.NOTHING)
             .build();
-    long failed = targetFailed ? measured : 0;
+
     Measurements run =
         measurements(
             Slices.plan(),
             Slices.second(0)
-                .iterations(measured - failed, failed, 1)
+                .iterations(measured, 0, 1)
                 .lacking(lacksFiles ? Map.of(Shortage.FILES, 8L) : Map.of()));
-    VerdictRules rules =
-        new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, thresholds, 0);
-    Notices notices = new Notices(run, rules);
-    notices.addReasons(end, thresholds, Optional.empty());
-    return new Outcome(rules.verdict(), rules.validity(false, false), notices.reasons());
+    VerdictRules rules = new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, thresholds);
+    return RunReportData.builder(RunInfoData.builder("run", "plan").build(), rules.verdict())
+        .validity(rules.validity(false, false))
+        .faults(rules.faults())
+        .measured(run.measured())
+        .build();
   }
 
-  static Measurements measurements(Plan plan, Slices content) {
+  private static Measurements measurements(Plan plan, Slices content) {
     List<Stats> seconds = new ArrayList<>();
     RunAggregator sums =
         new RunAggregator(1, Set.of(), (second, interval) -> seconds.add(second.measured()));
@@ -104,7 +108,7 @@ class VerdictRulesTest {
 
   private static ThresholdResult threshold(State state) {
     return ThresholdResultData.builder(Threshold.parse("p95 < 5 ms"), Origin.PLAN, state)
-        .explanation("because")
+        .remark(new Remark.Quoted("because"))
         .build();
   }
 
@@ -113,7 +117,7 @@ class VerdictRulesTest {
   }
 
   private void ends(Verdict verdict) {
-    ending = Optional.of(new StopReason(verdict, Kind.STEERING, "why it ended", true));
+    ending = Optional.of(new StopReason(verdict, new Fault.Stopped("why it ended"), true));
   }
 
   private void everythingIsWrong() {
@@ -296,19 +300,10 @@ class VerdictRulesTest {
     assertThat(judgement().reasons())
         .map(Notice::toString)
         .containsExactly(
-            "threshold undecided: p95 (limit 5 ms); because",
+            "threshold undecided: p95 (limit 5 ms); it might pass without Orca's own delays",
             "the machine that generated the load was too busy; give Orca more free CPU or more"
                 + " machines, or reduce the load");
     thresholds(State.UNDECIDED, State.FAILED);
-    assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
-  }
-
-  @Test
-  void failsMostlyFailingTargetDespiteDroneProblems() {
-    lacksFiles = true;
-    targetFailed = true;
-    assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
-    thresholds(State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
   }
 
@@ -340,7 +335,6 @@ class VerdictRulesTest {
   void givesEachReasonItsKind() {
     ends(Verdict.INTERRUPTED);
     complete = false;
-    lacksFiles = true;
     thresholds(State.FAILED);
 
     assertThat(judgement().reasons())
@@ -348,30 +342,19 @@ class VerdictRulesTest {
         .containsExactly(
             tuple(Kind.STEERING, "", "why it ended"),
             tuple(Kind.RUN, "", "data from a drone is missing"),
-            tuple(Kind.DRONE, "", NO_FILES),
             tuple(Kind.THRESHOLD, "p95 < 5 ms", "threshold failed: p95 (limit 5 ms); because"));
   }
 
   @Test
-  void blamesTheTargetOnlyIfItFailedMoreThanHalfOfWhatStarted() {
-    assertThat(verdictOnABadDrone(Slices.second(0).iterations(50, 50, 1), 0))
+  void failsAnInvalidRunOnlyIfNoRequestSucceeded() {
+    assertThat(verdictOnABadDrone(Slices.second(0).iterations(1, 99, 1)))
         .isEqualTo(Verdict.INVALID);
-    assertThat(verdictOnABadDrone(Slices.second(0).iterations(49, 51, 1), 0))
-        .isEqualTo(Verdict.FAILED);
-    assertThat(verdictOnABadDrone(Slices.second(0).load(200, 200, 0).failed(60, 1), 0))
-        .isEqualTo(Verdict.INVALID);
-  }
-
-  @Test
-  void doesNotBlameTheTargetForFailuresThatLagMayHaveCaused() {
-    assertThat(verdictOnABadDrone(Slices.second(0).iterations(40, 60, 1), 10))
-        .isEqualTo(Verdict.INVALID);
-    assertThat(verdictOnABadDrone(Slices.second(0).iterations(40, 60, 1), 9))
+    assertThat(verdictOnABadDrone(Slices.second(0).iterations(0, 100, 1)))
         .isEqualTo(Verdict.FAILED);
   }
 
-  /** Returns the verdict if a threshold on time failed and the drone ran out of files. */
-  private Verdict verdictOnABadDrone(Slices content, long failedByLag) {
+  /** Returns the verdict if a threshold on errors failed and the drone ran out of files. */
+  private Verdict verdictOnABadDrone(Slices content) {
     Measurements run = measurements(Slices.plan(), content.lacking(Map.of(Shortage.FILES, 8L)));
     RunEnd end =
         RunEndBuilder.builder()
@@ -380,7 +363,10 @@ class VerdictRulesTest {
             .verified(Verified.NOTHING)
             .build();
     ValidityCheck check = new ValidityCheck(run, Duration.ZERO);
-    return new VerdictRules(check, end, List.of(threshold(State.FAILED)), failedByLag).verdict();
+    ThresholdResult errors =
+        ThresholdResultData.builder(Metric.errorRate().below(0.01), Origin.PLAN, State.FAILED)
+            .build();
+    return new VerdictRules(check, end, List.of(errors)).verdict();
   }
 
   @Test
@@ -388,9 +374,7 @@ class VerdictRulesTest {
     VerdictRules rules = outOfTime(80);
 
     assertThat(rules.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(rules.invalid())
-        .map(Fault::kind)
-        .containsExactly(Fault.Kind.USERS_DELAYED, Fault.Kind.OUT_OF_TIME);
+    assertThat(rules.faults()).map(Fault::kind).containsExactly("UsersDelayed", "OutOfTime");
   }
 
   @Test
@@ -398,15 +382,15 @@ class VerdictRulesTest {
     VerdictRules rules = outOfTime(40);
 
     assertThat(rules.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(rules.invalid()).isEmpty();
-    assertThat(rules.notCompleted()).map(Fault::kind).containsExactly(Fault.Kind.OUT_OF_TIME);
+
+    assertThat(rules.faults()).map(Fault::kind).containsExactly("OutOfTime");
   }
 
   @Test
   void reportsLagOnceIfItAlreadyMakesTheRunInvalid() {
-    assertThat(outOfTime(200).invalid())
+    assertThat(outOfTime(200).faults())
         .map(Fault::kind)
-        .containsExactly(Fault.Kind.USERS_DELAYED, Fault.Kind.OUT_OF_TIME);
+        .containsExactly("UsersDelayed", "OutOfTime");
   }
 
   /** Judges one user who started 95 of 100 iterations in 1 s, and whose one pause ended late. */
@@ -431,7 +415,7 @@ class VerdictRulesTest {
             .workloads(Map.of("load", counts))
             .verified(Verified.NOTHING)
             .build();
-    return new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, List.of(), 0);
+    return new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, List.of());
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes GitHub Actions commands that annotate a job with a run's outcome. */
 public final class GitHubAnnotations {
@@ -35,7 +36,8 @@ public final class GitHubAnnotations {
       String title = "Orca: %s: %s".formatted(plan, answer.verdict());
       all.add(command("error", title, String.join("\n", answer.lines())));
     }
-    for (Notice warning : hasPassed ? report.warnings() : report.otherWarnings()) {
+    List<Notice> beside = hasPassed ? report.reasons() : List.of();
+    for (Notice warning : Stream.concat(beside.stream(), report.notes().stream()).toList()) {
       all.add(warning(report, warning.toString()));
     }
     report.deliveries().stream()

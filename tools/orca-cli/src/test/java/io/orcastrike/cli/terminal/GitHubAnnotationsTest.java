@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
 import io.orcastrike.result.Delivery;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -38,8 +38,7 @@ class GitHubAnnotationsTest {
     RunReport report =
         RunReportData.toBuilder(Examples.report())
             .verdict(Verdict.INVALID)
-            .reasons(
-                List.of(Notice.of(Kind.DRONE, "d1 was late"), Notice.of(Kind.DRONE, "d2 was late")))
+            .faults(List.of(new Fault.RunFailed("d1 was late"), new Fault.RunFailed("d2 was late")))
             .build();
     assertThat(GitHubAnnotations.annotations(report))
         .first()
@@ -53,7 +52,7 @@ class GitHubAnnotationsTest {
   void showsFailedDeliveries() {
     RunReport report =
         RunReportData.toBuilder(SampleReports.passed())
-            .warnings(List.of())
+            .faults(List.of())
             .deliveries(
                 List.of(new Delivery("es", false, "9 of 10"), new Delivery("db", true, "all")))
             .build();
@@ -65,7 +64,7 @@ class GitHubAnnotationsTest {
   void printsNothingForPassedRun() {
     assertThat(
             GitHubAnnotations.annotations(
-                RunReportData.toBuilder(SampleReports.passed()).warnings(List.of()).build()))
+                RunReportData.toBuilder(SampleReports.passed()).faults(List.of()).build()))
         .isEmpty();
   }
 
@@ -73,8 +72,10 @@ class GitHubAnnotationsTest {
   void showsAtMostTenWorstFirst() {
     RunReport report =
         RunReportData.toBuilder(Examples.report())
-            .warnings(
-                IntStream.range(0, 40).mapToObj(i -> Notice.of(Kind.TEST, "warning " + i)).toList())
+            .faults(
+                IntStream.range(0, 40)
+                    .<Fault>mapToObj(i -> new Fault.Message(Kind.TEST, "warning " + i))
+                    .toList())
             .build();
     List<String> lines = GitHubAnnotations.annotations(report);
     assertThat(lines).hasSize(10);
@@ -88,7 +89,7 @@ class GitHubAnnotationsTest {
         RunReportData.toBuilder(
                 SampleReports.named("a,title=b::c%\r\n::stop-commands::x\n##[add-mask]y"))
             .verdict(Verdict.FAILED)
-            .reasons(List.of(Notice.of(Kind.TEST, "::error::z\n::stop-commands::x")))
+            .faults(List.of(new Fault.RunFailed("::error::z\n::stop-commands::x")))
             .build();
     assertThat(GitHubAnnotations.annotations(report))
         .isNotEmpty()

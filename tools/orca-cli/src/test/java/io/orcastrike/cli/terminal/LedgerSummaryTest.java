@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.result.AffectedWrites;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -25,7 +26,6 @@ class LedgerSummaryTest {
   private static final String MISSING =
       "2 acknowledged writes are missing, all written between 00:06 and 00:08: abcdefghij-a0-300,"
           + " abcdefghij-a0-301";
-  private static final String REASON = "threshold failed: lost(orders) was 2 (limit 0)";
 
   private static LedgerResultDataBuilder unread(String name) {
     return LedgerResultDataBuilder.builder()
@@ -47,16 +47,15 @@ class LedgerSummaryTest {
         .failure("");
   }
 
-  private static RunReport report(int limit, State state, Notice... reasons) {
+  private static RunReport report(int limit, State state) {
     ThresholdResult lost =
         ThresholdResultData.builder(Threshold.parse("lost(orders) <= " + limit), Origin.PLAN, state)
             .observed(OptionalDouble.of(2))
-            .explanation(MISSING)
+            .remark(new Remark.Quoted(MISSING))
             .build();
     return RunReportData.toBuilder(SampleReports.passed())
         .verdict(state == State.PASSED ? Verdict.PASSED : Verdict.FAILED)
-        .warnings(List.of())
-        .reasons(List.of(reasons))
+        .faults(state == State.PASSED ? List.of() : List.of(new Fault.ThresholdNotPassed(lost)))
         .thresholds(List.of(lost))
         .ledgers(
             List.of(
@@ -81,8 +80,8 @@ class LedgerSummaryTest {
 
   @Test
   void explainsAFailureOnceAndWrapsItToFitATerminal() {
-    Notice reason = new Notice(Notice.Kind.THRESHOLD, "lost(orders) <= 0", REASON, MISSING);
-    TextSummary summary = TextSummary.of(report(0, State.FAILED, reason));
+
+    TextSummary summary = TextSummary.of(report(0, State.FAILED));
 
     assertThat(summary.text().replaceAll("\\s+", " "))
         .containsSubsequence("there were lost writes of \"orders\"", MISSING)

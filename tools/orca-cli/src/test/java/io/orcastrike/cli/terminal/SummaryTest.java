@@ -10,7 +10,6 @@ import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -176,13 +175,8 @@ class SummaryTest {
     RunReport warned =
         RunReportData.toBuilder(Examples.report()).deliveries(List.of(delivery)).build();
     assertThat(text(warned, UNICODE)).containsOnlyOnce("9 of 10 arrived");
-    RunReport decided =
-        RunReportData.toBuilder(warned)
-            .verdict(Verdict.NOT_COMPLETED)
-            .reasons(
-                List.of(
-                    new Notice(Notice.Kind.SINK, "es", "es is missing data: 9 of 10 arrived", "")))
-            .build();
+    RunReport decided = RunReportData.toBuilder(warned).verdict(Verdict.NOT_COMPLETED).build();
+
     assertThat(text(decided, UNICODE))
         .containsOnlyOnce("9 of 10 arrived")
         .contains("es  is missing data: see the verdict");

@@ -23,7 +23,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.WorkloadResult;
-import io.orcastrike.result.internal.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -120,8 +120,8 @@ public record TrialEvaluator(Plan plan, Journey journey) {
                 warning.faults().stream()
                     .anyMatch(
                         it ->
-                            it.kind() == Fault.Kind.PACE_MISSED
-                                && it.workload().filter(searched()::contains).isPresent()))
+                            it instanceof Fault.PaceMissed missed
+                                && searched().contains(missed.workload())))
         .map(Notice::text)
         .findFirst();
   }
@@ -164,7 +164,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   private boolean hasCoped(RunReport report) {
     boolean isUnfinished =
         report.verdict() == Verdict.FAILED
-            && report.invalid().isEmpty()
+            && report.faults(Fault.LoadNotGenerated.class).isEmpty()
             && failures(report).allMatch(NEED_TIME::contains);
     return (report.verdict() == Verdict.PASSED || isUnfinished)
         && shareAtLimit(report) <= MAX_AT_LIMIT;
@@ -258,8 +258,13 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   /** Where Orca reached a limit, names every such limit, or the threshold that failed anyway. */
   private static String reason(RunReport report) {
-    if (!report.invalid().isEmpty() && report.verdict() != Verdict.FAILED) {
-      return String.join("; ", report.invalid());
+    List<String> limits =
+        report.reasons().stream()
+            .filter(each -> each.faults().stream().anyMatch(TrialEvaluator::isLimitOfOrca))
+            .map(Notice::toString)
+            .toList();
+    if (!limits.isEmpty() && report.verdict() != Verdict.FAILED) {
+      return String.join("; ", limits);
     }
     return new Answer(report)
         .mainReason()
@@ -269,6 +274,11 @@ public record TrialEvaluator(Plan plan, Journey journey) {
                     ? inWords(reason, report)
                     : reason.toString())
         .orElse("");
+  }
+
+  private static boolean isLimitOfOrca(Fault fault) {
+    return fault instanceof Fault.LoadNotGenerated
+        || (fault instanceof Fault.ArrivalsDropped drops && drops.defaultLimit().isPresent());
   }
 
   private static String inWords(Notice reason, RunReport report) {
@@ -281,7 +291,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   private static List<String> disturbances(RunReport report) {
     return report.warnings().stream()
-        .filter(each -> each.faults().stream().anyMatch(fault -> fault.kind().disturbsTarget()))
+        .filter(each -> each.faults().stream().anyMatch(Fault.Disturbance.class::isInstance))
         .map(Notice::text)
         .toList();
   }

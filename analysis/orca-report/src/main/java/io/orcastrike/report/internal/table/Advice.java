@@ -10,6 +10,7 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -62,7 +63,7 @@ record Advice(RunReport report) {
     Optional<Duration> since =
         report.reasons().stream()
             .flatMap(each -> each.faults().stream())
-            .flatMap(each -> each.since().stream())
+            .flatMap(each -> since(each).stream())
             .min(Duration::compareTo);
     if (since.isPresent()) {
       LocalTime time =
@@ -73,6 +74,16 @@ record Advice(RunReport report) {
     return unlessAdvised(
         "Decide whether you can accept what the %s."
             .formatted(report.reasons().size() == 1 ? "warning says" : "warnings say"));
+  }
+
+  private static Optional<Duration> since(Fault fault) {
+    return switch (fault) {
+      case Fault.StepFailed it -> it.since();
+      case Fault.IterationsFailed it -> it.since();
+      case Fault.Slowdown it -> Optional.of(it.since());
+      case Fault.Stall it -> Optional.of(it.since());
+      default -> Optional.empty();
+    };
   }
 
   private List<String> unlessAdvised(String general) {

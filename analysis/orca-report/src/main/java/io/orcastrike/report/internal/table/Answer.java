@@ -100,10 +100,7 @@ public record Answer(RunReport report) {
 
   /** Returns the texts of the findings that no warning repeats. */
   public List<String> findings() {
-    boolean warnsOfOthers =
-        report.reasons().stream()
-            .flatMap(each -> each.faults().stream())
-            .anyMatch(each -> each.kind() == Fault.Kind.TARGET_MACHINE_BUSY);
+    boolean warnsOfOthers = !report.faults(Fault.TargetMachineBusy.class).isEmpty();
     return report.findings().stream()
         .filter(each -> !warnsOfOthers || each.kind() != Finding.Kind.CPU_CONTENTION)
         .map(Finding::text)
@@ -172,8 +169,7 @@ public record Answer(RunReport report) {
       boolean isKnown =
           (each.kind() == Notice.Kind.ENDED_BY_THRESHOLD && endedEarly())
               || (report.verdict() == Verdict.INVALID
-                  && each.faults().stream()
-                      .anyMatch(it -> it.kind() == Fault.Kind.THRESHOLDS_UNDECIDED));
+                  && each.faults().stream().anyMatch(Fault.ThresholdsUndecided.class::isInstance));
       if (!told.equals(Optional.of(each))
           && !isKnown
           && (threshold.isEmpty() || !each.faults().isEmpty())) {
@@ -199,7 +195,7 @@ public record Answer(RunReport report) {
   public static Optional<String> remark(ThresholdResult result) {
     boolean isNew =
         result.bestCase().isEmpty()
-            && result.faults().stream().allMatch(each -> each.kind() == Fault.Kind.TOO_SLOW);
+            && result.faults().stream().allMatch(Fault.TooSlow.class::isInstance);
     return Optional.of(result.requests().stream().findFirst().orElse(result).explanation())
         .filter(text -> isNew && !text.isEmpty());
   }
@@ -231,8 +227,7 @@ public record Answer(RunReport report) {
       load.add("but it was changed by hand during the run");
     }
     if (endedEarly()) {
-      boolean aborted =
-          report.reasons().stream().anyMatch(each -> each.kind() == Notice.Kind.ENDED_BY_THRESHOLD);
+      boolean aborted = !report.faults(Fault.EndedByThreshold.class).isEmpty();
       load.add(
           "but it ended early, at %s%s"
               .formatted(

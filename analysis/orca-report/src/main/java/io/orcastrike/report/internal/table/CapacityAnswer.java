@@ -9,7 +9,7 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -10,8 +10,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.ThresholdWords;
-import java.time.Duration;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +24,6 @@ import java.util.Set;
 record Headline(String text, Optional<Notice> quoted) {
   /** With the verdict before it, this fits 100 columns. */
   private static final int MAX_LENGTH = 92;
-
-  private static final Set<Fault.Kind> BUSY =
-      Set.of(
-          Fault.Kind.DRONES_LATE,
-          Fault.Kind.DRONE_FROZEN,
-          Fault.Kind.USERS_DELAYED,
-          Fault.Kind.THRESHOLDS_UNDECIDED);
 
   /** Takes the reasons why a run did not pass, or the warnings of one that did. */
   static Headline of(RunReport report, List<Notice> reasons) {
@@ -62,7 +54,7 @@ record Headline(String text, Optional<Notice> quoted) {
     }
     Stats all = report.measured();
     boolean severalFailed =
-        reason.faults().size() > 1 && reason.faults().getFirst().kind() == Fault.Kind.STEP_FAILED;
+        reason.faults().size() > 1 && reason.faults().getFirst() instanceof Fault.StepFailed;
     Optional<String> gist =
         severalFailed
             ? Optional.of(
@@ -100,37 +92,43 @@ record Headline(String text, Optional<Notice> quoted) {
 
   /** Says in a few words what a fault is, if its sentence can be long. */
   private static Optional<String> gist(Fault fault) {
-    String name = '"' + fault.step().or(fault::scenario).orElse("") + '"';
     return Optional.ofNullable(
-        switch (fault.kind()) {
-          case STEP_FAILED, ITERATIONS_FAILED ->
-              "%s failed %s of %s times"
-                  .formatted(
-                      name,
-                      Formats.count(fault.count().orElse(0)),
-                      Formats.count(fault.total().orElse(0)));
-          case CHECK_FAILED -> "a check of the responses failed";
-          case SLOWDOWN -> name + " became much slower during the run";
-          case STALL ->
-              name + " got no answer for " + Formats.time(fault.time().orElse(Duration.ZERO));
-          case CONNECTIONS_LOST -> "connections were lost";
-          case ITERATIONS_INTERRUPTED -> "iterations of " + name + " did not finish in time";
-          case ARRIVALS_DROPPED ->
+        switch (fault) {
+          case Fault.StepFailed it -> failed(it.place(), it.failed(), it.total());
+          case Fault.IterationsFailed it -> failed(it.place(), it.failed(), it.total());
+          case Fault.CheckFailed it -> "a check of the responses failed";
+          case Fault.Slowdown it -> name(it.place()) + " became much slower during the run";
+          case Fault.Stall it ->
+              name(it.place()) + " got no answer for " + Formats.time(it.length());
+          case Fault.ConnectionsLost it -> "connections were lost";
+          case Fault.IterationsInterrupted it ->
+              "iterations of \"%s\" did not finish in time".formatted(it.scenario());
+          case Fault.ArrivalsDropped it ->
               "%s of the load of \"%s\" could not be sent"
-                  .formatted(
-                      Formats.percent((double) fault.count().orElse(0) / fault.total().orElse(0)),
-                      fault.workload().orElse(""));
-          case PACE_MISSED, ROWS_USED_UP -> "the load was lower than planned";
+                  .formatted(Formats.percent((double) it.dropped() / it.total()), it.workload());
+          case Fault.PaceMissed it -> "the load was lower than planned";
+          case Fault.RowsUsedUp it -> "the load was lower than planned";
           default -> null;
         });
   }
 
+  private static String failed(Fault.Place place, long failed, long total) {
+    return "%s failed %s of %s times"
+        .formatted(name(place), Formats.count(failed), Formats.count(total));
+  }
+
+  private static String name(Fault.Place place) {
+    return '"' + (place.step().isEmpty() ? place.scenario() : place.step()) + '"';
+  }
+
+  private static boolean isOfBusyDrone(Fault fault) {
+    return fault instanceof Fault.ThresholdsUndecided
+        || (fault instanceof Fault.LoadNotGenerated && !(fault instanceof Fault.DroneShortage));
+  }
+
   private static String general(RunReport report) {
     long own = report.thresholds().stream().filter(each -> each.origin() == Origin.PLAN).count();
-    boolean wasBusy =
-        report.reasons().stream()
-            .flatMap(each -> each.faults().stream())
-            .anyMatch(each -> BUSY.contains(each.kind()));
+    boolean wasBusy = report.faults().stream().anyMatch(Headline::isOfBusyDrone);
     return switch (report.verdict()) {
       case PASSED ->
           switch (Math.clamp(own, 0, 3)) {

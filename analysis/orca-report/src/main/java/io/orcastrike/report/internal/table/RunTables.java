@@ -9,6 +9,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -162,7 +163,7 @@ public final class RunTables {
    */
   private static List<DroneResult> notableFirst(RunReport report) {
     return report.drones().stream()
-        .map(drone -> Ranked.of(drone, !report.invalid().isEmpty()))
+        .map(drone -> Ranked.of(drone, !report.faults(Fault.LoadNotGenerated.class).isEmpty()))
         .sorted(
             Comparator.comparing((Ranked each) -> each.drone().state())
                 .thenComparingLong(Ranked::micros)

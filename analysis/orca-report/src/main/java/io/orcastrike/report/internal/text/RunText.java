@@ -95,8 +95,7 @@ public record RunText(RunReport report) implements Summary {
 
   /** Adds the warnings that do not belong beside the verdict, and remarks on passed thresholds. */
   private void addNotes(TextPage page, List<String> others) {
-    List<String> all =
-        new ArrayList<>(report.otherWarnings().stream().map(Notice::toString).toList());
+    List<String> all = new ArrayList<>(report.notes().stream().map(Notice::toString).toList());
     all.addAll(others);
     report.thresholds().stream()
         .filter(each -> each.state() == ThresholdResult.State.PASSED)

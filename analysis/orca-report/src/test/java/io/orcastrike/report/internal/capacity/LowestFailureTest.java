@@ -26,7 +26,6 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
@@ -38,6 +37,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LowestFailureTest {
+  private static final Fault AT_LIMIT =
+      new Fault.ArrivalsDropped(
+          "load", 9, 15, 9, Optional.of(new Fault.DefaultLimit(10, 100)), false);
   private static final TargetMetric POOL =
       new TargetMetric("shop", "pending", TargetMetric.Kind.WAITING, "");
 
@@ -80,8 +82,7 @@ class LowestFailureTest {
 
   @Test
   void leavesOutTheFindingThatAWarningRepeats() {
-    Fault fault = FaultData.fault(Fault.Kind.TARGET_MACHINE_BUSY).build();
-    Notice busy = new Notice(Notice.Kind.PROBE, "", "busy", "", Optional.empty(), List.of(fault));
+
     RunReport report =
         RunReportData.toBuilder(SampleReports.failed())
             .findings(
@@ -90,8 +91,7 @@ class LowestFailureTest {
                         .kind(Finding.Kind.CPU_CONTENTION)
                         .build(),
                     FindingData.builder("pool", POOL, 1).build()))
-            .reasons(List.of(busy))
-            .warnings(List.of(busy))
+            .faults(List.of(new Fault.TargetMachineBusy("shop", 0.6)))
             .build();
 
     assertThat(trial(220, report).diagnosis()).containsExactly("pool");
@@ -110,26 +110,27 @@ class LowestFailureTest {
     RunReport report =
         RunReportData.toBuilder(SampleReports.passed())
             .verdict(Verdict.INVALID)
-            .invalid(List.of("drone-1 was frozen", "set maxInFlight"))
+            .faults(List.of(new Fault.DroneFrozen("d1", Duration.ofSeconds(3), 0.3), AT_LIMIT))
             .build();
 
     assertThat(trial(600, report).outcome()).isEqualTo(Capacity.Outcome.INVALID);
-    assertThat(trial(600, report).reason()).isEqualTo("drone-1 was frozen; set maxInFlight");
+    assertThat(trial(600, report).reason())
+        .containsSubsequence("d1 stood still for 3 s", "set maxInFlight");
   }
 
   @Test
   void namesThresholdThatFailedAlthoughOrcaReachedALimit() {
+    RunReport failed = SampleReports.failed();
     RunReport report =
-        RunReportData.toBuilder(SampleReports.failed())
-            .invalid(List.of("set maxInFlight"))
-            .reasons(
-                List.of(
-                    Notice.of(Notice.Kind.DRONE, "set maxInFlight"),
-                    Notice.of(Notice.Kind.THRESHOLD, "p95 was 9 s")))
+        RunReportData.toBuilder(failed)
+            .faults(List.of(AT_LIMIT, failed.faults().getFirst()))
             .build();
 
     assertThat(trial(600, report).outcome()).isEqualTo(Capacity.Outcome.FAILED);
-    assertThat(trial(600, report).reason()).isEqualTo("p95 was 9 s");
+    assertThat(trial(600, report).reason())
+        .isEqualTo(trial(600, failed).reason())
+        .contains("p95")
+        .doesNotContain("maxInFlight");
   }
 
   private static Capacity capacity(OptionalDouble high, Trial... trials) {
@@ -144,10 +145,10 @@ class LowestFailureTest {
                 Stream.of(findings)
                     .<Finding>map(text -> FindingData.builder(text, POOL, 1).build())
                     .toList())
-            .warnings(
+            .faults(
                 List.of(
-                    Notice.of(Notice.Kind.PROBE, "a scrape failed"),
-                    Notice.of(Notice.Kind.DIAGNOSIS, "nothing stood out")))
+                    new Fault.Message(Notice.Kind.PROBE, "a scrape failed"),
+                    new Fault.Message(Notice.Kind.DIAGNOSIS, "nothing stood out")))
             .build());
   }
 

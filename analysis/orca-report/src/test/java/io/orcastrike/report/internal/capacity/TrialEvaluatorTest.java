@@ -9,6 +9,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -42,9 +43,9 @@ class TrialEvaluatorTest {
 
   @Test
   void passesWithTheWarningOfADefault() {
-    Notice warning = Notice.of(Notice.Kind.DEFAULT_THRESHOLD, "errorRate was 8%");
+    Fault warning = new Fault.Message(Notice.Kind.DEFAULT_THRESHOLD, "errorRate was 8%");
 
-    Trial trial = trial(run(10).warnings(List.of(warning)).build());
+    Trial trial = trial(run(10).faults(List.of(warning)).build());
 
     assertThat(trial.outcome()).isEqualTo(Outcome.PASSED);
     assertThat(trial.reason()).isEqualTo("errorRate was 8%");

@@ -14,8 +14,6 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
-import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
@@ -28,7 +26,6 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ErrorGroupData;
-import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.ProfileData;
@@ -47,6 +44,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -104,18 +103,17 @@ class AnswerTest {
 
   @Test
   void leavesALongWarningOutOfTheHeadline() {
-    String text = "the clock was stepped ".repeat(5);
-    List<Notice> warnings = List.of(Notice.of(Kind.DRONE, text));
-    RunReportDataBuilder warned = passed().reasons(warnings).warnings(warnings);
+    String name = "a long name ".repeat(8);
+    RunReportDataBuilder warned = passed().faults(List.of(new Fault.NoSteps(name)));
 
     assertThat(headline(warned)).startsWith("shop: ").endsWith(" passed, with a warning");
-    assertThat(part(warned, "Warning")).containsExactly(text);
+    assertThat(part(warned, "Warning"))
+        .containsExactly("scenario \"" + name + "\" recorded no step");
   }
 
   @Test
   void asksForADecisionOnAWarning() {
-    List<Notice> warnings = List.of(Notice.of(Kind.DEFAULT_THRESHOLD, PAY));
-    RunReportDataBuilder warned = passed().reasons(warnings).warnings(warnings);
+    RunReportDataBuilder warned = passed().faults(List.of(payFailed(Optional.empty())));
 
     assertThat(headline(warned)).isEqualTo("shop, with a warning: " + PAY);
     assertThat(part(warned, "Warning")).isEmpty();
@@ -126,11 +124,11 @@ class AnswerTest {
 
   @Test
   void givesAProblemOfTheDronesAsTheCauseUnlessAThresholdFailed() {
-    String lag = "the drones were too busy";
-    List<Notice> reasons = List.of(Notice.of(Kind.DRONE, lag));
+    String lag = "d1 ran out of memory 3 times";
+    List<Fault> faults = List.of(new Fault.DroneShortage("d1", Fault.Resource.MEMORY, 3));
     RunReportDataBuilder withoutData =
-        failed().thresholds(List.of(threshold("p95 < 1 ms", State.NO_DATA))).reasons(reasons);
-    RunReportDataBuilder broken = failed("errorRate < 1%").reasons(reasons);
+        failed().thresholds(List.of(threshold("p95 < 1 ms", State.NO_DATA))).faults(faults);
+    RunReportDataBuilder broken = failed("errorRate < 1%").faults(faults);
 
     assertThat(headline(withoutData)).isEqualTo("shop: " + lag);
     assertThat(part(withoutData, "Warning")).isEmpty();
@@ -149,13 +147,14 @@ class AnswerTest {
   void limitsOnlyTheReasonsThatAreNotInTheTable() {
     String[] rules =
         IntStream.rangeClosed(1, 6).mapToObj(i -> "p9" + i + " < 1 ms").toArray(String[]::new);
-    List<Notice> reasons =
-        Stream.concat(
-                Stream.of(rules).map(rule -> new Notice(Kind.THRESHOLD, rule, "failed", "")),
-                Stream.of("a", "b", "c", "d", "e", "f", "g").map(text -> Notice.of(Kind.RUN, text)))
+    List<Fault> faults =
+        Stream.<Fault>concat(
+                Stream.of(rules)
+                    .map(rule -> new Fault.ThresholdNotPassed(threshold(rule, State.FAILED))),
+                Stream.of("a", "b", "c", "d", "e", "f", "g").map(Fault.RunFailed::new))
             .toList();
 
-    assertThat(part(failed(rules).reasons(reasons), "Also"))
+    assertThat(part(failed(rules).faults(faults), "Also"))
         .containsExactly("a", "b", "c", "d", "e", "and 2 more in result.json");
   }
 
@@ -248,8 +247,7 @@ class AnswerTest {
 
   @Test
   void saysThatTheLoadEndedEarly() {
-    Notice aborted =
-        Notice.of(Kind.ENDED_BY_THRESHOLD, "threshold errorRate < 1% ended the run early");
+    Fault aborted = new Fault.EndedByThreshold("errorRate < 1%");
     IterationTotals unreached =
         IterationTotalsBuilder.builder()
             .planned(9)
@@ -265,7 +263,7 @@ class AnswerTest {
         .allSatisfy(run -> assertThat(part(run, "Load")).containsExactly(LOAD, ENDED_EARLY));
     assertThat(
             part(
-                failed("errorRate < 1%").reasons(List.of(aborted)).validity(Validity.PARTIAL),
+                failed("errorRate < 1%").faults(List.of(aborted)).validity(Validity.PARTIAL),
                 "Load"))
         .containsExactly(LOAD, ENDED_EARLY + ", because a threshold failed");
   }
@@ -299,7 +297,7 @@ class AnswerTest {
                     .load(texts)
                     .targets(texts)
                     .build())
-            .reasons(List.of(new Notice(Kind.THRESHOLD, hostile, hostile, hostile)))
+            .faults(List.of(new Fault.RunFailed(hostile), new Fault.NoSteps(hostile)))
             .findings(List.of(FindingData.builder(hostile, METRIC, 1).build()))
             .build();
 
@@ -389,7 +387,7 @@ class AnswerTest {
                 .build())
         .thresholds(List.of(threshold("p95 < 500 ms", State.PASSED)))
         .steering(List.of())
-        .warnings(List.of());
+        .faults(List.of());
   }
 
   private static RunReportDataBuilder failed(String... rules) {
@@ -400,21 +398,29 @@ class AnswerTest {
 
   /** Returns a run with six requests and two failed thresholds. */
   private static RunReportDataBuilder failingAndSlow() {
+    List<ThresholdResult> thresholds =
+        List.of(
+            failedBy("errorRate < 1%", payFailed(Optional.of(Duration.ofSeconds(1)))),
+            failedBy("p95 < 0.5 ms", new Fault.TooSlow(Duration.ofMillis(1))));
     return failed("errorRate < 1%", "p95 < 0.5 ms")
         .measured(
             run(
                 scenario("browse", request("home", 1), request("search", 1), request("item", 1)),
                 scenario("buy", request("login", 1), request("cart", 1), pay(500))))
         .errors(errors(500))
-        .reasons(
-            List.of(
-                reason("errorRate < 1%", PAY, Fault.Kind.STEP_FAILED),
-                reason("p95 < 0.5 ms", SLOW, Fault.Kind.TOO_SLOW)));
+        .faults(thresholds.stream().<Fault>map(Fault.ThresholdNotPassed::new).toList());
   }
 
-  private static Notice reason(String rule, String text, Fault.Kind kind) {
-    List<Fault> faults = List.of(FaultData.fault(kind).build());
-    return new Notice(Kind.THRESHOLD, rule, text, "threshold failed", Optional.empty(), faults);
+  private static ThresholdResult failedBy(String rule, Fault cause) {
+    return ThresholdResultData.toBuilder(threshold(rule, State.FAILED))
+        .faults(List.of(cause))
+        .build();
+  }
+
+  private static Fault payFailed(Optional<Duration> since) {
+    Fault.Cause cause = new Fault.Cause(OptionalInt.of(500), "", OptionalLong.of(15));
+    return new Fault.StepFailed(
+        new Fault.Place("buy", "pay", false), 15, 15, Optional.of(cause), since);
   }
 
   /** Returns a request that always failed with a status, or without a response if that is 0. */

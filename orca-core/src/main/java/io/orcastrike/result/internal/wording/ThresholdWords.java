@@ -1,4 +1,4 @@
-package io.orcastrike.result.internal;
+package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;

@@ -1,4 +1,4 @@
-package io.orcastrike.result.internal;
+package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
@@ -19,6 +19,11 @@ public final class MetricWords {
     return of(threshold.metric(), of)
         + (threshold.from().isZero() ? "" : " from " + Formats.clock(threshold.from().toSeconds()))
         + threshold.until().map(time -> " until " + Formats.clock(time.toSeconds())).orElse("");
+  }
+
+  /** Returns the words for a final check. */
+  public static String ofFinalCheck(String name) {
+    return "final check " + quote(name);
   }
 
   private static String of(Metric metric, Selector of) {

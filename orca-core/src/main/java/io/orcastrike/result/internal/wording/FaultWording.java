@@ -1,0 +1,486 @@
+package io.orcastrike.result.internal.wording;
+
+import static io.orcastrike.api.internal.Formats.count;
+import static io.orcastrike.api.internal.Formats.percent;
+import static io.orcastrike.api.internal.Formats.plural;
+import static io.orcastrike.api.internal.Formats.time;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Fault.Journey;
+import io.orcastrike.result.Fault.Place;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Notice.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Puts faults into words.
+ *
+ * @param drones how many the run had; a single one is called Orca
+ */
+public record FaultWording(int drones) {
+  /** For the faults that name no drone. */
+  public static final FaultWording ALONE = new FaultWording(1);
+
+  static final String TOO_BUSY = "the machine that generated the load was too busy";
+  private static final String REMEDY =
+      "give Orca more free CPU or more machines, or reduce the load";
+  private static final int MAX_NAMED = 5;
+
+  static final Notice NOT_EXCUSED =
+      Notice.of(Kind.TARGET, "Orca itself had problems, but they do not explain the errors");
+
+  /** What happened, and what to do about it. */
+  private record Words(Kind kind, String text, Optional<String> advice) {
+    Words advising(String given) {
+      return new Words(kind, text, Optional.of(given));
+    }
+  }
+
+  /** Returns the notice of a fault. */
+  public Notice notice(Fault fault) {
+    Words words = sentence(fault);
+    return new Notice(words.kind, "", words.text, "", words.advice, List.of(fault));
+  }
+
+  /** Describes the faults of a threshold that have the same cause. */
+  static String text(List<Fault> alike) {
+    List<String> texts = alike.stream().map(each -> ALONE.sentence(each).text).toList();
+    if (alike.size() == 1 || alike.getFirst() instanceof Fault.TooSlow) {
+      return texts.getFirst();
+    }
+    return switch (alike.get(1)) {
+      case Fault.StepFailed it -> soDid(texts, place(it.place()), of(it.failed(), it.total()));
+      case Fault.IterationsFailed it ->
+          soDid(texts, place(it.place()), of(it.failed(), it.total()));
+      case Fault.ConnectionsLost it ->
+          soDid(texts, scenario(it.scenario()), of(it.lost(), it.total()));
+      default -> list(texts, "; ", MAX_NAMED);
+    };
+  }
+
+  private static String soDid(List<String> texts, String second, String counts) {
+    String more = texts.size() > 2 ? " and %s more".formatted(texts.size() - 2) : "";
+    return "%s; so did %s (%s)%s".formatted(texts.getFirst(), second, counts, more);
+  }
+
+  private Words sentence(Fault fault) {
+    return switch (fault) {
+      case Fault.Stopped it -> say(Kind.STEERING, "%s", it.reason());
+      case Fault.EndedByThreshold it ->
+          say(Kind.ENDED_BY_THRESHOLD, "threshold %s ended the run early", it.threshold());
+      case Fault.Mistake it ->
+          say(
+              Kind.TEST,
+              "mistake in the test%s: %s",
+              it.line().isEmpty() ? "" : " at " + it.line(),
+              it.message().isEmpty() ? "see the errors" : it.message());
+      case Fault.RunFailed it -> say(Kind.RUN, "%s", it.message());
+      case Fault.LoadFailed it -> say(Kind.RUN, "%s", it.message());
+      case Fault.WorkloadNotStarted it ->
+          say(
+              Kind.RUN,
+              "%s did not start within the run's maximum duration",
+              workload(it.workload()));
+      case Fault.OutOfTime it ->
+          say(
+                  Kind.RUN,
+                  "only %s iterations of %s started within its maximum duration",
+                  of(it.started(), it.planned()),
+                  workload(it.workload()))
+              .advising("raise maxDuration(...), or add users");
+      case Fault.IterationsEndless it ->
+          say(
+              Kind.TEST,
+              "%s of %s did not stop when interrupted",
+              plural(it.count(), "iteration"),
+              workload(it.workload()));
+      case Fault.DataMissing it -> say(Kind.RUN, "data from a drone is missing");
+      case Fault.Unbalanced it ->
+          say(Kind.RUN, "the counts do not balance").advising("see the totals in result.json");
+      case Fault.DronesLost it -> lostDrones(it);
+      case Fault.ThresholdNotPassed it ->
+          say(Kind.THRESHOLD, "threshold %s did not pass", it.threshold().expression());
+      case Fault.DefaultExceeded it ->
+          say(Kind.DEFAULT_THRESHOLD, "threshold %s did not pass", it.threshold().expression());
+      case Fault.ThresholdsOmitted it ->
+          say(
+              Kind.OMITTED_THRESHOLDS,
+              "only part of the plan ran, so Orca left out %s: %s",
+              plural(it.thresholds().size(), "threshold"),
+              String.join(", ", it.thresholds()));
+      case Fault.NothingMeasured it ->
+          say(Kind.TEST, "nothing was measured: no request began and ended after the warm-up");
+      case Fault.StepFailed it ->
+          say(
+              Kind.TARGET,
+              it.place().step().isEmpty() ? "%2$s requests of %1$s failed" : "%s failed %s times%s",
+              place(it.place()),
+              of(it.failed(), it.total()),
+              cause(it.cause(), it.failed()));
+      case Fault.IterationsFailed it ->
+          say(
+              Kind.TARGET,
+              "%s%s failed %s times%s",
+              place(it.place()),
+              it.line().isEmpty() ? "" : " (" + it.line() + ")",
+              of(it.failed(), it.total()),
+              cause(it.cause(), it.failed()));
+      case Fault.CheckFailed it ->
+          say(
+              Kind.TARGET,
+              "check \"%s\"%s failed %s times",
+              it.check(),
+              it.hasOtherScenarios() ? " of " + quote(it.scenario()) : "",
+              of(it.failed(), it.total()));
+      case Fault.RareChecksFailed it ->
+          say(
+                  Kind.TEST,
+                  "%,d checks, such as \"%s\", never passed, but each ran too rarely to fail the"
+                      + " run",
+                  it.count(),
+                  it.example())
+              .advising("keep ids out of names, as in get(\"/items/{id}\", id)");
+      case Fault.TooSlow it -> say(Kind.TARGET, "responses were too slow");
+      case Fault.Slowdown it ->
+          say(
+              Kind.TARGET,
+              "%s became slower from %s on: its mean time rose from %s to %s",
+              place(it.place()),
+              clock(it.since()),
+              time(it.before()),
+              time(it.after()));
+      case Fault.Stall it ->
+          say(
+                  Kind.TARGET,
+                  "%s stalled: nothing finished from %s to %s, while %s waited for a response",
+                  workload(it.workload()),
+                  clock(it.since()),
+                  clock(it.since().plus(it.length())),
+                  place(it.place()))
+              .advising(
+                  "a stall can delay too few requests to move a percentile of the whole run. To"
+                      + " make it fail the run, add a limit on time with .over(ofSeconds(10))");
+      case Fault.ConnectionsLost it ->
+          say(
+              Kind.TARGET,
+              "%s lost %s connections%s",
+              scenario(it.scenario()),
+              of(it.lost(), it.total()),
+              cause(it.cause(), it.lost()));
+      case Fault.ConnectionsEnded it ->
+          say(
+                  Kind.TARGET,
+                  "the target ended %s %s connections that the test was holding",
+                  of(it.ended(), it.total()),
+                  it.protocol())
+              .advising("a normal end is not a loss, so check the service's log and its timeouts");
+      case Fault.RequestsRetried it ->
+          say(
+                  Kind.TARGET,
+                  "%s HTTP requests were retried because the target refused them or closed the"
+                      + " connection without an answer",
+                  of(it.retried(), it.total()))
+              .advising("retries are not errors, so check the service's log");
+      case Fault.DuplicateReplies it ->
+          say(
+                  Kind.TARGET,
+                  "%,d duplicate %s arrived",
+                  it.count(),
+                  it.count() == 1 ? "reply" : "replies")
+              .advising(
+                  "duplicates are not errors, so check whether the target handled a request twice");
+      case Fault.IterationsInterrupted it -> interrupted(it);
+      case Fault.ArrivalsDropped it -> dropped(it);
+      case Fault.PaceMissed it ->
+          say(
+                  Kind.LOAD,
+                  "%s reached only %s of its pace (%s iterations), because iterations took longer"
+                      + " than the pacing of %s",
+                  workload(it.workload()),
+                  percent((double) it.started() / it.planned()),
+                  of(it.started(), it.planned()),
+                  Formats.duration(it.pacing()))
+              .advising("add users and lengthen the pacing");
+      case Fault.RowsUsedUp it ->
+          say(
+                  Kind.LOAD,
+                  "the users of %s on %s used up their drone's share of the rows and stopped, while"
+                      + " other drones had rows left",
+                  workload(it.workload()),
+                  list(it.drones(), ", ", MAX_NAMED))
+              .advising("add rows to the feeder");
+      case Fault.PausesScaled it ->
+          say(
+              Kind.TEST,
+              "all pauses were multiplied by %s, so the load differs from the plan's",
+              Formats.exact(it.factor()));
+      case Fault.FewUsersFailed it ->
+          say(
+                  Kind.TEST,
+                  "%,d of the %,d users of %s had %,d of its %,d errors (user %s)",
+                  it.users().size(),
+                  it.allUsers(),
+                  workload(it.workload()),
+                  it.errors(),
+                  it.allErrors(),
+                  list(it.users().stream().map(String::valueOf).toList(), ", user ", MAX_NAMED))
+              .advising("check those users' data, such as passwords");
+      case Fault.PoolWait it ->
+          say(
+                  Kind.TEST,
+                  "%s of the time was spent waiting for one of Orca's own connections",
+                  percent(it.share()))
+              .advising("unless the target stalled, raise sharedConnections or connectionsPerUser");
+      case Fault.ScenarioNotRun it ->
+          say(
+                  Kind.TEST,
+                  "%s of %s never ran%s",
+                  scenario(it.scenario()),
+                  workload(it.workload()),
+                  afterWarmUp(it.hadWarmUp()))
+              .advising("raise its weight or the load");
+      case Fault.NoSteps it ->
+          say(Kind.TEST, "%s recorded no step", scenario(it.scenario()))
+              .advising("send a request, or wrap the work in step(...)");
+      case Fault.CallsNotRecorded it ->
+          say(
+              Kind.TEST,
+              "not recorded, because never sent or ended after the iteration: %s; end each call"
+                  + " with a method that sends it, such as post or await, wait for threads that the"
+                  + " scenario starts, and use only unmeasured calls to close user state",
+              it.steps().stream()
+                  .map(
+                      step -> step.isEmpty() ? "a call without a step name" : "step " + quote(step))
+                  .collect(Collectors.joining(", ")));
+      case Fault.TooManyNames it ->
+          say(
+                  Kind.TEST,
+                  "there were more than 200 step names, so the rest are grouped under \"(other)\"")
+              .advising("keep ids and other changing values out of the names");
+      case Fault.DronesLate it ->
+          tooBusy(
+              "%s iterations never started%s"
+                  .formatted(
+                      of(it.dropped(), it.total()),
+                      drones == 1
+                          ? ""
+                          : ", %s of them on %s"
+                              .formatted(count(it.droppedByDrone()), it.drone())));
+      case Fault.DroneFrozen it ->
+          tooBusy(
+              "%s stood still for %s, or %s of the time"
+                  .formatted(drone(it.drone()), time(it.time()), percent(it.share())));
+      case Fault.UsersDelayed it ->
+          tooBusy(
+              "the users of %s lost up to %s of their time waiting for it"
+                  .formatted(workload(it.workload()), percent(it.share())));
+      case Fault.DroneShortage it -> shortage(it);
+      case Fault.ThresholdsUndecided it -> say(Kind.DRONE, TOO_BUSY).advising(REMEDY);
+      case Fault.LagIgnored it -> sentence(it.fault());
+      case Fault.TimesInflated it ->
+          say(
+                  Kind.DRONE,
+                  "the machine that generated the load was busy, so the p95 of \"%s\" (%s) might be"
+                      + " %s without Orca's own delays",
+                  it.scenario(),
+                  time(it.p95()),
+                  time(it.bestCase()))
+              .advising("for exact times, give Orca more free CPU");
+      case Fault.CpuLimited it ->
+          say(
+                  Kind.DRONE,
+                  "%s used up to %s of its container's CPU limit of %s",
+                  drone(it.drone()),
+                  percent(it.share()),
+                  Formats.exact(it.processors()))
+              .advising("raise the container's CPU limit");
+      case Fault.OneDroneFailed it ->
+          say(Kind.DRONE, "%s failed iterations ran on %s", of(it.failed(), it.total()), it.drone())
+              .advising("check that drone's network and configuration");
+      case Fault.TargetMachineBusy it ->
+          say(
+              Kind.PROBE,
+              "other programs used %s of the CPU of the target's machine",
+              percent(it.share()));
+      case Fault.TargetPausedByDumps it ->
+          say(
+              Kind.PROBE,
+              "Orca's thread dumps paused the target for %s of the time",
+              percent(it.share()));
+      case Fault.Message it -> say(it.topic(), "%s", it.text());
+      case Fault.Unknown it ->
+          say(Kind.OTHER, "a fault that this version of Orca does not know: %s", it.kind());
+    };
+  }
+
+  private static Words interrupted(Fault.IterationsInterrupted fault) {
+    Journey journey = fault.journey();
+    String advice =
+        (journey == Journey.ARRIVAL_SHORT_OF_TIME ? "raise the maximum duration, or set" : "raise")
+            + " grace(...) to let them finish";
+    if (fault.hasConnections()) {
+      advice =
+          "call hold() on a socket or stream to stay connected until the load ends, or " + advice;
+    } else if (journey == Journey.USER) {
+      advice += ", or let a loop end with while (it.isActive())";
+    }
+    return say(
+            Kind.TEST,
+            "%s %s of %s were cut off%s",
+            of(fault.interrupted(), fault.total()),
+            journey == Journey.USER || journey == Journey.LOOP ? "iterations" : "arrivals",
+            scenario(fault.scenario()),
+            journey == Journey.LOOP
+                ? " in the middle of a lap"
+                : ", so any later steps were not tested")
+        .advising(advice);
+  }
+
+  private static Words lostDrones(Fault.DronesLost fault) {
+    StringJoiner ended = new StringJoiner(" and ", ", which ended with ", "").setEmptyValue("");
+    if (fault.interrupted() > 0) {
+      ended.add(plural(fault.interrupted(), "iteration") + " interrupted");
+    }
+    if (fault.undelivered() > 0) {
+      ended.add(plural(fault.undelivered(), "iteration") + " undelivered");
+    }
+    String rest = fault.isDataMissing() ? "; what happened after the last report is unknown" : "";
+    return say(
+        Kind.RUN,
+        "the run continued without %s%s%s",
+        list(fault.drones(), ", ", MAX_NAMED),
+        ended,
+        rest);
+  }
+
+  private static Words dropped(Fault.ArrivalsDropped fault) {
+    long late = fault.dropped() - fault.atLimit();
+    String full = "because too many earlier ones were still running";
+    String why =
+        late == 0
+            ? full
+            : "%s %s and %s because Orca was late"
+                .formatted(count(fault.atLimit()), full, count(late));
+    Words words =
+        say(
+            Kind.LOAD,
+            "%s arrivals of %s%s were not started, %s",
+            of(fault.dropped(), fault.total()),
+            workload(fault.workload()),
+            afterWarmUp(fault.hadWarmUp()),
+            why);
+    if (fault.atLimit() == 0) {
+      return words;
+    }
+    return words.advising(
+        fault
+            .defaultLimit()
+            .map(
+                limit ->
+                    "set maxInFlight(...) or add drones, to go beyond a drone's default limit of %s arrivals in flight, or %s with those that pause"
+                        .formatted(count(limit.working()), count(limit.all())))
+            .orElse("if the response times are acceptable, raise maxInFlight(...)"));
+  }
+
+  private static Words shortage(Fault.DroneShortage fault) {
+    String times = fault.count() == 1 ? "once" : plural(fault.count(), "time");
+    Function<String, Words> did = what -> say(Kind.DRONE, "%s %s %s", fault.drone(), what, times);
+    return switch (fault.resource()) {
+      case FILES -> did.apply("ran out of open files").advising("raise the limit (ulimit -n)");
+      case PORTS ->
+          did.apply("ran out of local ports")
+              .advising(
+                  "keep connections open, allow more ports (net.ipv4.ip_local_port_range), or add"
+                      + " drones");
+      case BUFFERS ->
+          did.apply("ran out of memory for sockets")
+              .advising("raise the system's socket memory limits, or add drones");
+      case MEMORY ->
+          did.apply("ran out of memory").advising("increase the heap (-Xmx), or add drones");
+      case DNS ->
+          did.apply("failed to resolve a host name")
+              .advising("other drones can resolve it, so check this drone's DNS settings");
+    };
+  }
+
+  /** Names a step, with its scenario if another has a step of that name. */
+  private static String place(Place place) {
+    if (place.step().isEmpty()) {
+      return place.scenario().isEmpty() ? "the run" : scenario(place.scenario());
+    }
+    return place.isStepShared() && !place.scenario().isEmpty()
+        ? "step \"%s\" of \"%s\"".formatted(place.step(), place.scenario())
+        : quote(place.step());
+  }
+
+  private static String cause(Optional<Fault.Cause> known, long failures) {
+    if (known.isEmpty()) {
+      return "";
+    }
+    Fault.Cause cause = known.get();
+    String what =
+        cause.status().isPresent()
+            ? " with status " + cause.status().getAsInt()
+            : ": " + cause.message();
+    if (cause.count().equals(OptionalLong.of(failures))) {
+      return what;
+    }
+    String often =
+        cause.count().isEmpty()
+            ? ", for example"
+            : ", %s of them".formatted(count(cause.count().getAsLong()));
+    return often + (cause.status().isPresent() ? "" : " with") + what;
+  }
+
+  private String drone(String name) {
+    return drones == 1 ? "Orca" : name;
+  }
+
+  private static String workload(String name) {
+    return "workload " + quote(name);
+  }
+
+  private static String scenario(String name) {
+    return "scenario " + quote(name);
+  }
+
+  private static String afterWarmUp(boolean hadWarmUp) {
+    return hadWarmUp ? " after the warm-up" : "";
+  }
+
+  private static String of(long part, long total) {
+    return count(part) + " of " + count(total);
+  }
+
+  private static String clock(Duration since) {
+    return Formats.clock(since.toSeconds());
+  }
+
+  private static Words tooBusy(String effect) {
+    return say(Kind.DRONE, "%s: %s", TOO_BUSY, effect).advising(REMEDY);
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // that annotation would be a dependency
+  private static Words say(Kind kind, String format, Object... arguments) {
+    return new Words(kind, String.format(Locale.ROOT, format, arguments), Optional.empty());
+  }
+
+  static String quote(String name) {
+    return '"' + name + '"';
+  }
+
+  static String list(List<String> items, String separator, int max) {
+    return items.size() <= max
+        ? String.join(separator, items)
+        : "%s and %s more"
+            .formatted(String.join(separator, items.subList(0, max)), count(items.size() - max));
+  }
+}

@@ -1,0 +1,122 @@
+package io.orcastrike.result.internal.wording;
+
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Words the faults of a report, and tells each of them once.
+ *
+ * <p>Immutable.
+ */
+public final class Notices {
+  private final RunReport report;
+  private final FaultWording words;
+  private final Set<Fault> told = new HashSet<>();
+  private final List<Notice> reasons = new ArrayList<>();
+  private final List<Notice> notes = new ArrayList<>();
+  private final List<Notice> warnings = new ArrayList<>();
+
+  /** Words the faults of a report. */
+  public Notices(RunReport report) {
+    this.report = report;
+    this.words = new FaultWording(report.drones().size());
+    report.faults().forEach(this::add);
+  }
+
+  private void add(Fault fault) {
+    if (!told.add(fault)) {
+      return;
+    }
+    switch (fault) {
+      case Fault.ThresholdNotPassed it -> addThresholds(it);
+      case Fault.DefaultExceeded it -> addDefault(it);
+      case Fault.DataMissing it when isLossTold() -> {}
+      case Fault.LoadNotGenerated it -> addLoadNotGenerated(it);
+      case Fault.Lag it -> notes.add(words.notice(it));
+      default -> {
+        Notice notice = words.notice(fault);
+        (isNote(fault) ? notes : reasons).add(notice);
+        if (!(fault instanceof Fault.Decisive)) {
+          warnings.add(notice);
+        }
+      }
+    }
+  }
+
+  private static boolean isNote(Fault fault) {
+    return fault instanceof Fault.Message
+        || fault instanceof Fault.ThresholdsOmitted
+        || fault instanceof Fault.PausesScaled
+        || fault instanceof Fault.ScenarioNotRun
+        || fault instanceof Fault.OneDroneFailed
+        || fault instanceof Fault.TooManyNames;
+  }
+
+  /** Tells whether another fault says why data is missing. */
+  private boolean isLossTold() {
+    return report.faults().stream()
+        .anyMatch(each -> each instanceof Fault.DronesLost || each instanceof Fault.LoadFailed);
+  }
+
+  private void addLoadNotGenerated(Fault fault) {
+    if (report.verdict() == Verdict.FAILED
+        && report.measured().succeeded() == 0
+        && !reasons.contains(FaultWording.NOT_EXCUSED)) {
+      reasons.add(FaultWording.NOT_EXCUSED);
+    }
+    reasons.add(words.notice(fault));
+  }
+
+  /** Thresholds with the same cause become one reason. */
+  private void addThresholds(Fault.ThresholdNotPassed first) {
+    List<Fault.ThresholdNotPassed> alike =
+        report.faults(Fault.ThresholdNotPassed.class).stream()
+            .filter(each -> cause(each).equals(cause(first)))
+            .toList();
+    List<ThresholdResult> broken = alike.stream().map(Fault.ThresholdNotPassed::threshold).toList();
+    List<Fault> faults =
+        ThresholdWording.leading(
+            broken.stream().flatMap(each -> each.faults().stream()).distinct().toList());
+    told.addAll(alike);
+    told.addAll(faults);
+    reasons.add(ThresholdWording.reason(broken, faults));
+  }
+
+  private static Object cause(Fault.ThresholdNotPassed fault) {
+    List<Fault> causes = fault.threshold().faults();
+    return causes.isEmpty() ? fault : ThresholdWording.cause(causes.getFirst());
+  }
+
+  private void addDefault(Fault.DefaultExceeded exceeded) {
+    List<Fault> faults =
+        ThresholdWording.leading(exceeded.threshold().faults()).stream()
+            .filter(each -> !told.contains(each))
+            .toList();
+    if (told.addAll(faults)) {
+      warnings.add(ThresholdWording.warning(exceeded, faults, report.verdict() != Verdict.FAILED));
+      reasons.add(warnings.getLast());
+    }
+  }
+
+  /** See {@link RunReport#reasons}. */
+  public List<Notice> reasons() {
+    return List.copyOf(reasons);
+  }
+
+  /** See {@link RunReport#notes}. */
+  public List<Notice> notes() {
+    return List.copyOf(notes);
+  }
+
+  /** See {@link RunReport#warnings}. */
+  public List<Notice> warnings() {
+    return List.copyOf(warnings);
+  }
+}

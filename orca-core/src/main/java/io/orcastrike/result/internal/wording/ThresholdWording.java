@@ -1,0 +1,309 @@
+package io.orcastrike.result.internal.wording;
+
+import static io.orcastrike.api.internal.Formats.count;
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.api.Metric.OfLedger.Anomaly;
+import io.orcastrike.api.Statistic;
+import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.AffectedWrites;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Remark;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Puts the results of thresholds into words, as {@link FaultWording} does for faults. */
+public final class ThresholdWording {
+  private static final int MAX_THRESHOLDS = 3;
+  private static final int MAX_REQUESTS = 5;
+  private static final int MAX_NAMES = 20;
+  private static final int SHOWN_IDS = 3;
+
+  private ThresholdWording() {}
+
+  /** Returns the faults of a result in words, or else its remark; empty if it has neither. */
+  public static String explanation(ThresholdResult result) {
+    return hasCause(result)
+        ? FaultWording.text(leading(result.faults()))
+        : join(requests(result), detail(result));
+  }
+
+  /** Returns the faults that have the same cause as the first. */
+  static List<Fault> leading(List<Fault> faults) {
+    return faults.stream().filter(each -> cause(each).equals(cause(faults.getFirst()))).toList();
+  }
+
+  /** Returns a value that is equal for faults which differ only in their place and figures. */
+  static List<Object> cause(Fault fault) {
+    return switch (fault) {
+      case Fault.StepFailed it -> List.of(it.kind(), cause(it.cause()));
+      case Fault.IterationsFailed it -> List.of(it.kind(), cause(it.cause()), it.line());
+      case Fault.ConnectionsLost it -> List.of(it.kind(), cause(it.cause()), it.protocol());
+      case Fault.CheckFailed it -> List.of(it.kind(), it.check());
+      default -> List.of(fault.kind());
+    };
+  }
+
+  private static Optional<List<Object>> cause(Optional<Fault.Cause> cause) {
+    return cause.map(it -> List.of(it.status(), it.message()));
+  }
+
+  /** Tells whether its faults say more than its own figure. */
+  private static boolean hasCause(ThresholdResult result) {
+    return result.faults().stream().anyMatch(each -> !(each instanceof Fault.TooSlow));
+  }
+
+  /** Words thresholds that did not pass because of the same faults, or one without any. */
+  static Notice reason(List<ThresholdResult> broken, List<Fault> faults) {
+    List<ThresholdResult> failed =
+        broken.stream().filter(each -> each.state() == State.FAILED).toList();
+    List<ThresholdResult> own =
+        failed.stream().filter(each -> each.origin() == Origin.PLAN).toList();
+    List<ThresholdResult> told =
+        own.isEmpty() ? List.of((failed.isEmpty() ? broken : failed).getFirst()) : own;
+    ThresholdResult finest =
+        Collections.max(told, Comparator.comparingInt(each -> each.requests().size()));
+    String details = hasCause(finest) ? requests(finest) : explanation(finest);
+    String subject = told.getFirst().expression();
+    return faults.isEmpty()
+        ? new Notice(Notice.Kind.THRESHOLD, subject, outcome(told), details)
+        : new Notice(
+            Notice.Kind.THRESHOLD,
+            subject,
+            FaultWording.text(faults),
+            join(outcome(told), details),
+            FaultWording.ALONE.notice(faults.getFirst()).advice(),
+            faults);
+  }
+
+  /** Words a default that is only a warning, and optionally how to make it fail the run. */
+  static Notice warning(Fault.DefaultExceeded exceeded, List<Fault> faults, boolean advises) {
+    return new Notice(
+        Notice.Kind.DEFAULT_THRESHOLD,
+        exceeded.threshold().expression(),
+        FaultWording.text(faults),
+        describe(exceeded.threshold()),
+        advises ? Optional.of(advice(exceeded)) : Optional.empty(),
+        faults);
+  }
+
+  /** Says how some thresholds with the same state did not pass. */
+  private static String outcome(List<ThresholdResult> results) {
+    State state = results.getFirst().state();
+    return "threshold%s %s: %s"
+        .formatted(
+            results.size() == 1 ? "" : "s",
+            state == State.NO_DATA ? "has no data" : Formats.words(state).toLowerCase(Locale.ROOT),
+            FaultWording.list(
+                results.stream().map(ThresholdWording::describe).toList(), ", ", MAX_THRESHOLDS));
+  }
+
+  /** Returns a value and its limit, such as {@code errorRate was 66% (default limit 5%)}. */
+  private static String describe(ThresholdResult result) {
+    StringBuilder text = new StringBuilder(result.metric());
+    ThresholdWords words = new ThresholdWords(result);
+    if (result.observed().isPresent()) {
+      text.append(" was ").append(result.observedText());
+      if (result.windowEnd().isPresent()) {
+        text.append(" in the window from ")
+            .append(Formats.clock(result.windowStart().orElseThrow().toSeconds()));
+        text.append(" to ").append(Formats.clock(result.windowEnd().get().toSeconds()));
+      } else if (result.kind() == Kind.FAILED_TIME) {
+        text.append(" of the users' time");
+      } else if (result.kind() == Kind.SLOWDOWN) {
+        text.append(", counting shorter times as 500 ms");
+      }
+      if (words.mustSucceedOnce()) {
+        return text + " (by default, it must succeed at least once)";
+      }
+      if (result.observed().getAsDouble() == result.bound()
+          && result.state() != State.INCONCLUSIVE) {
+        text.append(", equal to the limit");
+      }
+    }
+    return "%s (%s)".formatted(text, words.fullLimit());
+  }
+
+  private static String requests(ThresholdResult result) {
+    return result.requests().isEmpty()
+        ? ""
+        : "worst: "
+            + FaultWording.quote(result.step().orElse(""))
+            + others(result, State.FAILED, "; also failed: ")
+            + others(result, State.NO_DATA, "; no data: ");
+  }
+
+  private static String others(ThresholdResult result, State state, String prefix) {
+    List<String> names =
+        result.requests().stream()
+            .skip(1)
+            .filter(each -> each.state() == state)
+            .map(each -> FaultWording.quote(each.step().orElse("")))
+            .toList();
+    return names.isEmpty() ? "" : prefix + FaultWording.list(names, ", ", MAX_REQUESTS);
+  }
+
+  private static String detail(ThresholdResult result) {
+    boolean isLate = result.state() == State.UNDECIDED || result.bestCase().isPresent();
+    return join(
+        isLate ? bestCase(result) : "",
+        result
+            .remark()
+            .filter(it -> !isLate || it instanceof Remark.RampsJudged)
+            .map(it -> remark(result.kind(), result.subject().orElse(""), it))
+            .orElse(""));
+  }
+
+  private static String bestCase(ThresholdResult result) {
+    if (result.observed().stream().anyMatch(it -> result.comparison().passes(it, result.bound()))) {
+      return FaultWording.TOO_BUSY + ", and the iterations that it never started could change this";
+    }
+    String best =
+        result.bestCase().isPresent()
+            ? "be " + result.text(result.bestCase().getAsDouble())
+            : "pass";
+
+    return "it might %s without Orca's own %s"
+        .formatted(best, result.kind() == Kind.DROPPED ? "delays and limits" : "delays");
+  }
+
+  /** Words a remark on a threshold of some kind and subject. */
+  public static String remark(Kind kind, String subject, Remark remark) {
+    return switch (remark) {
+      case Remark.NotMeasured it ->
+          switch (kind) {
+            case SLOWDOWN -> "no step succeeded often enough to compare its times";
+            case INTERRUPTED -> "no iteration has ended";
+            case TARGET -> "no probe recorded this metric";
+            case COST ->
+                "this cost was not measured; check its name, the probes and any"
+                    + " warnings. Some counters appear only with their first event";
+            default -> "nothing was measured for this metric";
+          };
+      case Remark.NoNamedRequest it -> "no named request was measured";
+      case Remark.NeverCounted it -> "never counted";
+      case Remark.DataMissing it ->
+          kind == Kind.COST
+              ? "it includes the cost of iterations that were not reported"
+              : "missing data could change the result";
+      case Remark.CostUnknown it ->
+          "this cost is unknown; check any warnings of the probes, and run much"
+              + " longer than an iteration, or without a warm-up";
+      case Remark.TooClose it ->
+          "it is too close to the limit to tell; run longer, or without a warm-up";
+      case Remark.NothingWritten it -> "nothing was written; call write(...) in a scenario";
+      case Remark.NothingAcknowledged it -> "no write was acknowledged";
+      case Remark.RampsJudged it ->
+          "every window of the load is judged, so leave ramps out with warmUp(...) and until(...)";
+      case Remark.UnknownName it -> notRecorded(kind, subject, it);
+      case Remark.FewValues it ->
+          "with only %s values, %s equals the maximum"
+              .formatted(count(it.count()), new Statistic.Percentile(it.percentile()));
+      case Remark.Slowest it ->
+          "\"%s\" had the highest p95, %s".formatted(it.request(), Formats.time(it.p95()));
+      case Remark.AfterLoad it ->
+          "%s of %s ended after the load, which a throughput leaves out"
+              .formatted(count(it.count()), count(it.total()));
+      case Remark.ProbeGap it ->
+          "the probe has data for only %s of %s s"
+              .formatted(count(it.covered()), count(it.seconds()));
+      case Remark.CostGap it ->
+          "the probe has data for only " + Formats.percent(it.covered()) + " of the iterations";
+      case Remark.WorstSeries it -> "in " + it.name() + " of " + it.source();
+      case Remark.Writes it -> writes(it);
+      case Remark.Quoted it -> it.message();
+    };
+  }
+
+  private static String notRecorded(Kind kind, String subject, Remark.UnknownName name) {
+    String noun =
+        switch (kind) {
+          case CHECK_RATE -> "check";
+          case SHARE, DISTRIBUTION, COUNTER -> kind.name().toLowerCase(Locale.ROOT);
+          default -> "step";
+        };
+    List<String> others = name.recorded().stream().map(FaultWording::quote).toList();
+    String text =
+        "%s \"%s\" was not recorded (%1$ss: %s)"
+            .formatted(
+                noun,
+                subject,
+                others.isEmpty() ? "none" : FaultWording.list(others, ", ", MAX_NAMES));
+    return kind == Kind.DISTRIBUTION && name.isScenario()
+        ? text
+            + "; for a scenario's time, write \"scenario\" before its name, and give the limit in"
+            + " ms or s"
+        : text;
+  }
+
+  private static String writes(Remark.Writes found) {
+    AffectedWrites writes = found.writes();
+    boolean isOne = writes.count() == 1;
+    StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "%,d ", writes.count()));
+    text.append(
+        switch (found.anomaly()) {
+          case LOST -> isOne ? "acknowledged write is missing" : "acknowledged writes are missing";
+          case DUPLICATED -> (isOne ? "write is" : "writes are") + " stored more than once";
+          case UNEXPECTED -> (isOne ? "stored id was" : "stored ids were") + " never written";
+        });
+    if (!writes.periods().isEmpty()) {
+      text.append(isOne ? ", written between " : ", all written between ")
+          .append(Formats.clock(writes.periods().getFirst().fromSecond()))
+          .append(" and ")
+          .append(Formats.clock(writes.periods().getLast().toSecond()));
+    }
+    String more = writes.count() > SHOWN_IDS ? ", …" : "";
+    text.append(writes.ids().stream().limit(SHOWN_IDS).collect(joining(", ", ": ", more)));
+    if (found.anomaly() == Anomaly.LOST && found.foundNone()) {
+      text.append("; the reader found none of the writes, so check that it ")
+          .append(
+              found.foundOthers()
+                  ? "returns each id exactly as it was written"
+                  : "reads where they are stored");
+    }
+    return text.toString();
+  }
+
+  /** Says why a default is only a warning, and gives the line that would fail the run. */
+  private static String advice(Fault.DefaultExceeded exceeded) {
+    ThresholdResult result = exceeded.threshold();
+    String function =
+        switch (result.kind()) {
+          case ERROR_RATE -> "errorRate()";
+          case LOST_CONNECTIONS -> "lostConnections()";
+          case FAILED_TIME -> "failedTime(%s)".formatted(literal(result.subject().orElse("")));
+          default -> "slowdown()";
+        };
+    String line =
+        ".threshold(%s%s%s.atMost(%s))"
+            .formatted(
+                function
+                    + result.scenario().map(name -> ".scenario(" + literal(name) + ")").orElse(""),
+                result.step().map(name -> ".step(" + literal(name) + ")").orElse(""),
+                exceeded.isOfIterations() ? ".iterations()" : "",
+                Formats.exact(result.bound()));
+    return exceeded.needsWindows()
+        ? "a percentile can miss this, since waiting users make few calls. To fail such a"
+            + " run, add .over(ofSeconds(10)) to the percentile, or add "
+            + line
+        : "that is only a warning, since the plan has its own limit on %s. To fail such a run, add %s"
+            .formatted(result.kind() == Kind.SLOWDOWN ? "time" : "errors", line);
+  }
+
+  private static String literal(String name) {
+    return FaultWording.quote(
+        name.replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n").replace("\r", "\\r"));
+  }
+
+  private static String join(String first, String second) {
+    return first.isEmpty() || second.isEmpty() ? first + second : first + "; " + second;
+  }
+}

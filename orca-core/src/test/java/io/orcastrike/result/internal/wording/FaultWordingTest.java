@@ -1,0 +1,114 @@
+package io.orcastrike.result.internal.wording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.ThresholdResultData;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the sentence of every kind of fault in a file, so that a change shows in a review. */
+class FaultWordingTest {
+  private static final Path FILE = Path.of("src/test/resources/faults.txt");
+  private static final Duration TIME = Duration.ofSeconds(6);
+  private static final Duration SINCE = Duration.ofSeconds(10);
+  private static final Fault.Place PAY = new Fault.Place("a", "pay", false);
+  private static final Optional<Fault.Cause> RESET =
+      Optional.of(new Fault.Cause(OptionalInt.empty(), "connection reset", OptionalLong.of(9)));
+  private static final ThresholdResult SLOW =
+      ThresholdResultData.builder(
+              Threshold.parse("p95 < 5 ms"),
+              ThresholdResult.Origin.PLAN,
+              ThresholdResult.State.FAILED)
+          .build();
+
+  private static final List<Fault> EXAMPLES =
+      List.of(
+          new Fault.Stopped("the run was closed"),
+          new Fault.EndedByThreshold("p95 < 5 ms"),
+          new Fault.Mistake("Shop.java:31", "no such column"),
+          new Fault.RunFailed("the run did not end in time"),
+          new Fault.LoadFailed("drone north was lost"),
+          new Fault.WorkloadNotStarted("load"),
+          new Fault.OutOfTime("load", 9, 15),
+          new Fault.IterationsEndless("load", 9),
+          new Fault.DataMissing(),
+          new Fault.Unbalanced(),
+          new Fault.DronesLost(List.of("north"), 9, 6, true),
+          new Fault.ThresholdNotPassed(SLOW),
+          new Fault.DefaultExceeded(SLOW, false, false),
+          new Fault.ThresholdsOmitted(List.of("p95 < 5 ms")),
+          new Fault.NothingMeasured(),
+          new Fault.StepFailed(PAY, 9, 15, RESET, Optional.of(SINCE)),
+          new Fault.IterationsFailed(
+              new Fault.Place("a", "", false), "Shop.java:31", 9, 15, RESET, Optional.of(SINCE)),
+          new Fault.CheckFailed("a", "has a price", 9, 15, false),
+          new Fault.RareChecksFailed(9, "has a price"),
+          new Fault.TooSlow(TIME),
+          new Fault.Slowdown(PAY, Duration.ofMillis(20), TIME, SINCE),
+          new Fault.Stall("load", PAY, SINCE, TIME),
+          new Fault.ConnectionsLost("a", "websocket", 9, 15, RESET),
+          new Fault.ConnectionsEnded("websocket", 9, 15),
+          new Fault.RequestsRetried(9, 15),
+          new Fault.DuplicateReplies(9),
+          new Fault.IterationsInterrupted("load", "a", 9, 15, Fault.Journey.USER, false),
+          new Fault.ArrivalsDropped("load", 9, 15, 9, Optional.empty(), false),
+          new Fault.PaceMissed("load", 9, 15, TIME),
+          new Fault.RowsUsedUp("load", List.of("north")),
+          new Fault.PausesScaled(0.5),
+          new Fault.FewUsersFailed("load", List.of(3L, 7L), 20, 9, 15),
+          new Fault.PoolWait(0.6),
+          new Fault.ScenarioNotRun("load", "a", false),
+          new Fault.NoSteps("a"),
+          new Fault.CallsNotRecorded(List.of("", "pay")),
+          new Fault.TooManyNames(),
+          new Fault.DronesLate(9, 15, "north", 9),
+          new Fault.DroneFrozen("north", TIME, 0.6),
+          new Fault.UsersDelayed("load", 0.6),
+          new Fault.DroneShortage("north", Fault.Resource.FILES, 9),
+          new Fault.ThresholdsUndecided(),
+          new Fault.LagIgnored(new Fault.DroneFrozen("north", TIME, 0.6)),
+          new Fault.TimesInflated("a", TIME, Duration.ofMillis(20)),
+          new Fault.CpuLimited("north", 0.6, 0.25),
+          new Fault.OneDroneFailed("north", 9, 15),
+          new Fault.TargetMachineBusy("jvm", 0.6),
+          new Fault.TargetPausedByDumps("jvm", 0.6),
+          new Fault.Message(Notice.Kind.PROBE, "the probe cannot connect"),
+          new Fault.Unknown("Earthquake"));
+
+  @Test
+  void hasAnExampleOfEveryKindOfFault() {
+    assertThat(EXAMPLES)
+        .<Class<?>>map(Fault::getClass)
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(Fault.class.getClasses())
+                .filter(type -> type.isRecord() && Fault.class.isAssignableFrom(type))
+                .toList());
+  }
+
+  @Test
+  void wordsEveryKindOfFault() throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (Fault fault : EXAMPLES) {
+      Notice notice = FaultWording.ALONE.notice(fault);
+      text.append("%s\n  %s\n".formatted(fault.kind(), notice.text()));
+      notice.advice().ifPresent(advice -> text.append("  next: ").append(advice).append('\n'));
+    }
+
+    if ("write".equals(System.getProperty("golden"))) {
+      Files.writeString(FILE, text);
+    }
+    assertThat(FILE).as("-Dgolden=write writes it anew").hasContent(text.toString());
+  }
+}
