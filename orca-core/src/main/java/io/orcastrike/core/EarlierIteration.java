@@ -49,8 +49,8 @@ record EarlierIteration(RunReport run, String workload, long number) {
   }
 
   /**
-   * Returns settings with the run's seed, scales, selection and parameters. A maximum duration, a
-   * steady load and steering change only which numbers run and when, so they need not be known.
+   * Returns settings with the run's seed, scales, selection and parameters. A maximum duration and
+   * a steady load change only which numbers run and when, so they need not be known.
    *
    * @throws ParameterException if a parameter that the result masks is not given again
    */

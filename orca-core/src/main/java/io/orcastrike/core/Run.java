@@ -1,9 +1,6 @@
 package io.orcastrike.core;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.core.config.RunState;
-import io.orcastrike.core.config.SteeringCommand;
-import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -75,16 +72,6 @@ public interface Run extends AutoCloseable {
    * report names them. Only a sink that saves the result is waited for as usual.
    */
   void terminate(String reason);
-
-  /**
-   * Changes the load, within 6 s in a swarm or 2 s in one process. All drones apply the change at
-   * the same whole second of the run. Stop and abort take effect within 2 s. Waits a few seconds at
-   * most for the leader's response. The result lists both accepted and refused commands.
-   *
-   * @param by the sender to show in the result, such as {@code terminal}
-   */
-  @Experimental
-  SteeringResponse steer(SteeringCommand command, String by) throws InterruptedException;
 
   /**
    * Waits until the run has ended and all sinks are closed.

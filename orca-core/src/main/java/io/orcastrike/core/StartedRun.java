@@ -1,8 +1,6 @@
 package io.orcastrike.core;
 
 import io.orcastrike.core.config.RunState;
-import io.orcastrike.core.config.SteeringCommand;
-import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.internal.leader.JournalWriter;
 import io.orcastrike.core.internal.leader.Leader;
 import io.orcastrike.core.internal.leader.RunFolder;
@@ -166,14 +164,6 @@ final class StartedRun implements Run {
 
   private void end(StopReason ending) {
     leader.ifPresent(leading -> leading.end(ending));
-  }
-
-  @Override
-  public SteeringResponse steer(SteeringCommand command, String by) throws InterruptedException {
-    Optional<Leader> leading = leader;
-    return leading.isPresent()
-        ? leading.get().steer(command, by)
-        : SteeringResponse.no("the run has ended");
   }
 
   @Override

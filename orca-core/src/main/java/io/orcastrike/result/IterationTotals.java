@@ -44,7 +44,7 @@ public record IterationTotals(
    *
    * @param limit the target is slow: too many were in flight
    * @param generator the drone was more than 1 s late for reasons of its own
-   * @param late the drone learned of its orders too late
+   * @param late the drone learned of the start too late
    */
   public record Dropped(long limit, long generator, long late) {
     /** None. */

@@ -68,8 +68,8 @@ public record Notice(
     LOAD,
     /** The run could not start or finish, or it lost a drone or data. */
     RUN,
-    /** A command or a signal changed or stopped the run. */
-    STEERING,
+    /** A person, a program or a signal stopped or aborted the run. */
+    STOP,
     /** A probe had a problem, or found that the measurement was disturbed. */
     PROBE,
     /** The probes found a leak in the target, or nothing that explains a slow run. */

@@ -44,10 +44,6 @@ public interface Progress {
    */
   Optional<Duration> graceLeft();
 
-  /** Returns the factor by which steering multiplies the arrival rates now; 1 is as planned. */
-  @Experimental
-  double rateFactor();
-
   /** Returns the iteration counts up to now. */
   IterationTotals iterationTotals();
 

@@ -155,10 +155,6 @@ public interface RunReport {
   @Experimental
   List<Profile> profiles();
 
-  /** Returns the commands that changed the run, or were refused, in order. */
-  @Experimental
-  List<SteeringEvent> steering();
-
   /** Returns the outcomes of delivering the results to external systems. */
   List<Delivery> deliveries();
 

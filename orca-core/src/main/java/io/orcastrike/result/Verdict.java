@@ -25,7 +25,7 @@ public enum Verdict {
   INCONCLUSIVE(98),
   /** A threshold failed, had no data, or aborted the run; or nothing was measured. */
   FAILED(99),
-  /** Stopped by an interrupt, with the full result up to then. */
+  /** Stopped by Ctrl-C or on request, with the full result up to then. */
   INTERRUPTED(130),
   /** Stopped by a termination signal, with the result up to then. */
   TERMINATED(143),

@@ -4,7 +4,6 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.core.internal.leader.IterationBalance;
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.CountAggregator;
@@ -33,23 +32,21 @@ public record SimulatedBalance(long planned, List<IterationTotals> drones) {
       int seconds,
       List<CountAggregator> told,
       Map<Integer, Message.FinalReport> lasts,
-      List<Loss> losses,
-      List<LoadChange> steering) {
+      List<Loss> losses) {
     LoadProfile load =
         LoadProfile.arrivalRate(Rate.perSecond(rate)).hold(Duration.ofSeconds(seconds));
     Plan plan = Plan.named("simulated").load("load", load).scenario("nothing", it -> {}).build();
     PlanOverrides shape = new PlanOverrides(0, 1, Optional.empty());
-    RunPlan steered =
-        RunPlan.of(plan, shape, SimulatedBalance.class.getClassLoader()).with(steering, Map.of());
+    RunPlan planned = RunPlan.of(plan, shape, SimulatedBalance.class.getClassLoader());
     IterationBalance balance =
         new IterationBalance(
-            steered,
+            planned,
             told,
             i -> lasts.containsKey(i) && lasts.get(i).sums().equals(told.get(i).build()),
             lasts,
             losses);
     return new SimulatedBalance(
-        steered.schedules().getFirst().planned().orElseThrow(),
+        planned.schedules().getFirst().planned().orElseThrow(),
         IntStream.range(0, told.size()).mapToObj(balance::drone).toList());
   }
 }

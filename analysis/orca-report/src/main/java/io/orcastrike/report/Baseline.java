@@ -101,7 +101,7 @@ public final class Baseline {
     STORED,
     /** The baseline is read-only. */
     READ_ONLY,
-    /** It did not pass, was incomplete, or was steered. */
+    /** It did not pass, or was incomplete. */
     INELIGIBLE,
     /** It is worse than the baseline, or not comparable. */
     REJECTED,
@@ -181,7 +181,7 @@ public final class Baseline {
       return switch (storage) {
         case STORED -> isAccepted() ? "run accepted, and stored as the new level" : "run stored";
         case REJECTED -> advice;
-        case INELIGIBLE -> "run not stored: only passed, unsteered runs can be a baseline";
+        case INELIGIBLE -> "run not stored: only passed runs can be a baseline";
         case WRITE_FAILED -> "run not stored: it could not be written";
         case READ_ONLY -> {
           if (isAccepted()) {

@@ -5,7 +5,6 @@ import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunLoad;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,10 +85,9 @@ final class BaselineFolder {
         .collect(Collectors.toSet());
   }
 
-  /** Tells whether a run can be a baseline: passed and not steered. */
+  /** Tells whether a run can be a baseline. */
   static boolean isGood(RunReport report) {
-    return report.verdict() == Verdict.PASSED
-        && report.steering().stream().noneMatch(SteeringEvent::accepted);
+    return report.verdict() == Verdict.PASSED;
   }
 
   /** Stores the run, and prunes the oldest runs with the same plan and load. */

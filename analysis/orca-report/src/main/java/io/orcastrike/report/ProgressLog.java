@@ -131,9 +131,6 @@ public final class ProgressLog implements ResultSink {
     addIfAny(line, "failed_thresholds", now.failedThresholds().size());
     addIfAny(line, "late_drones", now.late());
     addIfAny(line, "lost_drones", now.lost());
-    if (progress.rateFactor() != 1) {
-      line.add("rate=" + Formats.exact(progress.rateFactor()));
-    }
     Optional<String> note =
         progress.hasCurrentData()
             ? progress.invalid().stream().findFirst()

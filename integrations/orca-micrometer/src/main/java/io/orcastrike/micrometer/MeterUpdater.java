@@ -39,7 +39,6 @@ final class MeterUpdater {
   /** Updates the meters from a run's progress. */
   static void of(Meters meters, Progress progress) {
     run(meters, true, progress.elapsed());
-    meters.gauge("load.factor", NONE, progress.rateFactor());
     double valid = progress.hasCurrentData() ? 1 : Double.NaN;
     meters.gauge("valid", NONE, progress.invalid().isEmpty() ? valid : 0);
     CommonMetrics.write(progress, new MeterWriter(meters));

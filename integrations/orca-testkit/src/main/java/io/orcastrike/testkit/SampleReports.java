@@ -44,7 +44,6 @@ import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.StatsDataBuilder;
-import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,7 +119,6 @@ public final class SampleReports {
             second < report.elapsed().toSeconds()
                 ? Progress.State.RUNNING
                 : Progress.State.FINISHING)
-        .rateFactor(1)
         .iterationTotals(report.iterationTotals())
         .rates(report.rates())
         .measured(report.measured())
@@ -196,8 +194,6 @@ public final class SampleReports {
           .drones(IntStream.range(0, drones).mapToObj(this::drone).toList())
           .losses(lostDrone ? List.of(new DroneLossData(name, 1, name)) : List.of())
           .timeline(IntStream.range(0, seconds).mapToObj(Canned::interval).toList())
-          .steering(
-              began ? List.of(new SteeringEventData(3, "rate 1.5", name, true, name)) : List.of())
           .build();
     }
 

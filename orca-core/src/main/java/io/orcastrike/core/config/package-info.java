@@ -1,4 +1,4 @@
-/** The settings of runs, swarms and drones, and the commands that steer a run. */
+/** The settings of runs, swarms and drones. */
 @NullMarked
 package io.orcastrike.core.config;
 

@@ -28,7 +28,6 @@ public record ProgressData(
     boolean isWarmingUp,
     Optional<Duration> settling,
     Optional<Duration> graceLeft,
-    double rateFactor,
     IterationTotals iterationTotals,
     Rates rates,
     Stats measured,

@@ -29,7 +29,6 @@ public final class ResultRecords {
           SlowIterationData.class,
           SlowStepData.class,
           StatementResultData.class,
-          SteeringEventData.class,
           SwarmIntervalData.class,
           ThresholdResultData.class,
           WorkloadResultData.class);

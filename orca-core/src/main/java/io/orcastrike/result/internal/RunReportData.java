@@ -23,7 +23,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
@@ -72,7 +71,6 @@ public record RunReportData(
     List<TargetSeries> targetSeries,
     List<Finding> findings,
     List<Profile> profiles,
-    List<SteeringEvent> steering,
     List<Delivery> deliveries)
     implements RunReport {
   /** Copies the collections. */
@@ -97,7 +95,6 @@ public record RunReportData(
     targetSeries = List.copyOf(targetSeries);
     findings = List.copyOf(findings);
     profiles = List.copyOf(profiles);
-    steering = List.copyOf(steering);
     deliveries = List.copyOf(deliveries);
   }
 

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
-import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.Jar;
 import io.orcastrike.core.loader.JarLoader;
@@ -165,7 +164,5 @@ class ClosingTest {
     assertThat(loader.held()).isZero();
     assertThat(run.report()).containsSame(report);
     assertThat(run.progress()).isPresent();
-    assertThat(run.steer(new SteeringCommand.Rate(2), "test").text())
-        .isEqualTo("the run has ended");
   }
 }

@@ -11,8 +11,6 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Target;
 import io.orcastrike.core.config.DroneLimits;
-import io.orcastrike.core.config.SteeringCommand;
-import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
@@ -21,9 +19,6 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
-import io.orcastrike.spi.Transport;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +37,6 @@ class LimitedDroneTest {
   private final Swarm swarm =
       Swarm.on(transport).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
   private final AtomicInteger prepared = new AtomicInteger();
-  private volatile Duration length = Duration.ofSeconds(1);
   private volatile String target = "https://shop.test.example";
   private final ClassPathLoader loader = new ClassPathLoader(Tiny::new);
   private final SwarmDrone drone;
@@ -52,7 +46,7 @@ class LimitedDroneTest {
     public Plan plan(Parameters parameters) {
       return Plan.named("tiny")
           .target(target)
-          .load("load", arrivalRate(perSecond(30)).hold(length))
+          .load("load", arrivalRate(perSecond(30)).hold(Duration.ofSeconds(1)))
           .scenario("scenario", it -> {})
           .build();
     }
@@ -115,66 +109,5 @@ class LimitedDroneTest {
                 + " targets shop.example:443; add the target to the drone to allow it; the drone's"
                 + " rate limit is 60/s, but the plan reaches 90/s; reduce the scale");
     assertThat(prepared).hasValue(0);
-  }
-
-  @Test
-  void rejectsSteeredRateAboveLimit() throws Exception {
-    length = Duration.ofMinutes(10);
-    Run run = lead(1);
-    SteeredRunTest.awaitLoad(run);
-    SteeringResponse tooFast = run.steer(new SteeringCommand.Rate(2.1), "a test");
-    SteeringResponse fast = run.steer(new SteeringCommand.Rate(2), "a test");
-    run.steer(new SteeringCommand.Stop(), "a test");
-    run.await();
-    assertThat(tooFast)
-        .isEqualTo(
-            SteeringResponse.no("rate factor must be at most 2 (rate limit of drone d1), was 2.1"));
-    assertThat(fast.accepted()).as("%s", fast).isTrue();
-  }
-
-  @Test
-  void stopsLoadWhenLeaderExceedsLimit() throws Exception {
-    length = Duration.ofMinutes(10);
-    drone.close();
-    drone.await();
-    Swarm boundless =
-        Swarm.on(new Boundless(transport))
-            .namespace(swarm.namespace())
-            .timeScale(swarm.timeScale())
-            .quorumWithin(swarm.quorumWithin());
-    try (SwarmDrone deceived =
-        Orca.drone(loader, boundless).clock(clock).name("d2").limits(LIMITS).start()) {
-      Run run = lead(1);
-      SteeredRunTest.awaitLoad(run);
-      SteeringResponse tooFast = run.steer(new SteeringCommand.Rate(3), "a test");
-      RunReport report = run.await();
-      assertThat(tooFast.accepted()).as("%s", tooFast).isTrue();
-      assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-      assertThat(report.reasons())
-          .map(Notice::toString)
-          .containsExactly(
-              "drone d2 was lost: it was asked for 3.0 times the planned rate, but its rate limit"
-                  + " allows 2 times");
-      deceived.close();
-      assertThat(deceived.await()).isFalse();
-    }
-  }
-
-  /** Takes the limit out of what a drone says, so that its leader does not know of it. */
-  private record Boundless(Transport transport) implements Transport {
-    @Override
-    public void publish(String channel, byte[] message) throws IOException {
-      String said = new String(message, StandardCharsets.ISO_8859_1);
-      String without = said.replaceFirst("\"maxFactor\":[0-9.E]+", "\"maxFactor\":0");
-      transport.publish(channel, without.getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    @Override
-    public Subscription subscribe(String... channels) throws IOException {
-      return transport.subscribe(channels);
-    }
-
-    @Override
-    public void close() {}
   }
 }

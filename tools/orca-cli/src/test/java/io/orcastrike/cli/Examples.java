@@ -198,7 +198,6 @@ public final class Examples {
         .elapsed(Duration.ofSeconds(72))
         .planned(Duration.ofMinutes(5))
         .state(Progress.State.RUNNING)
-        .rateFactor(1)
         .iterationTotals(TOTALS)
         .rates(RATES)
         .measured(measured())

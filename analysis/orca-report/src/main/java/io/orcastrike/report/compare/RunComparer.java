@@ -158,9 +158,6 @@ public final class RunComparer {
     if (changes.isEmpty()) {
       doubts.add("the runs have no measured scenario in common");
     }
-    if (all.stream().map(SetupDifferences::steering).distinct().count() > 1) {
-      doubts.add("the runs were steered differently");
-    }
     if (!SetupDifferences.haveOneLoad(earlier) || !SetupDifferences.haveOneLoad(later)) {
       doubts.add("the runs of one side differ in scale, duration or workloads");
     }

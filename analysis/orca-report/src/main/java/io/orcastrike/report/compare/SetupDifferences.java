@@ -8,7 +8,6 @@ import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SteeringEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,13 +28,11 @@ final class SetupDifferences {
 
   private SetupDifferences() {}
 
-  /** Tells whether both runs had the same scale, duration and parameters, and no steering. */
+  /** Tells whether both runs had the same scale, duration and parameters. */
   static boolean sameOrders(RunReport before, RunReport after) {
     return before.info().scale() == after.info().scale()
         && before.info().planned().equals(after.info().planned())
-        && before.info().parameters().equals(after.info().parameters())
-        && steering(before).isEmpty()
-        && steering(after).isEmpty();
+        && before.info().parameters().equals(after.info().parameters());
   }
 
   /** Tells whether runs had the same scale, duration and workloads. */
@@ -60,7 +57,6 @@ final class SetupDifferences {
     add(found, "selection", SelectionWords.of(first.only()), SelectionWords.of(second.only()));
     add(found, "planned", seconds(first), seconds(second));
     add(found, "workloads", names(before), names(after));
-    add(found, "steering", steering(before), steering(after));
 
     add(found, "probes", String.join(", ", probes(before)), String.join(", ", probes(after)));
     add(found, "drones", first.drones().size() + "", second.drones().size() + "");
@@ -152,13 +148,5 @@ final class SetupDifferences {
 
   static List<String> probes(RunReport report) {
     return report.probes().stream().map(ProbeResult::type).sorted().toList();
-  }
-
-  /** Returns the accepted steering commands; empty if there were none. */
-  static String steering(RunReport report) {
-    return report.steering().stream()
-        .filter(SteeringEvent::accepted)
-        .map(each -> "%s at %s s".formatted(each.command(), each.at().toSeconds()))
-        .collect(Collectors.joining(", "));
   }
 }

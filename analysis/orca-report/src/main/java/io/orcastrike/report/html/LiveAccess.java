@@ -10,9 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Access control for a live page and its steering. A request needs the token and must use the
- * page's own address. The token keeps out other pages in the same browser; the host check stops DNS
- * rebinding.
+ * Access control for a live page. A request needs the token and must use the page's own address.
+ * The token keeps out other pages in the same browser; the host check stops DNS rebinding.
  *
  * <p>Immutable.
  */

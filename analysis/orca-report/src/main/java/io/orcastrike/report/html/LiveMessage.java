@@ -36,16 +36,14 @@ record LiveMessage(long version, String json, boolean isLast) {
   /**
    * Creates a message.
    *
-   * @param factor by which the load is steered
    * @param main the sections of the page
    * @param data for the scripts, as JSON; empty if there is none yet
    */
-  static LiveMessage of(long version, Kind kind, double factor, HtmlWriter main, String data) {
+  static LiveMessage of(long version, Kind kind, HtmlWriter main, String data) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(text)) {
       json.writeStartObject();
       json.writeStringField("kind", kind.word);
-      json.writeNumberField("factor", factor);
       json.writeStringField("main", main.toString());
       json.writeFieldName("data");
       json.writeRawValue(data.isEmpty() ? "null" : data);

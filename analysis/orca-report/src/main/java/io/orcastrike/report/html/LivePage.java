@@ -1,6 +1,7 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.core.Run;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -8,7 +9,7 @@ import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 
 /**
- * Shows a run live in a browser on this machine. Anyone with the page's address can steer the run.
+ * Shows a run live in a browser on this machine. Anyone with the page's address can stop the run.
  * When the run ends, the page becomes its report and the server stops.
  *
  * <p>Safe for use by many threads.
@@ -18,36 +19,9 @@ public final class LivePage implements ResultSink {
   private final LiveState state = new LiveState(LiveState.SHARE_OF_A_PROCESSOR);
   private final LiveServer server;
 
-  private LivePage(int port, Steering steering) throws IOException {
-    server = new LiveServer(port, state, steering);
+  private LivePage(int port) throws IOException {
+    server = new LiveServer(port, state);
   }
-
-  /**
-   * Executes steering commands. Called concurrently on the threads of the page's server.
-   *
-   * <p>Safe for use by many threads.
-   */
-  @Experimental
-  public interface Steering {
-    /**
-     * Steers the run.
-     *
-     * @param command {@code rate 1.5}, {@code stop} or {@code abort}; any other input must be
-     *     rejected
-     */
-    Answer steer(String command) throws InterruptedException;
-  }
-
-  /**
-   * The response to a command.
-   *
-   * <p>Immutable.
-   *
-   * @param accepted whether the run accepted it
-   * @param text when it takes effect, or why not, in plain words
-   */
-  @Experimental
-  public record Answer(boolean accepted, String text) {}
 
   /**
    * Opens the page.
@@ -55,13 +29,21 @@ public final class LivePage implements ResultSink {
    * @param port the local port, or 0 for any free port
    * @throws IOException if the port is not free
    */
-  public static LivePage open(int port, Steering steering) throws IOException {
-    return new LivePage(port, steering);
+  public static LivePage open(int port) throws IOException {
+    return new LivePage(port);
   }
 
-  /** Returns the URL of the page, including the token for viewing and steering. */
+  /** Returns the URL of the page, including the token that gives access to it. */
   public String address() {
     return server.address();
+  }
+
+  /**
+   * Lets the page's buttons {@linkplain Run#stop stop} and {@linkplain Run#abort abort} a run.
+   * Until then they are refused.
+   */
+  public void attach(Run run) {
+    server.attach(run);
   }
 
   @Override

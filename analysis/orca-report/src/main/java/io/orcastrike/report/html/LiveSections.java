@@ -87,11 +87,6 @@ final class LiveSections {
     } else {
       writeCounts();
     }
-    if (progress.rateFactor() != 1) {
-      String factor = Formats.threeDigits(progress.rateFactor());
-      html.element(
-          "p", "Rate changed to %s times the planned rate".formatted(factor), "id", "steered");
-    }
     html.end();
   }
 

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.api.internal.Waits;
+import io.orcastrike.core.Run;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -16,16 +17,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Serves a live page on the loopback interface: the page, its updates as server-sent events, and
- * steering commands.
+ * requests to stop or abort the run.
  *
  * <p>Safe for use by many threads.
  */
 final class LiveServer implements AutoCloseable {
   private static final int MAX_PAGES = 20;
-  private static final int MAX_COMMAND = 100;
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(5);
   private static final Duration HAND_OVER = Duration.ofSeconds(2);
 
@@ -33,12 +34,11 @@ final class LiveServer implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Semaphore pages = new Semaphore(MAX_PAGES);
   private final LiveState state;
-  private final LivePage.Steering steering;
   private final LiveAccess access;
+  private volatile Optional<Run> run = Optional.empty();
 
-  LiveServer(int port, LiveState state, LivePage.Steering steering) throws IOException {
+  LiveServer(int port, LiveState state) throws IOException {
     this.state = state;
-    this.steering = steering;
     server =
         HttpServer.create(
             new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
@@ -54,6 +54,10 @@ final class LiveServer implements AutoCloseable {
     return "http://127.0.0.1:%s/#%s".formatted(server.getAddress().getPort(), access.token());
   }
 
+  void attach(Run started) {
+    run = Optional.of(started);
+  }
+
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       harden(exchange.getResponseHeaders());
@@ -65,7 +69,8 @@ final class LiveServer implements AutoCloseable {
       switch (exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath()) {
         case "GET /" -> page(exchange);
         case "GET /events" -> ifAllowed(exchange, this::events);
-        case "POST /steer" -> ifAllowed(exchange, this::steer);
+        case "POST /stop" -> ifAllowed(exchange, this::stop);
+        case "POST /abort" -> ifAllowed(exchange, this::abort);
         default -> answer(exchange, 404, "not found");
       }
     } catch (InterruptedException e) {
@@ -128,14 +133,28 @@ final class LiveServer implements AutoCloseable {
     }
   }
 
-  private void steer(HttpExchange exchange) throws IOException, InterruptedException {
-    byte[] command = exchange.getRequestBody().readNBytes(MAX_COMMAND + 1);
-    if (command.length > MAX_COMMAND) {
-      answer(exchange, 413, "command too long (limit %s bytes)".formatted(MAX_COMMAND));
+  private void stop(HttpExchange exchange) throws IOException {
+    end(
+        exchange,
+        started -> started.stop("stopped from the live page"),
+        "stopping: waiting for running iterations");
+  }
+
+  private void abort(HttpExchange exchange) throws IOException {
+    end(
+        exchange,
+        started -> started.abort("aborted from the live page"),
+        "aborting: interrupting running iterations");
+  }
+
+  private void end(HttpExchange exchange, Consumer<Run> ending, String text) throws IOException {
+    Optional<Run> started = run;
+    if (started.isEmpty()) {
+      answer(exchange, 409, "the run has not started yet");
       return;
     }
-    LivePage.Answer answer = steering.steer(new String(command, StandardCharsets.UTF_8));
-    answer(exchange, answer.accepted() ? 200 : 409, answer.text());
+    ending.accept(started.get());
+    answer(exchange, 202, text);
   }
 
   private static void answer(HttpExchange exchange, int status, String text) throws IOException {

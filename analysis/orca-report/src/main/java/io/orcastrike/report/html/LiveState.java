@@ -145,11 +145,11 @@ final class LiveState {
     HtmlWriter main = new HtmlWriter();
     if (report != null) {
       ReportPage.of(report).writeSections(main);
-      return LiveMessage.of(version, LiveMessage.Kind.ENDED, 1, main, PageData.of(report));
+      return LiveMessage.of(version, LiveMessage.Kind.ENDED, main, PageData.of(report));
     }
     if (info == null || progress == null) {
       LiveSections.writeWaiting(main);
-      return LiveMessage.of(version, LiveMessage.Kind.WAITING, 1, main, "");
+      return LiveMessage.of(version, LiveMessage.Kind.WAITING, main, "");
     }
     List<StepRow> rows = StepRow.of(progress.measured());
     LiveSections.write(main, info, progress, rows);
@@ -162,9 +162,8 @@ final class LiveState {
                 progress.rates(), progress.elapsed(), progress.losses(), progress.thresholds()),
             Lanes.of(target.series(), List.of(), progress.thresholds()),
             List.of());
-    double factor = progress.rateFactor();
     boolean isVerifying = progress.state() == Progress.State.VERIFYING;
     LiveMessage.Kind kind = isVerifying ? LiveMessage.Kind.VERIFYING : LiveMessage.Kind.RUNNING;
-    return LiveMessage.of(version, kind, factor, main, data);
+    return LiveMessage.of(version, kind, main, data);
   }
 }

@@ -32,7 +32,7 @@ final class PageFiles {
   /** The startup scripts, for embedded data or for data from a server. */
   private static final List<String> BEGIN = List.of("begin");
 
-  private static final List<String> BEGIN_LIVE = List.of("live", "steering");
+  private static final List<String> BEGIN_LIVE = List.of("live", "stop-buttons");
 
   private PageFiles() {}
 

@@ -94,13 +94,11 @@ final class PageFrame {
     return html.toString();
   }
 
-  /** Writes the steering buttons and the connection status. */
+  /** Writes the buttons that stop the run, and the connection status. */
   static void writeBar(HtmlWriter html) {
     html.begin("div", "class", "bar toolbar");
     html.element("span", "connecting …", "id", "line", "role", "status");
-    html.begin("span", "id", "steering", "class", "toolbar", "hidden", "hidden");
-    button(html, "slower", "Slower", "");
-    button(html, "faster", "Faster", "");
+    html.begin("span", "id", "stop-buttons", "class", "toolbar", "hidden", "hidden");
     button(html, "stop", "Stop", "Confirm stop");
     button(html, "abort", "Abort", "Confirm abort");
     html.element("span", "", "id", "answer", "role", "status");
@@ -110,7 +108,7 @@ final class PageFrame {
   /**
    * Writes a button.
    *
-   * @param sure the confirmation prompt; empty for none
+   * @param sure the confirmation prompt
    */
   private static void button(HtmlWriter html, String command, String text, String sure) {
     html.element("button", text, "type", "button", "data-command", command, "data-sure", sure);

@@ -11,12 +11,10 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SteeringEventData;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -316,11 +314,6 @@ class RunComparerTest {
             new SimulatedRun(2).parameter("rate", "40").rate(40).report());
     assertThat(comparison.setUp()).contains(new Difference("parameter rate", "50", "40"));
     assertThat(comparison.changes()).noneMatch(change -> change.figure().equals("throughput"));
-    SteeringEvent obeyed = new SteeringEventData(30, "rate 2", "terminal", true, "");
-    assertThat(
-            compare(new SimulatedRun(1).report(), new SimulatedRun(2).steered(obeyed).report())
-                .changes())
-        .noneMatch(change -> change.figure().equals("throughput"));
   }
 
   @Test

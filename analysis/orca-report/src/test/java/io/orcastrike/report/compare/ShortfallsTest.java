@@ -8,10 +8,8 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
-import io.orcastrike.result.internal.SteeringEventData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,14 +103,9 @@ class ShortfallsTest {
   }
 
   @Test
-  void reportsLowerScaleAndSteering() {
+  void reportsLowerScale() {
     assertNotComparable(
         shop(1, run -> {}), shop(2, run -> run.scale = 0.98), "less load: scale from 1.0 to 0.98");
-    SteeringEvent slower = new SteeringEventData(3, "rate 0.5", "terminal", true, "");
-    Comparison steered =
-        compare(new SimulatedRun(1).report(), new SimulatedRun(2).steered(slower).report());
-    assertThat(steered.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
-    assertThat(steered.reasons()).containsExactly("the runs were steered differently");
   }
 
   @Test

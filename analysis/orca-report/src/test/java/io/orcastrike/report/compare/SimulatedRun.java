@@ -13,7 +13,6 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Kind;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.Validity;
@@ -48,7 +47,6 @@ public final class SimulatedRun {
   private final SplittableRandom random;
   private final Map<String, String> parameters = new TreeMap<>();
   private final List<String> steps = new ArrayList<>();
-  private final List<SteeringEvent> steering = new ArrayList<>();
   private String plan = "shop";
   private Verdict verdict = Verdict.PASSED;
   private boolean complete = true;
@@ -199,12 +197,6 @@ public final class SimulatedRun {
     return this;
   }
 
-  /** Has it steered. */
-  public SimulatedRun steered(SteeringEvent command) {
-    steering.add(command);
-    return this;
-  }
-
   /** Sets the two digits of which the digest of its only file is made. */
   public SimulatedRun file(String digest) {
     file = digest;
@@ -290,7 +282,6 @@ public final class SimulatedRun {
         .thresholds(List.of(threshold()))
         .checks(List.of(check()))
         .drones(List.of(drone()))
-        .steering(steering)
         .build();
   }
 

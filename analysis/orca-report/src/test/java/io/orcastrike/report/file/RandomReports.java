@@ -40,7 +40,6 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
-import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.ThresholdResultData.SuccessTimes;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.lang.reflect.ParameterizedType;
@@ -126,9 +125,6 @@ final class RandomReports {
         .drones(drones)
         .losses(list(() -> new DroneLossData(text(), whole(), text())))
         .timeline(list(full ? 3 * max : random.nextInt(max + 1), this::interval))
-        .steering(
-            list(
-                () -> new SteeringEventData(whole(), text(), text(), random.nextBoolean(), text())))
         .deliveries(list(() -> new Delivery(text(), random.nextBoolean(), text())))
         .ledgers(list(this::ledger))
         .build();

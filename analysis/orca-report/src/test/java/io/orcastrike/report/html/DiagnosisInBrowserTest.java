@@ -90,7 +90,7 @@ class DiagnosisInBrowserTest {
 
   @Test
   void showsLanesWhileTheRunGoesOn() throws Exception {
-    try (LivePage page = LivePage.open(0, command -> new LivePage.Answer(true, command))) {
+    try (LivePage page = LivePage.open(0)) {
       browser.openAddress(page.address());
       page.started(REPORT.info());
       page.progressed(SampleReports.progress(REPORT, 5));

@@ -98,7 +98,7 @@ class FlameGraphInBrowserTest {
   @Test
   void appearsWhenLivePageBecomesTheReport() throws Exception {
     RunReport report = ProfiledRun.of();
-    try (LivePage page = LivePage.open(0, command -> new LivePage.Answer(true, command))) {
+    try (LivePage page = LivePage.open(0)) {
       browser.openAddress(page.address());
       page.started(report.info());
       page.progressed(SampleReports.progress(report, 5));

@@ -66,7 +66,6 @@ class LedgerReportTest {
             .build();
     return RunReportData.toBuilder(SampleReports.passed())
         .thresholds(List.of(lost))
-        .steering(List.of())
         .ledgers(ledgers)
         .build();
   }

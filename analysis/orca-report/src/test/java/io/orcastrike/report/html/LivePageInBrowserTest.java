@@ -3,13 +3,12 @@ package io.orcastrike.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.fixtures.FakeRun;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LivePageInBrowserTest {
   private static final RunReport REPORT = MadeUpRun.of(60);
 
-  private final List<String> commands = new CopyOnWriteArrayList<>();
+  private final FakeRun run = new FakeRun();
   private final Browser browser;
   private LivePage page;
 
@@ -29,13 +28,8 @@ class LivePageInBrowserTest {
 
   @BeforeEach
   void open() throws Exception {
-    page =
-        LivePage.open(
-            0,
-            command -> {
-              commands.add(command);
-              return new LivePage.Answer(!command.equals("rate 0.9"), command + " at 00:47");
-            });
+    page = LivePage.open(0);
+    page.attach(run);
     browser.openAddress(page.address());
     browser.await("document.querySelector('h1')");
     page.started(REPORT.info());
@@ -62,7 +56,7 @@ class LivePageInBrowserTest {
     assertThat(browser.text("#verdict")).contains("FAILED");
     assertThat(browser.text("#range")).isEqualTo("Whole run, 00:00 to 01:00");
     assertThat(browser.text("#again")).contains("with the seed");
-    assertThat(browser.isShown("#steering")).isFalse();
+    assertThat(browser.isShown("#stop-buttons")).isFalse();
     assertThat((long) browser.run("return document.querySelectorAll('figure canvas').length"))
         .isEqualTo(8);
     assertThat(browser.complaints()).isEmpty();
@@ -96,21 +90,21 @@ class LivePageInBrowserTest {
     browser.openAddress(page.address().replaceAll("#.*", "#wrong"));
     browser.await("document.getElementById('line').textContent.startsWith('Refused')");
     assertThat(browser.text("#line")).contains("use the full URL that the run printed");
-    assertThat(browser.isShown("#steering")).isFalse();
+    assertThat(browser.isShown("#stop-buttons")).isFalse();
     assertThat(browser.text("main")).isEmpty();
   }
 
   @Test
-  void sendsCommandsAndShowsResponses() {
+  void stopsAndAbortsOnlyAfterConfirmation() {
     tell(5);
-    press("faster", "rate 1.1 at 00:47");
-    tell(6); // the new rate is not yet in effect
-    press("slower", "rate 1 at 00:47");
-    press("slower", "Refused: rate 0.9 at 00:47");
+    browser.click("[data-command=stop]");
+    assertThat(browser.text("[data-command=stop]")).isEqualTo("Confirm stop");
+    press("stop", "stopping: waiting for running iterations");
     browser.click("[data-command=abort]");
     assertThat(browser.text("[data-command=abort]")).isEqualTo("Confirm abort");
-    press("abort", "abort at 00:47");
-    assertThat(commands).containsExactly("rate 1.1", "rate 1", "rate 0.9", "abort");
+    press("abort", "aborting: interrupting running iterations");
+    assertThat(run.asked())
+        .containsExactly("stop: stopped from the live page", "abort: aborted from the live page");
   }
 
   private void press(String command, String answer) {
@@ -148,7 +142,6 @@ class LivePageInBrowserTest {
         .elapsed(Duration.ofSeconds(second))
         .planned(REPORT.info().planned())
         .state(Progress.State.RUNNING)
-        .rateFactor(1)
         .iterationTotals(REPORT.iterationTotals())
         .rates(REPORT.rates())
         .measured(REPORT.measured())

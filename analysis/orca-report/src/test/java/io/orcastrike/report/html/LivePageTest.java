@@ -3,6 +3,7 @@ package io.orcastrike.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.fixtures.FakeRun;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
@@ -17,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,21 +28,14 @@ class LivePageTest {
   private static final RunReport REPORT =
       RunReportData.toBuilder(MadeUpRun.of(20)).verdict(Verdict.PASSED).faults(List.of()).build();
 
-  private final List<String> commands = new CopyOnWriteArrayList<>();
+  private final FakeRun run = new FakeRun();
   private LivePage page;
   private URI address;
 
   @BeforeEach
   void open() throws Exception {
-    page =
-        LivePage.open(
-            0,
-            command -> {
-              commands.add(command);
-              return command.equals("rate 2")
-                  ? new LivePage.Answer(true, "changing at 00:47")
-                  : new LivePage.Answer(false, "the run has ended");
-            });
+    page = LivePage.open(0);
+    page.attach(run);
     address = URI.create(page.address());
   }
 
@@ -65,7 +58,7 @@ class LivePageTest {
   @Test
   void servesPageWithoutRunData() throws Exception {
     page.started(REPORT.info());
-    assertThat(ask("GET / HTTP/1.1", "", ""))
+    assertThat(ask("GET / HTTP/1.1", ""))
         .startsWith("HTTP/1.1 200")
         .contains("connect-src &#39;self&#39;")
         .doesNotContain("browse")
@@ -92,12 +85,13 @@ class LivePageTest {
   void rejectsUnauthorizedRequests() throws Exception {
     for (String token : List.of("", "wrong", address.getFragment() + "x")) {
       String header = token.isEmpty() ? "" : "X-Orca-Token: " + token + "\r\n";
-      assertThat(ask("GET /events HTTP/1.1", header, ""))
+      assertThat(ask("GET /events HTTP/1.1", header))
           .startsWith("HTTP/1.1 403")
           .contains("invalid token");
-      assertThat(ask("POST /steer HTTP/1.1", header, "abort")).startsWith("HTTP/1.1 403");
+      assertThat(ask("POST /stop HTTP/1.1", header)).startsWith("HTTP/1.1 403");
+      assertThat(ask("POST /abort HTTP/1.1", header)).startsWith("HTTP/1.1 403");
     }
-    assertThat(commands).isEmpty();
+    assertThat(run.asked()).isEmpty();
   }
 
   @Test
@@ -105,27 +99,35 @@ class LivePageTest {
     assertThat(raw("GET / HTTP/1.1\r\nHost: evil.example:" + address.getPort() + "\r\n\r\n"))
         .startsWith("HTTP/1.1 403")
         .contains("unexpected host: evil.example");
-    assertThat(ask("POST /steer HTTP/1.1", token() + "Origin: http://evil.example\r\n", "abort"))
+    assertThat(ask("POST /abort HTTP/1.1", token() + "Origin: http://evil.example\r\n"))
         .startsWith("HTTP/1.1 403")
         .contains("cross-origin request rejected: http://evil.example");
-    assertThat(ask("POST /steer HTTP/1.1", token() + "Origin: null\r\n", "abort"))
-        .startsWith("HTTP/1.1 403");
-    assertThat(commands).isEmpty();
+    assertThat(ask("POST /stop HTTP/1.1", token() + "Origin: null\r\n")).startsWith("HTTP/1.1 403");
+    assertThat(run.asked()).isEmpty();
   }
 
   @Test
-  void forwardsCommandsAndReturnsResponse() throws Exception {
-    String own = "Origin: http://127.0.0.1:%s\r\n".formatted(address.getPort());
-    assertThat(ask("POST /steer HTTP/1.1", token() + own, "rate 2"))
-        .startsWith("HTTP/1.1 200")
-        .endsWith("changing at 00:47");
-    assertThat(ask("POST /steer HTTP/1.1", token() + own, "stop"))
+  void stopsAndAbortsTheRun() throws Exception {
+    String own = token() + "Origin: http://127.0.0.1:%s\r\n".formatted(address.getPort());
+    assertThat(ask("POST /stop HTTP/1.1", own))
+        .startsWith("HTTP/1.1 202")
+        .endsWith("stopping: waiting for running iterations");
+    assertThat(ask("POST /abort HTTP/1.1", own))
+        .startsWith("HTTP/1.1 202")
+        .endsWith("aborting: interrupting running iterations");
+    assertThat(ask("GET /stop HTTP/1.1", token())).startsWith("HTTP/1.1 404");
+    assertThat(run.asked())
+        .containsExactly("stop: stopped from the live page", "abort: aborted from the live page");
+  }
+
+  @Test
+  void refusesToStopBeforeARunIsAttached() throws Exception {
+    page.close();
+    page = LivePage.open(0);
+    address = URI.create(page.address());
+    assertThat(ask("POST /stop HTTP/1.1", token()))
         .startsWith("HTTP/1.1 409")
-        .endsWith("the run has ended");
-    assertThat(ask("POST /steer HTTP/1.1", token() + own, "x".repeat(101)))
-        .startsWith("HTTP/1.1 413");
-    assertThat(ask("GET /steer HTTP/1.1", token(), "")).startsWith("HTTP/1.1 404");
-    assertThat(commands).containsExactly("rate 2", "stop");
+        .endsWith("the run has not started yet");
   }
 
   @Test
@@ -136,7 +138,7 @@ class LivePageTest {
         listeners.add(new Listener(address));
         assertThat(listeners.get(i).next()).contains("waiting");
       }
-      assertThat(ask("GET /events HTTP/1.1", token(), ""))
+      assertThat(ask("GET /events HTTP/1.1", token()))
           .startsWith("HTTP/1.1 503")
           .endsWith("too many open pages (limit 20); close one");
     } finally {
@@ -150,7 +152,7 @@ class LivePageTest {
   void doesNotBlockOnStalledClient() throws Exception {
     RunReport large = MadeUpRun.of(60, Hostile.NAMES, 1, 2, 1);
     LiveState state = new LiveState(1);
-    try (LiveServer server = new LiveServer(0, state, command -> new LivePage.Answer(true, ""));
+    try (LiveServer server = new LiveServer(0, state);
         Socket silent = new Socket()) {
       URI its = URI.create(server.address());
       silent.setReceiveBufferSize(1_024);
@@ -185,14 +187,10 @@ class LivePageTest {
     return "X-Orca-Token: %s\r\n".formatted(address.getFragment());
   }
 
-  private String ask(String line, String headers, String body) throws IOException {
-    return raw(new String(request(line, headers, body), StandardCharsets.UTF_8));
-  }
-
-  private byte[] request(String line, String headers, String body) {
-    return "%s\r\nHost: 127.0.0.1:%s\r\nConnection: close\r\n%sContent-Length: %s\r\n\r\n%s"
-        .formatted(line, address.getPort(), headers, body.length(), body)
-        .getBytes(StandardCharsets.UTF_8);
+  private String ask(String line, String headers) throws IOException {
+    return raw(
+        "%s\r\nHost: 127.0.0.1:%s\r\nConnection: close\r\n%sContent-Length: 0\r\n\r\n"
+            .formatted(line, address.getPort(), headers));
   }
 
   private String raw(String request) throws IOException {

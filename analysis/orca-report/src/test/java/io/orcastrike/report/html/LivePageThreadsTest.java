@@ -13,7 +13,7 @@ class LivePageThreadsTest {
   @Test
   void usesOnlyDaemonThreads() throws Exception {
     assertThat(Thread.currentThread().isDaemon()).as("who opens it").isFalse();
-    LivePage page = LivePage.open(0, command -> new LivePage.Answer(false, "no"));
+    LivePage page = LivePage.open(0);
     try {
       List<Thread> servers =
           Thread.getAllStackTraces().keySet().stream()

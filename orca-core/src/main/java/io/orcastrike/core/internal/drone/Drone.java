@@ -273,7 +273,6 @@ public final class Drone implements Runnable, AutoCloseable {
         case Effect.Release release -> release(release.reason());
         case Effect.Unfit unused -> becomeUnfit();
         case Effect.OfLeader unused -> {}
-        case Effect.ChangeLoad steer -> onRun(current -> current.steer(steer.change()));
         case Effect.Follow follow -> onRun(current -> current.follow(follow));
         case Effect.SaveUnsent keep -> settings.unsent().keep(keep.held());
       }

@@ -4,7 +4,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.engine.DroneLoad;
 import io.orcastrike.core.internal.engine.Lease;
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -108,10 +107,6 @@ final class DroneRun {
   /** Tells whether a start was refused because the lease had lapsed. */
   boolean hasLapsed() {
     return lease.hasLapsed();
-  }
-
-  void steer(LoadChange change) {
-    load.steer(change);
   }
 
   /** Returns the workloads that others wait for, and that have finished on this drone. */

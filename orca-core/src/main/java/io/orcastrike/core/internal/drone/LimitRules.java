@@ -103,16 +103,7 @@ public final class LimitRules {
         plan.schedules().stream().noneMatch(each -> each.profile() instanceof Iterations);
     return new PreparedTest(
         plan.canonical(),
-        maxFactor(limits, plan),
         isTimed ? plan.duration() : Duration.ZERO,
         limits.maxDuration().filter(max -> max.compareTo(longest) < 0).orElse(longest));
-  }
-
-  /** Returns the maximum factor for the plan's rate, or 0 if there is no limit. */
-  static double maxFactor(DroneLimits limits, RunPlan plan) {
-    double rate = plan.highestRate();
-    return limits.maxRate().isEmpty() || rate == 0
-        ? 0
-        : limits.maxRate().getAsDouble() / rate * ROUNDING;
   }
 }

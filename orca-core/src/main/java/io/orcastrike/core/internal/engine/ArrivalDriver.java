@@ -7,8 +7,6 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -28,9 +26,6 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
   private final Semaphore slots;
   private final Thread thread;
   private final ArrivalCursor cursor;
-
-  /** Load changes that are yet to be applied to the cursor, by the driver's thread. */
-  private final Queue<Runnable> changes = new ConcurrentLinkedQueue<>();
 
   private final CountDownLatch done = new CountDownLatch(1);
   private volatile boolean stopping;
@@ -83,19 +78,9 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     return Optional.ofNullable(failure);
   }
 
-  /** Queues the change and wakes the thread, since the next due time may have moved. */
-  @Override
-  public void steer(Schedule steered, long instant) {
-    long known = run.clock().nanos();
-    changes.add(
-        () -> run.excess(cursor.steer(steered.arrivals(), steered.numbers(), instant, known)));
-    thread.interrupt();
-  }
-
   /** Also counts arrivals that were rejected because the lease or the load had ended. */
   @Override
   public OptionalLong notReached() {
-    applyChanges();
     return OptionalLong.of(cursor.count() - reached.get());
   }
 
@@ -103,35 +88,21 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
   public void run() {
     TimerSlack.lower();
     try {
-      while (!stopping) {
-        applyChanges();
-        if (hasRunOut()) {
-          return;
-        }
+      while (!stopping && !hasRunOut()) {
         boolean atEnd = cursor.isAtEnd();
         long due = atEnd ? run.end() : run.t0() + cursor.dueNanos();
-        if (!waitUntil(due) || !changes.isEmpty()) {
-          continue;
-        }
-        if (atEnd || stopping) {
+        if (!waitUntil(due) || atEnd || stopping) {
           return;
         }
         long number = cursor.number();
-        long known = cursor.known();
         cursor.advance();
-        arrive(number, due, known);
+        arrive(number, due);
       }
     } catch (RuntimeException | Error e) {
       failure = e;
     } finally {
       dropBacklog();
       done.countDown();
-    }
-  }
-
-  private void applyChanges() {
-    for (Runnable each = changes.poll(); each != null; each = changes.poll()) {
-      each.run();
     }
   }
 
@@ -143,7 +114,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
   /**
    * Waits until the due time.
    *
-   * @return false if the load was stopped or steered meanwhile
+   * @return false if the load was stopped meanwhile
    */
   private boolean waitUntil(long due) {
     try {
@@ -172,11 +143,11 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     }
   }
 
-  private void arrive(long number, long due, long known) {
+  private void arrive(long number, long due) {
     boolean warm = run.isWarmUp(due);
     long now = run.clock().nanos();
     boolean backlog = queues && slots.availablePermits() == 0;
-    if (due < Math.max(begun, known) - MAX_DELAY_NANOS) {
+    if (due < begun - MAX_DELAY_NANOS) {
       drop(warm, due, Cause.LATE);
     } else if (!backlog && now - slotFree(due) > MAX_DELAY_NANOS) {
       drop(warm, due, Cause.GENERATOR);
@@ -217,7 +188,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
           return true;
         }
       } catch (InterruptedException e) {
-        // stopping ends the loop; steering does not affect arrivals that are already due
+        return false; // stopped
       }
     }
     return false;

@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.engine;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.Grace;
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
@@ -43,7 +42,6 @@ public final class DroneLoad {
   private final TimerProbe probe;
   private final long t0;
   private final long measuredFrom;
-  private final List<LoadChange> changes = new ArrayList<>();
 
   /** By workload, from when others may follow it, as the leader has announced. */
   private final Map<String, Long> announced = new HashMap<>();
@@ -59,7 +57,6 @@ public final class DroneLoad {
 
   /** A workload and its execution state. */
   private static final class Part {
-    private final Schedule plan;
     private final WorkloadRun run;
     private final WorkloadDriver driver;
     private long stoppedAt;
@@ -72,7 +69,6 @@ public final class DroneLoad {
     private boolean done;
 
     Part(WorkloadRun run) {
-      this.plan = run.schedule();
       this.run = run;
       this.driver =
           run.schedule().profile() instanceof ArrivalRate rate
@@ -162,17 +158,6 @@ public final class DroneLoad {
     part.driver.start();
   }
 
-  /** Changes the arrival rates until the next change. */
-  public void steer(LoadChange change) {
-    changes.add(change);
-    updatePlan();
-    for (Part part : parts) {
-      Schedule steered = plan.schedule(name(part));
-      part.run.steer(steered);
-      part.driver.steer(steered, change.instant());
-    }
-  }
-
   /** Returns the workloads that others wait for, and that have finished on this drone. */
   public List<String> finished() {
     if (!plan.waits()) {
@@ -198,7 +183,8 @@ public final class DroneLoad {
       return;
     }
     announced.put(workload, instant);
-    updatePlan();
+    plan = plan.with(announced);
+    timedEnd = timedEnd();
     if (!stoppedEarly) {
       addParts(plan.followers(plan.schedule(workload))).forEach(this::start);
     }
@@ -247,11 +233,6 @@ public final class DroneLoad {
     }
   }
 
-  private void updatePlan() {
-    plan = plan.with(changes, announced);
-    timedEnd = timedEnd();
-  }
-
   private long timedEnd() {
     return plan.schedules().stream()
         .filter(each -> each.starts() && !(each.profile() instanceof Iterations))
@@ -267,7 +248,7 @@ public final class DroneLoad {
     if (!part.run.warmConnections().isEmpty() && !part.run.isWarmUp(now)) {
       part.run.warmConnections().forEach(WorkloadRun.WarmConnection::leaveWarmUp);
     }
-    if (now >= part.run.end() && !part.plan.hasArrivals()) {
+    if (now >= part.run.end() && !part.run.schedule().hasArrivals()) {
       part.driver.stop(); // arrivals that were due before the end may still start
     }
     if (part.stoppedAt == 0 && part.driver.isStopped()) {
@@ -279,7 +260,8 @@ public final class DroneLoad {
     if (!stoppedEarly && part.stoppedAt != 0) {
       part.waited = now - part.stoppedAt;
     }
-    Grace grace = stoppedEarly ? part.plan.grace().stopped(part.waited) : part.plan.grace();
+    Grace planned = part.run.schedule().grace();
+    Grace grace = stoppedEarly ? planned.stopped(part.waited) : planned;
     if (aborted) {
       part.run.inFlight().close();
       part.run.inFlight().running().forEach(RunningIteration::abort);

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.engine;
 
-import io.orcastrike.core.internal.load.Schedule;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -22,14 +21,6 @@ interface WorkloadDriver {
 
   /** Returns the failure that ended it early, if any. */
   Optional<Throwable> failure();
-
-  /**
-   * Changes the arrival rate, if the load has one. The workload's schedule has changed already.
-   *
-   * @param steered the schedule including the new change
-   * @param instant of the change, in nanoseconds from T0
-   */
-  default void steer(Schedule steered, long instant) {}
 
   /**
    * Returns how many of its iterations never became due, so were neither started nor dropped. For a

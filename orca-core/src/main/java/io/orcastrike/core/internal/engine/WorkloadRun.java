@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class WorkloadRun {
-  private volatile Schedule schedule;
+  private final Schedule schedule;
   private final Partition partition;
   private final Clock clock;
   private final Lease lease;
@@ -101,11 +101,6 @@ public final class WorkloadRun {
   /** Returns when the load ends at the latest. */
   long end() {
     return t0 + schedule.end();
-  }
-
-  /** Switches to a schedule that includes a new load change. */
-  void steer(Schedule steered) {
-    schedule = steered;
   }
 
   WorkloadRecorder counts() {
@@ -224,10 +219,6 @@ public final class WorkloadRun {
   /** Returns the second of the run that contains a clock time. */
   int second(long nanos) {
     return recorder.second(nanos);
-  }
-
-  void excess(long amount) {
-    recorder.excess(amount);
   }
 
   void count(String counter, long amount) {

@@ -53,9 +53,7 @@ public final class DroneMessageReader {
     MessageLimits claims = new MessageLimits(names, elapsedNanos);
     switch (message) {
       case Message.Join join -> {
-        claims.factor(join.maxFactor());
-        return new Message.Join(
-            TextClipper.clip(join.name(), MAX_NAME_LENGTH), join.planDigest(), join.maxFactor());
+        return new Message.Join(TextClipper.clip(join.name(), MAX_NAME_LENGTH), join.planDigest());
       }
       case Message.Status unused -> {} // bounded by its constructor
       case Message.Preparing unused -> {}

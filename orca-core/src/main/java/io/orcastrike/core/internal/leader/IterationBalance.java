@@ -24,7 +24,7 @@ public final class IterationBalance {
   /**
    * Computes the balance.
    *
-   * @param plan the plan with steering applied
+   * @param plan the plan with the starts that the leader announced
    * @param received the counts received from each drone, by index
    * @param complete tells whether a drone's data matches its checksum
    * @param lasts the final reports of the drones that sent one

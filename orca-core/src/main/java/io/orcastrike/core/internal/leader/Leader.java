@@ -2,8 +2,6 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.RunState;
-import io.orcastrike.core.config.SteeringCommand;
-import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.leader.Termination.Stage;
 import io.orcastrike.core.internal.probe.ProbeBatch;
@@ -112,7 +110,7 @@ public final class Leader {
     this.isLocal = isLocal;
     this.reports = new ReportAssembler(runId, test, Instant.EPOCH.plusNanos(clock.wallNanos()));
     this.termination = new Termination(clock);
-    this.control = new RunControl(reports, log, termination);
+    this.control = new RunControl(reports, termination);
     this.channels = new Channels(swarm.namespace());
     this.outbox = new LeaderOutbox(swarm.transport(), codec);
     this.clockGap = clock.wallNanos() - clock.nanos();
@@ -126,11 +124,6 @@ public final class Leader {
   /** Returns the time limits that apply if the run is terminated. */
   public Termination termination() {
     return termination;
-  }
-
-  /** Requests a load change. Thread-safe. */
-  public SteeringResponse steer(SteeringCommand command, String by) throws InterruptedException {
-    return control.steer(command, by);
   }
 
   /** Returns what the run is doing. Thread-safe. */
@@ -173,7 +166,6 @@ public final class Leader {
       verify(() -> true);
     } finally {
       state = RunState.FINISHING;
-      control.refuseCommands();
       test.tearDown(termination.begin(Stage.TEAR_DOWN))
           .ifPresent(text -> reports.warn(Notice.Kind.TEST, text));
     }
@@ -233,10 +225,7 @@ public final class Leader {
         .build();
   }
 
-  /**
-   * Collects the effects of messages, endings, commands and time, and performs them. Commands are
-   * answered only after that.
-   */
+  /** Collects the effects of messages, endings and time, and performs them. */
   private void turn(LeaderStateMachine machine, LeaderInbox inbox) throws InterruptedException {
     sendWaitingStop(machine);
     inbox.read(
@@ -246,14 +235,12 @@ public final class Leader {
           pending.addAll(effects);
           sendWaitingStop(machine);
         });
-    pending.addAll(control.apply(machine, load, now()));
+    pending.addAll(control.apply(machine, now()));
     pending.addAll(control.enforceTermination(machine, now()));
     pending.addAll(machine.tick(now()));
     List<Effect> effects = List.copyOf(pending);
     pending.clear();
-    List<Runnable> answers = control.takeAnswers();
     perform(machine, effects);
-    answers.forEach(Runnable::run);
     if (machine.state() == LeaderStateMachine.State.RUNNING) {
       load.ifPresent(this::watch);
     }
@@ -277,8 +264,8 @@ public final class Leader {
    * sent again, with the other pending effects.
    */
   private void sendWaitingStop(LeaderStateMachine machine) {
-    if (machine.state() == LeaderStateMachine.State.RUNNING && control.hasStop()) {
-      List<Effect> orders = control.apply(machine, load, now());
+    if (machine.state() == LeaderStateMachine.State.RUNNING && control.hasEnding()) {
+      List<Effect> orders = control.apply(machine, now());
       orders.forEach(outbox::sendIfEnding);
       pending.addAll(orders);
     }
@@ -386,7 +373,6 @@ public final class Leader {
       load.get().end();
       log.sync();
     }
-    control.refuseCommands();
     verify(control::skipsVerification);
   }
 

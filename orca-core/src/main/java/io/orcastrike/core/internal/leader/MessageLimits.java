@@ -248,7 +248,7 @@ final class MessageLimits {
     longest("delay", generator.lag());
     longest("delay", generator.wakeUpLag());
     micros("oldestMicros", generator.oldestMicros());
-    count("iterations in flight", generator.inFlight(), generator.users(), generator.excess());
+    count("iterations in flight", generator.inFlight(), generator.users());
     generator.userErrors().forEach(this::check);
     generator.stoppedMicros().keySet().forEach(names::requireWorkload);
     generator.stoppedMicros().values().forEach(stopped -> micros("stoppedMicros", stopped));
@@ -291,11 +291,6 @@ final class MessageLimits {
   private void check(MetricsChecksum sums) {
     text("digest", sums.digest(), MAX_NAME_LENGTH);
     sums.loads().forEach(load -> names.requireWorkload(load.workload()));
-  }
-
-  /** Checks a rate factor. */
-  void factor(double factor) {
-    rule(factor >= 0 && factor < Double.MAX_VALUE, "maxFactor", Double.MAX_VALUE, factor);
   }
 
   private static void share(String what, double share) {

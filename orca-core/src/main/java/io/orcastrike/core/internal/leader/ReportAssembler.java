@@ -24,7 +24,6 @@ import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
@@ -62,7 +61,6 @@ final class ReportAssembler {
   private final RunSettings settings;
   private final Instant createdAt;
   private final List<Fault> warnings = new ArrayList<>();
-  private final List<SteeringEvent> steering = new ArrayList<>();
   private @Nullable StopReason ending;
   private @Nullable StopReason failure;
   private Optional<String> refusal = Optional.empty();
@@ -145,11 +143,6 @@ final class ReportAssembler {
     warnings.add(new Fault.Message(kind, text));
   }
 
-  /** Records a steering command, accepted or not. */
-  void steered(SteeringEvent command) {
-    steering.add(command);
-  }
-
   void verified(Verified outcome) {
     verified = outcome;
   }
@@ -200,7 +193,6 @@ final class ReportAssembler {
   RunReport build(Optional<RunningLoad> load) {
     load.ifPresent(this::addLossWarnings);
     load.ifPresent(this::addAskedWarnings);
-    addSteeringWarning();
     return load.map(this::full).orElseGet(this::withoutLoad);
   }
 
@@ -208,7 +200,6 @@ final class ReportAssembler {
     StopReason cause = Objects.requireNonNull(ending != null ? ending : failure);
     return RunReportData.builder(info(Optional.empty()), cause.verdict())
         .faults(Stream.concat(Stream.of(cause.fault()), warnings.stream()).toList())
-        .steering(steering)
         .build();
   }
 
@@ -255,9 +246,7 @@ final class ReportAssembler {
             .workloads(workloads)
             .endless(endless(lasts.values()))
             .isTrial(settings.overrides().steady().isPresent())
-            .isAltered(
-                settings.overrides().pauseScale() != 1
-                    || steering.stream().anyMatch(SteeringEvent::accepted))
+            .isAltered(settings.overrides().pauseScale() != 1)
             .verified(verified)
             .losses(load.lost())
             .loadTime(
@@ -362,21 +351,6 @@ final class ReportAssembler {
                     new Fault.Message(
                         Kind.RUN, "drone %s was lost: %s".formatted(loss.drone(), loss.reason())))
             .toList());
-  }
-
-  private void addSteeringWarning() {
-    List<SteeringEvent> accepted = steering.stream().filter(SteeringEvent::accepted).toList();
-    if (!accepted.isEmpty()) {
-      SteeringEvent first = accepted.getFirst();
-      warn(
-          Kind.STEERING,
-          "the load was changed during the run and differs from the plan: %s, the first at %s s (%s, by %s)"
-              .formatted(
-                  Formats.plural(accepted.size(), "command"),
-                  first.at().toSeconds(),
-                  first.command(),
-                  first.by()));
-    }
   }
 
   private void addAskedWarnings(RunningLoad load) {

@@ -92,8 +92,6 @@ public final class RunRecovery implements AutoCloseable {
       for (JournalEntry entry = next(); entry != null; entry = next()) {
         if (entry instanceof JournalEntry.LoggedMessage logged) {
           replay(logged.envelope(), machine, test, intervals);
-        } else if (entry instanceof JournalEntry.Steered steered) {
-          reports.steered(steered.event());
         } else if (entry instanceof JournalEntry.Probed probed) {
           load.ifPresent(running -> running.results().add(probed.batch()));
         }

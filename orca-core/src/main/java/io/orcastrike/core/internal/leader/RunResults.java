@@ -74,7 +74,7 @@ public final class RunResults {
   /**
    * Creates the results of a run.
    *
-   * @param plan returns the plan with the steering so far
+   * @param plan returns the plan with the starts that are known by now
    * @param names of the drones, in the order of the team
    * @param maxLag delays of the drones up to this are ignored
    * @param seconds receives each second of all drones together
@@ -132,7 +132,6 @@ public final class RunResults {
   /**
    * Returns the run's progress.
    *
-   * @param rateFactor by which steering multiplies the arrival rates
    * @param heard tells whether a drone's heartbeats arrive
    * @param losses drones that were lost
    */
@@ -141,7 +140,6 @@ public final class RunResults {
       Duration elapsed,
       Duration planned,
       Progress.State state,
-      double rateFactor,
       IntPredicate heard,
       List<DroneLoss> losses) {
     List<Progress.DroneStatus> drones = new ArrayList<>();
@@ -169,7 +167,6 @@ public final class RunResults {
         .state(state)
         .isWarmingUp(
             state == Progress.State.RUNNING && elapsed.toSeconds() < plan.get().measuredFrom())
-        .rateFactor(rateFactor)
         .iterationTotals(run.whole().totals(workload -> true, true))
         .rates(new MeasuredRates(run).rates())
         .measured(run.measured())

@@ -1,7 +1,5 @@
 package io.orcastrike.core.internal.leader;
 
-import io.orcastrike.core.config.SteeringCommand;
-import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.ClockReading;
@@ -28,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The state of a run from the start of its load on: the team, its steering, and all that it has
- * sent. A live leader and the replay of a journal fill it in the same way.
+ * The state of a run from the start of its load on: the team, and all that it has sent. A live
+ * leader and the replay of a journal fill it in the same way.
  *
  * <p>Used by one thread at a time.
  */
@@ -43,11 +41,15 @@ final class RunningLoad {
   private final LeaderStateMachine machine;
   private final List<TeamMember> team;
   private final long t0;
-  private final SteeringHandler steering;
   private final IntervalWriter intervals;
   private final RunResults results;
   private final Map<Integer, Message.FinalReport> finalReports = new HashMap<>();
   private final List<DroneLoss> lost = new ArrayList<>();
+  private RunPlan plan;
+
+  /** The finished workloads that the plan takes into account. */
+  private Map<String, Long> finished = Map.of();
+
   private Optional<StopReason> mistake = Optional.empty();
   private Optional<Duration> stoppedAt = Optional.empty();
 
@@ -56,10 +58,9 @@ final class RunningLoad {
     this.machine = machine;
     this.team = go.team();
     this.t0 = go.t0();
-    this.steering = new SteeringHandler(test.plan(), machine);
+    this.plan = test.plan();
     this.intervals = new IntervalWriter(journal, team);
-    this.results =
-        new RunResults(steering::plan, names(), test.settings().maxLag(), intervals::swarm);
+    this.results = new RunResults(this::plan, names(), test.settings().maxLag(), intervals::swarm);
   }
 
   /** Adds a drone's batch. */
@@ -88,15 +89,6 @@ final class RunningLoad {
     lost.add(new DroneLossData(name, Math.max(0, loss.instant()) / SECOND, effect.reason()));
     intervals.lost(loss.drone());
     results.aggregation().finish(loss.drone());
-  }
-
-  /**
-   * Changes the load if possible.
-   *
-   * @param effects collects the state machine's effects
-   */
-  SteeringResponse steer(SteeringCommand.Rate rate, ClockReading now, List<Effect> effects) {
-    return steering.change(rate, now.wall() - t0, now, effects);
   }
 
   /** Returns the nanoseconds from the start of the load to a wall time; negative before it. */
@@ -135,13 +127,7 @@ final class RunningLoad {
   Progress progress(String runId, ClockReading now, Progress.State state) {
     long elapsed = elapsed(now);
     return results.progress(
-        runId,
-        Duration.ofNanos(elapsed),
-        plan().duration(),
-        state,
-        steering.factor(elapsed),
-        machine::isHeard,
-        lost);
+        runId, Duration.ofNanos(elapsed), plan().duration(), state, machine::isHeard, lost);
   }
 
   /** Writes the remaining partial intervals, once no more data will arrive. */
@@ -180,9 +166,14 @@ final class RunningLoad {
     return team.stream().map(TeamMember::name).toList();
   }
 
-  /** Returns the plan with the steering and the starts so far. */
+  /** Returns the plan with the starts that are known by now. */
   RunPlan plan() {
-    return steering.plan();
+    Map<String, Long> announced = machine.finished();
+    if (!announced.equals(finished)) {
+      finished = announced;
+      plan = plan.with(announced);
+    }
+    return plan;
   }
 
   LeaderStateMachine machine() {

@@ -9,92 +9,64 @@ import java.util.SplittableRandom;
  * <p>In each second of the plan their number is Poisson distributed with the integral of the rate
  * as its mean, and given their number, their points are independent and uniform under the integral
  * (Lewis and Shedler, 1979). Both are drawn from a per-second seed, so a number is found by adding
- * up the seconds before it, once, and drawing its second. A run whose load is raised needs points
- * beyond the plan's: they come in blocks of the plan's mean per second, likewise.
+ * up the seconds before it, once, and drawing its second.
  */
-final class PoissonSpacing implements PlannedArrivals {
-  /** A run is steered to 100 times its rate at most. */
-  private static final int MAX_BLOCKS_BEYOND = 100;
-
+final class PoissonSpacing implements Arrivals {
   private final RateCurve curve;
   private final long seed;
-  private final int seconds;
 
-  /** The width of a block beyond the plan. */
-  private final double width;
+  /** The number of arrivals before each second, and lastly their total. */
+  private final long[] before;
 
-  /** The point count before each block. Replaced by a longer array on demand. */
-  private volatile long[] before;
+  /** The second drawn last: numbers are mostly asked for in order. */
+  private volatile Second drawn = new Second(0, new double[0]);
 
-  /** The block drawn last: numbers are mostly asked for in order. */
-  private volatile Block drawn = new Block(-1, new double[0]);
-
-  private static final class Block {
-    private final int index;
+  /** The arrivals of one second, as the values of the integral at which they are due. */
+  private static final class Second {
+    private final long firstNumber;
     private final double[] points;
 
-    Block(int index, double[] points) {
-      this.index = index;
+    Second(long firstNumber, double[] points) {
+      this.firstNumber = firstNumber;
       this.points = points;
+    }
+
+    boolean has(long number) {
+      return number >= firstNumber && number < firstNumber + points.length;
     }
   }
 
   PoissonSpacing(RateCurve curve, long seed) {
     this.curve = curve;
     this.seed = seed;
-    this.seconds = (int) Math.ceil(curve.seconds());
-    this.width = Math.max(1, curve.total() / Math.max(1, seconds));
-    this.before = counted(new long[] {0}, seconds);
-  }
-
-  @Override
-  public RateCurve curve() {
-    return curve;
+    int seconds = (int) Math.ceil(curve.seconds());
+    this.before = new long[seconds + 1];
+    for (int i = 0; i < seconds; i++) {
+      before[i + 1] = before[i] + PoissonNumbers.draw(random(i), expectedIn(i));
+    }
   }
 
   @Override
   public long total() {
-    return before[seconds];
+    return before[before.length - 1];
   }
 
   @Override
-  public double point(long number) {
-    Block block = drawn;
-    long[] counted = before;
-    int index = block.index;
-    if (index < 0 || number < counted[index] || number >= counted[index + 1]) {
-      block = block(blockOf(number));
-      counted = before;
+  public long dueNanos(long number) {
+    Second second = drawn;
+    if (!second.has(number)) {
+      second = draw(secondOf(number));
+      drawn = second;
     }
-    return block.points[(int) (number - counted[block.index])];
+    return Math.round(curve.timeOf(second.points[(int) (number - second.firstNumber)]) * 1e9);
   }
 
-  @Override
-  public long below(double count) {
-    if (count <= 0) {
-      return 0;
-    }
-    int index = blockAt(count);
-    countUpTo(index + 1);
-    double[] points = block(index).points;
-    int place = Arrays.binarySearch(points, count);
-    while (place > 0 && points[place - 1] == count) {
-      place--;
-    }
-    return before[index] + (place < 0 ? -place - 1 : place);
-  }
-
-  /** Returns the block whose points hold a number. */
-  private int blockOf(long number) {
-    while (number >= before[before.length - 1]) {
-      countUpTo(before.length + seconds / 2);
-    }
-    long[] counted = before;
+  private int secondOf(long number) {
     int low = 0;
-    int high = counted.length - 2;
+    int high = before.length - 2;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (counted[middle + 1] > number) {
+      if (before[middle + 1] > number) {
         high = middle;
       } else {
         low = middle + 1;
@@ -103,71 +75,23 @@ final class PoissonSpacing implements PlannedArrivals {
     return low;
   }
 
-  /** Returns the block in which a count lies; the plan's last where it lies at the plan's end. */
-  private int blockAt(double count) {
-    double beyond = count - curve.total();
-    if (beyond > 0) {
-      return seconds + (int) (beyond / width);
-    }
-    int low = 0;
-    int high = Math.max(0, seconds - 1);
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (start(middle + 1) > count) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
-  }
-
-  private void countUpTo(int blocks) {
-    if (blocks > (long) MAX_BLOCKS_BEYOND * (seconds + 1)) {
-      throw new IllegalArgumentException(
-          "arrivals exceed %s times the planned number".formatted(MAX_BLOCKS_BEYOND));
-    }
-    if (blocks >= before.length) {
-      before = counted(before, blocks); // all threads compute the same counts
-    }
-  }
-
-  private long[] counted(long[] known, int blocks) {
-    long[] counted = Arrays.copyOf(known, blocks + 1);
-    for (int i = known.length - 1; i < blocks; i++) {
-      counted[i + 1] = counted[i] + PoissonNumbers.draw(random(i), start(i + 1) - start(i));
-    }
-    return counted;
-  }
-
-  private Block block(int index) {
-    Block last = drawn;
-    if (last.index != index) {
-      last = draw(index);
-      drawn = last;
-    }
-    return last;
-  }
-
-  private Block draw(int index) {
-    SplittableRandom random = random(index);
-    double start = start(index);
-    double expected = start(index + 1) - start;
-    PoissonNumbers.draw(random, expected);
-    double[] points = new double[(int) (before[index + 1] - before[index])];
+  private Second draw(int second) {
+    SplittableRandom random = random(second);
+    double start = curve.expected(second);
+    double expected = expectedIn(second);
+    double[] points = new double[(int) PoissonNumbers.draw(random, expected)];
     for (int i = 0; i < points.length; i++) {
       points[i] = start + random.nextDouble() * expected;
     }
     Arrays.sort(points);
-    return new Block(index, points);
+    return new Second(before[second], points);
   }
 
-  /** Returns the count at which a block begins. */
-  private double start(int block) {
-    return block <= seconds ? curve.expected(block) : curve.total() + (block - seconds) * width;
+  private double expectedIn(int second) {
+    return curve.expected(second + 1) - curve.expected(second);
   }
 
-  private SplittableRandom random(int block) {
-    return new SplittableRandom(Seeds.fold(seed, block));
+  private SplittableRandom random(int second) {
+    return new SplittableRandom(Seeds.fold(seed, second));
   }
 }

@@ -74,19 +74,17 @@ public final class RunPlan {
       schedules.add(Schedule.of(workload, overrides, users, feeder -> made.rows(feeder, tests)));
       users += schedules.getLast().users();
     }
-    return new RunPlan(part, overridden, schedules).with(List.of(), Map.of());
+    return new RunPlan(part, overridden, schedules).with(Map.of());
   }
 
   /**
-   * Returns the same plan with all that the leader has announced during the run.
+   * Returns the same plan with the starts that the leader has announced during the run.
    *
    * @param finished by workload, from when others may follow it, in nanoseconds from T0
    */
-  public RunPlan with(List<LoadChange> changes, Map<String, Long> finished) {
+  public RunPlan with(Map<String, Long> finished) {
     return new RunPlan(
-        part,
-        plan,
-        schedules.stream().map(each -> each.with(timing(each, finished), changes)).toList());
+        part, plan, schedules.stream().map(each -> each.with(timing(each, finished))).toList());
   }
 
   private Timing timing(Schedule schedule, Map<String, Long> finished) {
@@ -126,7 +124,7 @@ public final class RunPlan {
     return waits;
   }
 
-  /** Tells whether any workload has an arrival rate, which steering can change. */
+  /** Tells whether any workload has an arrival rate. */
   public boolean hasArrivals() {
     return schedules.stream().anyMatch(schedule -> schedule.profile() instanceof ArrivalRate);
   }
@@ -253,8 +251,8 @@ public final class RunPlan {
   }
 
   /**
-   * Returns the highest rate of all arrivals together at any time, per second, unsteered. Workloads
-   * in turn may peak at any time, though not while those before them run.
+   * Returns the highest rate of all arrivals together at any time, per second. Workloads in turn
+   * may peak at any time, though not while those before them run.
    */
   public double highestRate() {
     List<RateCurve> timed = new ArrayList<>();

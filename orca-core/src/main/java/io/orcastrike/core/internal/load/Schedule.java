@@ -55,14 +55,12 @@ public final class Schedule {
   /** The users of the workloads before it in the plan. Its own go to the next drones in turn. */
   private final long usersBefore;
 
-  private final @Nullable PlannedArrivals planned;
+  private final @Nullable Arrivals planned;
   private final @Nullable Arrivals arrivals;
   private final long numbers;
 
   /** The first number without a row; unbounded where rows last as long as the profile. */
   private final long rowsEnd;
-
-  private final List<LoadChange> changes;
 
   /** Cached, since every iteration reads it. */
   private final long end;
@@ -83,7 +81,6 @@ public final class Schedule {
       Workload workload,
       PlanOverrides overrides,
       Timing timing,
-      List<LoadChange> changes,
       Feeders feeders,
       long usersBefore,
       @Nullable Schedule earlier) {
@@ -112,11 +109,8 @@ public final class Schedule {
     this.usersBefore = usersBefore;
     this.planned =
         earlier != null && earlier.profile.equals(profile) ? earlier.planned : plannedArrivals();
-    this.changes = List.copyOf(changes);
     this.arrivals =
-        planned == null || (timing.start == 0 && changes.isEmpty())
-            ? planned
-            : new SteeredArrivals(planned, timing.start, changes);
+        planned == null || timing.start == 0 ? planned : new DelayedArrivals(planned, timing.start);
     this.numbers = Math.min(numbersOfProfile(), feeders.numbers(Feeder.Order.UNTIL_USED_UP, mix));
     this.rowsEnd = rowsEnd();
     this.end =
@@ -141,17 +135,17 @@ public final class Schedule {
     int users =
         UserCurve.of(workload.profile(), overrides.scale()).map(UserCurve::maxUsers).orElse(0);
     Feeders feeders = Feeders.of(workload, seed, users, rowsOf);
-    return new Schedule(workload, overrides, Timing.AT_ONCE, List.of(), feeders, usersBefore, null);
+    return new Schedule(workload, overrides, Timing.AT_ONCE, feeders, usersBefore, null);
   }
 
-  /** Returns this schedule at another time, and with all of a run's load changes, in order. */
-  Schedule with(Timing given, List<LoadChange> all) {
-    return given.equals(timing) && all.equals(changes)
+  /** Returns this schedule at another time. */
+  Schedule with(Timing given) {
+    return given.equals(timing)
         ? this
-        : new Schedule(workload, overrides, given, all, feeders, usersBefore, this);
+        : new Schedule(workload, overrides, given, feeders, usersBefore, this);
   }
 
-  private @Nullable PlannedArrivals plannedArrivals() {
+  private @Nullable Arrivals plannedArrivals() {
     return profile instanceof ArrivalRate rate
         ? Arrivals.of(rate, scale, Seeds.named(seed, "arrivals"))
         : null;
@@ -258,23 +252,16 @@ public final class Schedule {
    *
    * @param seconds from the start of the run
    */
-  public double target(double seconds) {
+  public double targetAt(double seconds) {
     double own = seconds - timing.start / 1e9;
     return starts() && own >= 0 ? ownTarget(own) : 0;
   }
 
-  /** Returns the {@linkplain #target target} some seconds after the workload's own start. */
+  /** Returns the {@linkplain #targetAt target} some seconds after the workload's own start. */
   public double ownTarget(double seconds) {
     return profile instanceof ArrivalRate rate
         ? RateCurve.of(rate, scale).rate(seconds)
         : userCurve().active((long) (seconds * 1e9));
-  }
-
-  /** Returns the {@linkplain #target target} with steering applied. */
-  public double targetAt(double seconds) {
-    long nanos = (long) (seconds * 1e9);
-    double factor = profile instanceof ArrivalRate ? LoadChange.factorAt(changes, nanos) : 1;
-    return factor * target(seconds);
   }
 
   /** Returns the rate over time, of profiles that have one. */

@@ -135,7 +135,7 @@ public final class CountAggregator {
     long interrupted =
         complete ? reported.interrupted() : started - reported.succeeded() - reported.failed();
     long known = started + reported.dropped().total() + notReached;
-    // A drone can exceed its plan if it learned of a load change too late.
+    // A faulty drone may report more than its plan, but no count may become negative.
     long all = Math.max(known, planned.orElse(known));
     return IterationTotalsBuilder.builder()
         .planned(all)

@@ -146,7 +146,6 @@ public record MetricsSnapshot(
    * @param inFlight iterations running at the end
    * @param users users at the end, including those between two iterations, and arrivals
    * @param oldestMicros the age of the longest-running iteration
-   * @param excess iterations so far that started early because a load change arrived late
    * @param shortages how many iterations failed up to then because of a resource shortage on the
    *     drone
    * @param pauses by workload, up to then
@@ -162,7 +161,6 @@ public record MetricsSnapshot(
       long inFlight,
       long users,
       long oldestMicros,
-      long excess,
       Map<Shortage, Long> shortages,
       Map<String, PauseSums> pauses,
       Map<String, Long> stoppedMicros,

@@ -77,7 +77,6 @@ public final class Codec {
   @JsonSubTypes({
     @JsonSubTypes.Type(value = JournalEntry.RunStarted.class, name = "run-started"),
     @JsonSubTypes.Type(value = JournalEntry.LoggedMessage.class, name = "message"),
-    @JsonSubTypes.Type(value = JournalEntry.Steered.class, name = "steered"),
     @JsonSubTypes.Type(value = JournalEntry.Probed.class, name = "probed"),
     @JsonSubTypes.Type(value = JournalEntry.DroneMetrics.class, name = "drone-metrics"),
     @JsonSubTypes.Type(value = JournalEntry.SwarmMetrics.class, name = "swarm-metrics")

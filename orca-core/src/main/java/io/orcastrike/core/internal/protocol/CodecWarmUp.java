@@ -39,10 +39,10 @@ public final class CodecWarmUp {
             .min(1)
             .max(1)
             .build(),
-        new Message.Join("", List.of(""), 0),
+        new Message.Join("", List.of("")),
         new Message.Acknowledgement(Message.Membership.WELCOME, "", 0, 0, 0),
-        new Message.Start(List.of(new TeamMember("", "", 0)), 0),
+        new Message.Start(List.of(new TeamMember("", "")), 0),
         new Message.Confirm(0),
-        new Message.LeaderHeartbeat(Message.Order.RUN, "", 0L, List.of(), List.of(), Map.of()));
+        new Message.LeaderHeartbeat(Message.Order.RUN, "", 0L, List.of(), Map.of()));
   }
 }

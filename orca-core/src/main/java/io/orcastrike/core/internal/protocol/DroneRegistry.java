@@ -77,7 +77,7 @@ final class DroneRegistry {
   void join(String process, Message.Join join, ClockReading now) {
     if (!peers.containsKey(process)) {
       String refusal = PlanDigest.refusal(canonical, join.planDigest()).orElse(null);
-      TeamMember member = new TeamMember(process, join.name(), join.maxFactor());
+      TeamMember member = new TeamMember(process, join.name());
       peers.put(process, new RegisteredDrone(member, refusal, now.nanos()));
     }
   }
@@ -91,7 +91,7 @@ final class DroneRegistry {
   /** Notes a drone that will not take part. It may have joined, left, and failed to return. */
   private void refuse(String process, Message.Refuse refuse, boolean open, ClockReading now) {
     prepareFailed |= refuse.prepareFailed();
-    TeamMember member = new TeamMember(process, refuse.name(), 0);
+    TeamMember member = new TeamMember(process, refuse.name());
     if (open || !peers.containsKey(process)) {
       peers.put(process, new RegisteredDrone(member, refuse.reason(), now.nanos()));
     }

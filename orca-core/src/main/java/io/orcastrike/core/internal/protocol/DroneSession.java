@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
@@ -57,7 +56,6 @@ final class DroneSession {
   private Order order = Order.RUN;
   private List<String> finished = List.of();
   private final Set<String> followed = new HashSet<>();
-  private int steeringKnown;
   private int place;
   private int teamSize;
   private long t0;
@@ -198,7 +196,7 @@ final class DroneSession {
       case JOINED -> {
         if (now.nanos() >= repeatAt) {
           repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          send(new Message.Join(name, digest, prepared.maxFactor()), now);
+          send(new Message.Join(name, digest), now);
         }
         leaveWhenUnanswered(now);
       }
@@ -459,7 +457,7 @@ final class DroneSession {
       begin(now);
     }
     if (state == State.RUNNING) {
-      applyUpdates(heartbeat);
+      follow(heartbeat);
       if (heartbeat.order().compareTo(order) > 0) {
         order = heartbeat.order();
         effects.add(order == Order.STOP ? new Effect.Stop() : new Effect.Abort(""));
@@ -467,31 +465,16 @@ final class DroneSession {
     }
   }
 
-  /** Applies new load changes and starts, unless the drone is listed as lost. */
-  private void applyUpdates(Message.LeaderHeartbeat heartbeat) {
+  /** Starts the workloads that may now follow another, unless the drone is listed as lost. */
+  private void follow(Message.LeaderHeartbeat heartbeat) {
     if (heartbeat.losses().stream().anyMatch(loss -> loss.drone() == place)) {
       lapse("the leader declared it lost");
       return;
     }
-    steer(heartbeat.steering());
     for (String workload : finished) {
       Long instant = heartbeat.finished().get(workload);
       if (instant != null && followed.add(workload)) {
         effects.add(new Effect.Follow(workload, instant));
-      }
-    }
-  }
-
-  private void steer(List<LoadChange> announced) {
-    double maxFactor = prepared.maxFactor();
-    for (; steeringKnown < announced.size(); steeringKnown++) {
-      LoadChange change = announced.get(steeringKnown);
-      effects.add(new Effect.ChangeLoad(change));
-      if (maxFactor > 0 && change.factor() > maxFactor) {
-        // The leader normally enforces the limit; this guards against one that does not.
-        lapse(
-            "it was asked for %s times the planned rate, but its rate limit allows %s times"
-                .formatted(change.factor(), Formats.number(maxFactor)));
       }
     }
   }

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.core.internal.load.LoadChange;
 import java.util.List;
 
 /** An action that a state machine requests. Journal writes are synced before anything is sent. */
@@ -67,9 +66,6 @@ public sealed interface Effect {
    * @param until in monotonic nanoseconds of the drone
    */
   record Lease(long until) implements OfDrone {}
-
-  /** Drone: the load changes. */
-  record ChangeLoad(LoadChange change) implements OfDrone {}
 
   /**
    * Drone: a workload has finished on all drones, so start those that wait for it.

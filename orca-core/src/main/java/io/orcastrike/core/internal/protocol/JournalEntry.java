@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.protocol;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.SteeringEvent;
 import java.util.Map;
 
 /**
@@ -23,9 +22,6 @@ public sealed interface JournalEntry {
 
   /** What the leader decided, or a drone sent. */
   record LoggedMessage(Envelope envelope) implements JournalEntry {}
-
-  /** A command by which somebody steered the run, or tried to. */
-  record Steered(SteeringEvent event) implements JournalEntry {}
 
   /** What the probes recorded. */
   record Probed(ProbeBatch batch) implements JournalEntry {}

@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.time.Duration;
@@ -54,7 +53,6 @@ public final class LeaderStateMachine {
   private final List<String> failures = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();
   private final Set<String> reportedRefusals = new HashSet<>();
-  private final LoadChanges steering;
   private final Map<String, Long> finished = new HashMap<>();
   private Team team = Team.NONE;
   private State state = State.ANNOUNCING;
@@ -91,7 +89,6 @@ public final class LeaderStateMachine {
     this.candidates = new Candidates(role);
     this.registry = new DroneRegistry(role.canonical(), timing.joinCounts());
     this.effects = new LeaderEffects(role);
-    this.steering = new LoadChanges(timing.steerAhead());
     this.startLead = timing.startLead().toNanos();
     this.clockGap = now.wall() - now.nanos();
     this.announcedAt = now.nanos();
@@ -120,7 +117,6 @@ public final class LeaderStateMachine {
         }
         order = heartbeat.order();
         reason = heartbeat.reason();
-        steering.restore(heartbeat.steering());
         finished.putAll(heartbeat.finished());
         for (int i = losses.size(); i < heartbeat.losses().size(); i++) {
           Loss loss = heartbeat.losses().get(i);
@@ -206,31 +202,6 @@ public final class LeaderStateMachine {
         fail(why, now);
       }
     }
-  }
-
-  /**
-   * Changes the load of the run.
-   *
-   * @throws IllegalArgumentException if too soon, before another, or more than a drone permits
-   * @throws IllegalStateException if the run is not running, or a drone is suspect
-   */
-  public List<Effect> steer(LoadChange change, ClockReading read) {
-    ClockReading now = steady(read);
-    boolean isRunning = state == State.RUNNING && order == Order.RUN;
-    team.requireFactor(change.factor());
-    steering.add(change, elapsed(now), isRunning, team.hasSuspects(timing));
-    effects.decide(heartbeat(), now);
-    return effects.taken();
-  }
-
-  /** Returns the first instant at which the load can change, in nanoseconds from T0. */
-  public long steerableFrom(ClockReading read) {
-    return steering.next(elapsed(steady(read)));
-  }
-
-  /** Returns the changes of the load so far, in order. */
-  public List<LoadChange> steering() {
-    return steering.all();
   }
 
   /** Returns, for each finished workload, from when others follow it, in nanoseconds from T0. */
@@ -556,13 +527,13 @@ public final class LeaderStateMachine {
   }
 
   private Message.LeaderHeartbeat heartbeat() {
-    return new Message.LeaderHeartbeat(
-        order, reason, loadStarted ? t0 : null, losses, steering.all(), finished);
+    return new Message.LeaderHeartbeat(order, reason, loadStarted ? t0 : null, losses, finished);
   }
 
   /**
    * Measures a drone's silence in echoed leader heartbeats, not seconds, so that a transport outage
-   * does not mark drones as lost. Heartbeats in quick succession, as after commands, count as one.
+   * does not mark drones as lost. Heartbeats in quick succession, as after several losses, count as
+   * one.
    */
   private void handleOwnHeartbeat(Header from, ClockReading now) {
     boolean isNew = from.sender().equals(role.process()) && ownHeartbeats.handle(from, now);

@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.protocol;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.orcastrike.core.config.DroneInfo;
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.text.TextClipper;
@@ -135,7 +134,6 @@ public sealed interface Message {
    *
    * @param go the confirmed T0, or null if there is none yet
    * @param losses all losses so far, in order
-   * @param steering all changes of the load, in order
    * @param finished for each workload that has finished on all drones, from when others may follow
    *     it, in nanoseconds from T0
    */
@@ -144,13 +142,11 @@ public sealed interface Message {
       String reason,
       @JsonSetter(nulls = Nulls.SET) @Nullable Long go,
       List<Loss> losses,
-      List<LoadChange> steering,
       Map<String, Long> finished)
       implements Message {
     /** Copies the collections. */
     public LeaderHeartbeat {
       losses = List.copyOf(losses);
-      steering = List.copyOf(steering);
       finished = Map.copyOf(finished);
     }
   }
@@ -167,12 +163,8 @@ public sealed interface Message {
     RELEASE
   }
 
-  /**
-   * Drone to leader: ready, with this plan.
-   *
-   * @param maxFactor the drone's maximum factor for the plan's rate; 0 for no limit
-   */
-  record Join(String name, List<String> planDigest, double maxFactor) implements Message {
+  /** Drone to leader: ready, with this plan. */
+  record Join(String name, List<String> planDigest) implements Message {
     /** Copies the digest. */
     public Join {
       planDigest = List.copyOf(planDigest);

@@ -9,13 +9,11 @@ import java.util.List;
  * <p>Immutable.
  *
  * @param canonical the plan, line by line
- * @param maxFactor the drone's maximum factor for the plan's rate; 0 for no limit
  * @param duration for how long the load is planned; zero if it ends after a number of iterations
  * @param maxDuration when its last iteration is cut off at the latest
  */
-public record PreparedTest(
-    List<String> canonical, double maxFactor, Duration duration, Duration maxDuration) {
-  static final PreparedTest NONE = new PreparedTest(List.of(), 0, Duration.ZERO, Duration.ZERO);
+public record PreparedTest(List<String> canonical, Duration duration, Duration maxDuration) {
+  static final PreparedTest NONE = new PreparedTest(List.of(), Duration.ZERO, Duration.ZERO);
 
   /** Copies the plan. */
   public PreparedTest {

@@ -34,7 +34,6 @@ import java.util.function.UnaryOperator;
  *     as late
  * @param lostAfterHeartbeats the number after which it counts as lost
  * @param keep how long a drone keeps data that nobody acknowledges
- * @param steerAhead how far in advance every drone should know of a load change
  */
 @RecordBuilder
 public record ProtocolTiming(
@@ -55,8 +54,7 @@ public record ProtocolTiming(
     Duration maxOutage,
     int suspectAfterHeartbeats,
     int lostAfterHeartbeats,
-    Duration keep,
-    Duration steerAhead) {
+    Duration keep) {
 
   /** The timing for separate processes. */
   public static final ProtocolTiming SWARM =
@@ -79,7 +77,6 @@ public record ProtocolTiming(
           .suspectAfterHeartbeats(5)
           .lostAfterHeartbeats(15)
           .keep(Duration.ofMinutes(10))
-          .steerAhead(Duration.ofSeconds(5))
           .build();
 
   /** The timing within one process, without unnecessary waits. */
@@ -93,7 +90,6 @@ public record ProtocolTiming(
           .unanswered(SWARM.unacknowledged)
           .lease(SWARM.unacknowledged)
           .keep(Duration.ofSeconds(1))
-          .steerAhead(Duration.ofSeconds(1))
           .build();
 
   /** Returns the timing that a swarm's settings ask for. */
@@ -128,7 +124,6 @@ public record ProtocolTiming(
         .unacknowledged(scale.apply(unacknowledged))
         .maxOutage(scale.apply(maxOutage))
         .keep(scale.apply(keep))
-        .steerAhead(scale.apply(steerAhead))
         .build();
   }
 

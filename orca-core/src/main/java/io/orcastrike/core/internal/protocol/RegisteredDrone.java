@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 final class RegisteredDrone {
   final String process;
   final String name;
-  final double maxFactor;
   @Nullable String refusal;
   long seenAt;
   long lastNumber;
@@ -24,13 +23,12 @@ final class RegisteredDrone {
   RegisteredDrone(TeamMember member, @Nullable String refusal, long seenAt) {
     this.process = member.process();
     this.name = member.name();
-    this.maxFactor = member.maxFactor();
     this.refusal = refusal;
     this.seenAt = seenAt;
   }
 
   TeamMember member() {
-    return new TeamMember(process, name, maxFactor);
+    return new TeamMember(process, name);
   }
 
   /** Tells whether a message is newer than all others that came of this drone, and notes it. */

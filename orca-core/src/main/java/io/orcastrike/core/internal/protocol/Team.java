@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.api.internal.Formats;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -66,26 +65,6 @@ final class Team {
         .flatMap(first -> first.finishedWorkloads.stream())
         .filter(name -> running.stream().allMatch(peer -> peer.finishedWorkloads.contains(name)))
         .toList();
-  }
-
-  /** Tells whether an unfinished member may be lost. */
-  boolean hasSuspects(ProtocolTiming timing) {
-    return peers.stream().anyMatch(peer -> !peer.isDone() && peer.isSuspect(timing));
-  }
-
-  /**
-   * Checks that every drone permits this multiple of the plan's rate.
-   *
-   * @throws IllegalArgumentException naming the first that does not
-   */
-  void requireFactor(double factor) {
-    for (RegisteredDrone peer : peers) {
-      if (!peer.lost && peer.maxFactor > 0 && factor > peer.maxFactor) {
-        throw new IllegalArgumentException(
-            "rate factor must be at most %s (rate limit of drone %s), was %s"
-                .formatted(Formats.number(peer.maxFactor), peer.name, factor));
-      }
-    }
   }
 
   /** Tells whether all members are released or lost. */

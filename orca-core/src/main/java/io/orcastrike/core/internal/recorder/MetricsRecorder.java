@@ -64,7 +64,6 @@ public final class MetricsRecorder {
   private final ErrorReader reader;
   private final ErrorRecorder errors;
   private final WriteRecorder writes;
-  private final LongAdder excess = new LongAdder();
   private final Map<Shortage, LongAdder> shortageCounts = new ConcurrentHashMap<>();
   private final Map<String, Long> stoppedMicros = new ConcurrentHashMap<>();
   private final SeriesRecorder lag = ownCell("lag");
@@ -145,11 +144,6 @@ public final class MetricsRecorder {
   /** Records by how much a thread woke late, in the second in which it was due. */
   public void wakeUpLag(long dueNanos, long lateNanos) {
     wakeUpLag.record(second(dueNanos), lateNanos / 1_000);
-  }
-
-  /** Counts iterations that started early because a load change arrived late. */
-  public void excess(long amount) {
-    excess.add(amount);
   }
 
   /** Records an iteration that failed because of a resource shortage on this drone. */
@@ -240,7 +234,6 @@ public final class MetricsRecorder {
                     .inFlight(inFlight)
                     .users(users)
                     .oldestMicros(oldestMicros)
-                    .excess(excess.sum())
                     .shortages(shortages())
                     .pauses(pauses())
                     .stoppedMicros(stoppedMicros)

@@ -23,7 +23,7 @@ public final class WorkloadRecorder {
     LIMIT,
     /** The drone was late for reasons of its own. */
     GENERATOR,
-    /** The drone learned of its orders too late. */
+    /** The drone learned of the start too late. */
     LATE
   }
 

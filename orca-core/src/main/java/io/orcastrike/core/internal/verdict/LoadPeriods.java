@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
 /**
  * For how long the workloads of a run warmed up and were measured. All times are in seconds.
  *
- * @param plan the plan with steering applied
+ * @param plan the plan with the starts that are known by now
  * @param stopped by workload, the time after which no more iterations could start
  */
 public record LoadPeriods(RunPlan plan, ToDoubleFunction<String> stopped) {

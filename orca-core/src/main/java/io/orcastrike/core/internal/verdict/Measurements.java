@@ -52,7 +52,7 @@ public record Measurements(
    */
   static final long MIN_CASES = 3;
 
-  /** Returns the plan with steering applied. */
+  /** Returns the plan with the starts that are known by now. */
   public RunPlan plan() {
     return periods.plan();
   }

@@ -35,11 +35,6 @@ public record StopReason(Verdict verdict, Fault fault, boolean interrupts) {
     return new StopReason(Verdict.TERMINATED, new Fault.Stopped(reason), false);
   }
 
-  /** Returns the reason of a run that a steering command has ended. */
-  public static StopReason steered(String reason, boolean interrupts) {
-    return new StopReason(Verdict.NOT_COMPLETED, new Fault.Stopped(reason), interrupts);
-  }
-
   /** Returns the reason of a run that a failed threshold has aborted. */
   public static StopReason thresholdFailed(Threshold threshold) {
     return new StopReason(Verdict.FAILED, new Fault.EndedByThreshold(threshold.toString()), true);

@@ -73,7 +73,7 @@ public record FaultWording(int drones) {
 
   private Words sentence(Fault fault) {
     return switch (fault) {
-      case Fault.Stopped it -> say(Kind.STEERING, "%s", it.reason());
+      case Fault.Stopped it -> say(Kind.STOP, "%s", it.reason());
       case Fault.EndedByThreshold it ->
           say(Kind.ENDED_BY_THRESHOLD, "threshold %s ended the run early", it.threshold());
       case Fault.Mistake it ->

@@ -6,7 +6,6 @@ import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
@@ -139,16 +138,6 @@ class LimitRulesTest {
   void reportsAllViolationsTogether() {
     DroneLimits limits = limits(1, 1, Duration.ofSeconds(1), "a");
     assertThat(broken(limits, plan(HUNDRED, users(2).hold(MINUTE)), 1)).hasSize(4);
-  }
-
-  @Test
-  void derivesMaxFactorFromRateLimit() {
-    DroneLimits limits = limits(150, 5, Duration.ZERO);
-    assertThat(LimitRules.maxFactor(limits, shaped(plan(HUNDRED), 1)))
-        .isCloseTo(1.5, within(1e-6))
-        .isGreaterThanOrEqualTo(1.5);
-    assertThat(LimitRules.maxFactor(limits, shaped(plan(users(5).hold(MINUTE)), 1))).isZero();
-    assertThat(LimitRules.maxFactor(DroneLimits.NONE, shaped(plan(HUNDRED), 1))).isZero();
   }
 
   @Test

@@ -95,7 +95,7 @@ class LeaderJournalTest {
             note("leader", started.settings().invitation(Map.of(), SetUpRows.NONE));
         case JournalEntry.LoggedMessage said ->
             note(said.envelope().header().sender(), said.envelope().message());
-        default -> throw new IllegalArgumentException("nobody steers: " + entry);
+        default -> throw new IllegalArgumentException("unexpected entry: " + entry);
       }
     }
 

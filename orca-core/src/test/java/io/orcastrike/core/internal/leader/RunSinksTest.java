@@ -109,10 +109,7 @@ class RunSinksTest {
             .orcaVersion("0")
             .javaVersion("25")
             .build();
-    return RunReportData.builder(info, verdict)
-        .elapsed(Duration.ofSeconds(1))
-        
-        .build();
+    return RunReportData.builder(info, verdict).elapsed(Duration.ofSeconds(1)).build();
   }
 
   private static final RunReport PASSED = report(Verdict.PASSED, List.of());
@@ -284,7 +281,7 @@ class RunSinksTest {
     assertThat(report.warnings()).isEmpty();
 
     RunReport stopped =
-        report(Verdict.INTERRUPTED, List.of(Notice.of(Notice.Kind.STEERING, "by hand")));
+        report(Verdict.INTERRUPTED, List.of(Notice.of(Notice.Kind.STOP, "by hand")));
     NotedRecordSink again = noted(new NotedRecordSink());
     again.required = true;
     again.complete = false;

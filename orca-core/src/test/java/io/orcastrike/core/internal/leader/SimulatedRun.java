@@ -137,7 +137,6 @@ public final class SimulatedRun {
         Duration.ofMillis(millis()),
         plan.duration(),
         Progress.State.RUNNING,
-        1,
         drone -> true,
         List.of());
   }

@@ -35,21 +35,12 @@ class LateLoadTest {
     RunPlan plan = Plans.runPlan(two(TEN, TEN.poisson()).startAfter("first").build());
     Arrivals atOnce = Plans.runPlan(two(TEN, TEN.poisson()).build()).schedule("second").arrivals();
 
-    Arrivals late = plan.with(List.of(), Map.of("first", 12_345L)).schedule("second").arrivals();
+    Arrivals late = plan.with(Map.of("first", 12_345L)).schedule("second").arrivals();
 
     assertThat(late.total()).isEqualTo(atOnce.total());
     for (long number = 0; number < late.total(); number++) {
       assertThat(late.dueNanos(number)).isEqualTo(12_345 + atOnce.dueNanos(number));
     }
-  }
-
-  @Test
-  void steersByTheTimeOfTheRun() {
-    RunPlan plan = Plans.runPlan(two(TEN, TEN).startAfter(ofSeconds(20)).build());
-    List<LoadChange> changes =
-        List.of(new LoadChange(5 * SECOND, 2), new LoadChange(24 * SECOND, 1));
-
-    assertThat(plan.with(changes, Map.of()).schedule("second").planned()).hasValue(4 * 20 + 6 * 10);
   }
 
   @Test
@@ -59,7 +50,7 @@ class LateLoadTest {
                 two(iterations(1), TEN).startAfter("first").startAfter(ofSeconds(1)).build(),
                 new PlanOverrides(0, 1, Optional.of(ofSeconds(7))),
                 getClass().getClassLoader())
-            .with(List.of(), Map.of("first", 2 * SECOND));
+            .with(Map.of("first", 2 * SECOND));
 
     assertThat(plan.duration()).isEqualTo(ofSeconds(7));
     assertThat(plan.schedule("second").planned()).hasValue(40);

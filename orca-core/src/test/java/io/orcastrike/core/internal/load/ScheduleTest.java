@@ -44,9 +44,9 @@ class ScheduleTest {
   void returnsTargetLoadAtGivenTime() {
     LoadProfile ramp = arrivalRate(perSecond(0)).rampTo(perSecond(10), SECOND);
 
-    assertThat(shaped(ramp, 1, Optional.empty()).target(0.5)).isEqualTo(5);
-    assertThat(shaped(users(3).hold(SECOND), 1, Optional.empty()).target(0.5)).isEqualTo(3);
-    assertThat(shaped(iterations(9).users(2), 1, Optional.empty()).target(0.5)).isEqualTo(2);
+    assertThat(shaped(ramp, 1, Optional.empty()).targetAt(0.5)).isEqualTo(5);
+    assertThat(shaped(users(3).hold(SECOND), 1, Optional.empty()).targetAt(0.5)).isEqualTo(3);
+    assertThat(shaped(iterations(9).users(2), 1, Optional.empty()).targetAt(0.5)).isEqualTo(2);
   }
 
   @Test

@@ -5,17 +5,12 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Rate;
 import io.orcastrike.core.internal.engine.ArrivalCursor;
 import io.orcastrike.core.internal.engine.ArrivalDriver;
-import io.orcastrike.core.internal.engine.DroneLoad;
 import io.orcastrike.core.internal.engine.Lease;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 
 /**
  * A load without iterations: which numbers a drone would have started, by the same cursor and lease
@@ -32,7 +27,6 @@ public final class SimulatedLoad {
     void started(long number, boolean inWarmUp);
   }
 
-  private final EvenSpacing plan;
   private final long length;
   private final Clock clock;
   private final Lease lease;
@@ -41,10 +35,7 @@ public final class SimulatedLoad {
   private final long begun;
   private final WorkloadRecorder counts;
   private final ArrivalCursor cursor;
-  private final Map<Long, Long> startedAt = new HashMap<>();
-  private final List<LoadChange> changes = new ArrayList<>();
-  private Arrivals arrivals;
-  private long excess;
+  private final Arrivals arrivals;
   private boolean stopped;
   private long reached;
 
@@ -67,8 +58,7 @@ public final class SimulatedLoad {
     ArrivalRate profile =
         LoadProfile.arrivalRate(Rate.perSecond(rate)).hold(Duration.ofSeconds(seconds));
     Partition partition = new Partition(place, team);
-    this.plan = new EvenSpacing(RateCurve.of(profile, 1));
-    this.arrivals = plan;
+    this.arrivals = Arrivals.of(profile, 1, 0);
     this.clock = clock;
     this.lease = new Lease(clock, leaseUntil);
     this.t0 = t0;
@@ -77,25 +67,6 @@ public final class SimulatedLoad {
     this.begun = clock.nanos();
     this.counts = recorder.workload("load");
     this.cursor = new ArrivalCursor(arrivals, arrivals.total(), partition);
-  }
-
-  /** Changes the load, as {@link DroneLoad#steer} does. */
-  public void steer(LoadChange change) {
-    changes.add(change);
-    arrivals = new SteeredArrivals(plan, 0, changes);
-    excess += cursor.steer(arrivals, arrivals.total(), change.instant(), clock.nanos());
-  }
-
-  /** Returns how many numbers were gone past before they were due. */
-  public long excess() {
-    return excess;
-  }
-
-  /** Returns how many numbers were started before they were due, by all changes known now. */
-  public long startedEarly() {
-    return startedAt.entrySet().stream()
-        .filter(start -> arrivals.dueNanos(start.getKey()) > start.getValue())
-        .count();
   }
 
   /** Starts or drops what is due, as {@link ArrivalDriver} does. */
@@ -107,10 +78,8 @@ public final class SimulatedLoad {
       if (due > now) {
         return;
       }
-      long known = cursor.known();
       boolean late =
-          due < Math.max(begun, known) - ArrivalDriver.MAX_DELAY_NANOS
-              || now - due > ArrivalDriver.MAX_DELAY_NANOS;
+          due < begun - ArrivalDriver.MAX_DELAY_NANOS || now - due > ArrivalDriver.MAX_DELAY_NANOS;
       boolean warm = due < warmUp;
       if (late) {
         settle(warm, due);
@@ -118,7 +87,6 @@ public final class SimulatedLoad {
       } else if (lease.holds(now)) {
         settle(warm, due);
         counts.started(warm, now);
-        startedAt.put(number, now - t0);
         starts.started(number, warm);
       }
       cursor.advance();

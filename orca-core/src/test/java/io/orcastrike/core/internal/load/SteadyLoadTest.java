@@ -57,10 +57,10 @@ class SteadyLoadTest {
     Schedule shoppers = run.schedules().get(0);
     Schedule robots = run.schedules().get(1);
     assertThat(SteadyLoad.highest(PLAN)).isEqualTo(120);
-    assertThat(shoppers.target(2)).isEqualTo(90);
-    assertThat(shoppers.target(4)).isEqualTo(180);
-    assertThat(shoppers.target(23.9)).isEqualTo(180);
-    assertThat(robots.target(10)).isEqualTo(60);
+    assertThat(shoppers.targetAt(2)).isEqualTo(90);
+    assertThat(shoppers.targetAt(4)).isEqualTo(180);
+    assertThat(shoppers.targetAt(23.9)).isEqualTo(180);
+    assertThat(robots.targetAt(10)).isEqualTo(60);
     assertThat(robots.planned()).hasValue(60 * 22);
     assertThat(run.duration()).isEqualTo(ofSeconds(24));
   }
@@ -99,7 +99,7 @@ class SteadyLoadTest {
   void startsAtFullRateWithoutSettleTime() {
     Schedule shoppers =
         shaped(PLAN, new SteadyLoad(120, Duration.ZERO, ofSeconds(3))).schedules().get(0);
-    assertThat(shoppers.target(0)).isEqualTo(90);
+    assertThat(shoppers.targetAt(0)).isEqualTo(90);
     assertThat(shoppers.duration()).isEqualTo(ofSeconds(3));
   }
 
@@ -172,7 +172,7 @@ class SteadyLoadTest {
             .scenario("manage", it -> {})
             .build();
     return shaped(plan, new SteadyLoad(total, ofSeconds(1), ofSeconds(1))).schedules().stream()
-        .map(each -> (int) each.target(1.5))
+        .map(each -> (int) each.targetAt(1.5))
         .toList();
   }
 

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.ThreadMXBean;
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.io.IOException;
@@ -66,17 +65,13 @@ class CodecTest {
     assertThat(seen).containsExactlyInAnyOrder(JournalEntry.class.getPermittedSubclasses());
   }
 
-  /** All drones of the largest team are lost one by one, and the load is changed often. */
+  /** All drones of the largest team are lost one by one. */
   @Test
   void fitsLargestBeatInOneMessage() throws CodecException {
     List<Loss> losses =
         IntStream.range(0, 1_000).mapToObj(i -> new Loss(i, Long.MAX_VALUE - i)).toList();
-    List<LoadChange> steering =
-        IntStream.range(0, 500)
-            .mapToObj(i -> new LoadChange((8_000_000L + i) * 1_000_000_000L, 1 / 3.0))
-            .toList();
     Message.LeaderHeartbeat heartbeat =
-        new Message.LeaderHeartbeat(Order.RUN, "", Long.MAX_VALUE, losses, steering, Map.of());
+        new Message.LeaderHeartbeat(Order.RUN, "", Long.MAX_VALUE, losses, Map.of());
     byte[] bytes = codec.encode(new Envelope(HEADER, heartbeat));
     assertThat(bytes.length).isLessThan(Codec.MAX_BYTES - 1_024);
     assertThat(codec.decode(bytes).message()).isEqualTo(heartbeat);

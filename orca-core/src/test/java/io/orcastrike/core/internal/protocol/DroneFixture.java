@@ -116,7 +116,7 @@ public abstract class DroneFixture {
 
   static Message.Start start(long t0) {
     return new Message.Start(
-        List.of(new TeamMember("other", "name", 0), new TeamMember(DRONE, "name", 0)), t0);
+        List.of(new TeamMember("other", "name"), new TeamMember(DRONE, "name")), t0);
   }
 
   long running() {
@@ -126,12 +126,11 @@ public abstract class DroneFixture {
   }
 
   public List<Effect> go(long t0, Loss... losses) {
-    return hear(
-        new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(losses), List.of(), Map.of()));
+    return hear(new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(losses), Map.of()));
   }
 
   List<Effect> order(Order order, long t0) {
-    return hear(new Message.LeaderHeartbeat(order, "because", t0, List.of(), List.of(), Map.of()));
+    return hear(new Message.LeaderHeartbeat(order, "because", t0, List.of(), Map.of()));
   }
 
   static List<String> aborts(List<Effect> effects) {

@@ -5,11 +5,9 @@ import static io.orcastrike.core.internal.protocol.Times.only;
 import static io.orcastrike.core.internal.protocol.Times.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +20,7 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(invited()).isEmpty();
     List<Effect> effects = drone.prepared(Times.PREPARED, times.now());
     assertThat(sent(effects, Message.Join.class))
-        .containsExactly(new Message.Join("north", PlanDigest.of(PLAN), 0));
+        .containsExactly(new Message.Join("north", PlanDigest.of(PLAN)));
     assertThat(invited()).isEmpty();
   }
 
@@ -39,7 +37,7 @@ class DroneStateMachineTest extends DroneFixture {
     List<Effect> effects =
         hear(
             new Message.Start(
-                List.of(new TeamMember("other", "name", 0), new TeamMember(DRONE, "name", 0)), t0));
+                List.of(new TeamMember("other", "name"), new TeamMember(DRONE, "name")), t0));
     assertThat(sent(effects, Message.Confirm.class)).containsExactly(new Message.Confirm(t0));
     assertThat(only(pass(4), Effect.Begin.class)).isEmpty();
   }
@@ -87,7 +85,7 @@ class DroneStateMachineTest extends DroneFixture {
     drone.receive(new Envelope(header, answer), times.now());
     assertThat(drone.offsetNanos()).isEqualTo(5_000_000_000L);
     long t0 = times.in(8_000);
-    hear(new Message.Start(List.of(new TeamMember(DRONE, "name", 0)), t0));
+    hear(new Message.Start(List.of(new TeamMember(DRONE, "name")), t0));
     Effect.Begin begin = only(go(t0), Effect.Begin.class).getFirst();
     assertThat(begin.t0()).isEqualTo(times.now().nanos() + 3_000_000_000L);
   }
@@ -130,7 +128,7 @@ class DroneStateMachineTest extends DroneFixture {
     joined();
     pass(1);
     assertThat(tick()).isEmpty();
-    assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name", 0)), times.in(-1))))
+    assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name")), times.in(-1))))
         .isEmpty();
     assertThat(sent(tick(), Message.Join.class)).hasSize(1);
     assertThat(only(go(times.in(-1)), Effect.Begin.class)).isEmpty();
@@ -142,7 +140,7 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(
             hear(
                 new Message.Start(
-                    List.of(new TeamMember("drone-process-2", "name", 0)), times.in(3_000))))
+                    List.of(new TeamMember("drone-process-2", "name")), times.in(3_000))))
         .isEmpty();
   }
 
@@ -151,7 +149,7 @@ class DroneStateMachineTest extends DroneFixture {
     joined();
     leader = "another-leader";
     number += 100;
-    assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name", 0)), times.in(3_000))))
+    assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name")), times.in(3_000))))
         .isEmpty();
   }
 
@@ -159,7 +157,7 @@ class DroneStateMachineTest extends DroneFixture {
   void ignoresMessagesOfOtherRuns() {
     joined();
     run = "another run";
-    assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name", 0)), times.in(3_000))))
+    assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name")), times.in(3_000))))
         .isEmpty();
     assertThat(order(Order.ABORT, times.in(3_000))).isEmpty();
   }
@@ -171,14 +169,12 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(
             hear(
                 number,
-                new Message.LeaderHeartbeat(
-                    Order.ABORT, "a double", t0, List.of(), List.of(), Map.of())))
+                new Message.LeaderHeartbeat(Order.ABORT, "a double", t0, List.of(), Map.of())))
         .isEmpty();
     assertThat(
             hear(
                 number - 1,
-                new Message.LeaderHeartbeat(
-                    Order.ABORT, "from before", t0, List.of(), List.of(), Map.of())))
+                new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, List.of(), Map.of())))
         .isEmpty();
     assertThat(only(order(Order.ABORT, t0), Effect.Abort.class)).hasSize(1);
   }
@@ -349,45 +345,11 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void appliesEachLoadChangeOnce() {
-    long t0 = running();
-    LoadChange first = new LoadChange(10_000_000_000L, 2);
-    LoadChange second = new LoadChange(20_000_000_000L, 3);
-
-    assertThat(steer(t0, first)).containsExactly(new Effect.ChangeLoad(first));
-    assertThat(steer(t0, first)).isEmpty();
-    assertThat(steer(t0, first, second)).containsExactly(new Effect.ChangeLoad(second));
-  }
-
-  @Test
-  void abortsIfALoadChangeExceedsItsRateLimit() {
-    invited();
-    drone.prepared(
-        new PreparedTest(PLAN, 2, Duration.ofMinutes(10), Duration.ofMinutes(11)), times.now());
-    answered(1);
-    long t0 = times.in(3_000);
-    hear(start(t0));
-    go(t0);
-    LoadChange allowed = new LoadChange(10_000_000_000L, 2);
-
-    assertThat(aborts(steer(t0, allowed))).isEmpty();
-    assertThat(aborts(steer(t0, allowed, new LoadChange(20_000_000_000L, 2.5))))
-        .singleElement()
-        .asString()
-        .endsWith("its rate limit allows 2 times");
-  }
-
-  private List<Effect> steer(long t0, LoadChange... changes) {
-    return hear(
-        new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(), List.of(changes), Map.of()));
-  }
-
-  @Test
   void followsAFinishedWorkloadOnceTheLeaderAnnouncesIt() {
     long t0 = running();
     tick();
     Message announcement =
-        new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(), List.of(), Map.of("seed", 7L));
+        new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(), Map.of("seed", 7L));
 
     drone.finished(List.of("seed"), times.now());
 

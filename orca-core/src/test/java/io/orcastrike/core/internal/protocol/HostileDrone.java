@@ -100,7 +100,7 @@ final class HostileDrone {
     }
     if (second < 0) {
       return t0 == 0
-          ? new Message.Join("hostile", PlanDigest.of(Times.PLAN), any(0))
+          ? new Message.Join("hostile", PlanDigest.of(Times.PLAN))
           : new Message.Confirm(any(t0));
     }
     return random.nextInt(3) == 0 ? heartbeat(second) : batch(second);
@@ -174,7 +174,6 @@ final class HostileDrone {
                         name("shoppers"),
                         new UserErrors(any(9), some(() -> new UserErrors.Count(any(1), any(9))))))
                 .oldestMicros(any(1))
-                .excess(any(0))
                 .shortages(Map.of(Shortage.NAME, any(0)))
                 .namesOverflowed(lies())
                 .build())

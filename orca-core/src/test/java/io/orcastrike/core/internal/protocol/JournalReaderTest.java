@@ -13,7 +13,6 @@ import io.orcastrike.result.internal.DroneIntervalData;
 import io.orcastrike.result.internal.DroneIntervalDataBuilder;
 import io.orcastrike.result.internal.DroneStatsData;
 import io.orcastrike.result.internal.StatsData;
-import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.SwarmIntervalData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a leader records can be read back, and while it is written. */
 class JournalReaderTest {
-  private static final TeamMember MEMBER = new TeamMember("p-1", "north \u20ac", 0);
+  private static final TeamMember MEMBER = new TeamMember("p-1", "north \u20ac");
 
   private final Codec codec = new Codec();
   private final MetricsSnapshot snapshot = Slices.full();
@@ -174,7 +173,9 @@ class JournalReaderTest {
 
   @Test
   void rejectsEntryThatIsNotInterval() throws IOException {
-    write(codec.encode(new JournalEntry.Steered(new SteeringEventData(1, "", "", true, ""))));
+    write(
+        codec.encode(
+            new JournalEntry.LoggedMessage(new Envelope(Messages.HEADER, new Message.Confirm(1)))));
     assertThatThrownBy(this::read)
         .isInstanceOf(IOException.class)
         .hasMessageContaining("interval file is corrupt")

@@ -65,7 +65,7 @@ public abstract class LeaderFixture {
   }
 
   List<Effect> join(String process) {
-    return hear(process, new Message.Join("name of " + process, PlanDigest.of(PLAN), 0));
+    return hear(process, new Message.Join("name of " + process, PlanDigest.of(PLAN)));
   }
 
   /** Lets idle drones answer a roll call. */

@@ -4,7 +4,6 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -14,7 +13,6 @@ import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.TargetMetric;
-import io.orcastrike.result.internal.SteeringEventData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +57,6 @@ final class Messages {
                 .build(),
             Map.of(HOSTILE, 100_000)),
         new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
-        new JournalEntry.Steered(new SteeringEventData(7, "rate 1.5", HOSTILE, false, HOSTILE)),
         new JournalEntry.Probed(
             new ProbeBatch(
                 List.of(
@@ -69,7 +66,7 @@ final class Messages {
                         true)),
                 List.of(new ProbeBatch.Sample(0, 7, 8, 1.5, 0.5, 3)),
                 List.of(new ProbeBatch.Increase(HOSTILE, HOSTILE, -0.5, 0.5, 9)))),
-        new JournalEntry.DroneMetrics(new TeamMember("a", HOSTILE, 0), 1, 9, full, true),
+        new JournalEntry.DroneMetrics(new TeamMember("a", HOSTILE), 1, 9, full, true),
         new JournalEntry.SwarmMetrics(Slices.interval(full), 3, 1));
   }
 
@@ -108,17 +105,11 @@ final class Messages {
         new Message.Acknowledgement(Membership.REFUSED, HOSTILE, 1, 2, 3),
         new Message.Acknowledgement(Membership.WELCOME, "", 1, -2, 1),
         new Message.Start(
-            List.of(new TeamMember("a", "name", 0), new TeamMember("b", "name", 0)),
-            Long.MAX_VALUE),
+            List.of(new TeamMember("a", "name"), new TeamMember("b", "name")), Long.MAX_VALUE),
         new Message.LeaderHeartbeat(
-            Order.ABORT,
-            HOSTILE,
-            5L,
-            List.of(new Loss(1, 2), new Loss(999, 2)),
-            List.of(new LoadChange(2_000_000_000L, 0.5)),
-            Map.of()),
-        new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), List.of(), Map.of()),
-        new Message.Join(HOSTILE, List.of("0123", "4567"), 0),
+            Order.ABORT, HOSTILE, 5L, List.of(new Loss(1, 2), new Loss(999, 2)), Map.of()),
+        new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), Map.of()),
+        new Message.Join(HOSTILE, List.of("0123", "4567")),
         new Message.RollCall("1.2"),
         new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
         new Message.Preparing(true),

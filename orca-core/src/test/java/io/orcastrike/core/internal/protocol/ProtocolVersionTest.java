@@ -28,7 +28,8 @@ class ProtocolVersionTest {
           entry(13, "752e9a372f1a3d24"),
           entry(14, "c523d21ff9bf4f46"),
           entry(15, "8fe3cc73351fc86b"),
-          entry(16, "1e048fcfe1d3fdf4"));
+          entry(16, "1e048fcfe1d3fdf4"),
+          entry(17, "e0f170cdb4a10b5e"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -73,7 +73,6 @@ class RunResultsTest {
                 ofSeconds(71),
                 Duration.ofHours(1),
                 Progress.State.RUNNING,
-                1,
                 drone -> drone == 0,
                 List.of());
 
@@ -109,7 +108,6 @@ class RunResultsTest {
                 ofSeconds(1),
                 Duration.ofHours(1),
                 Progress.State.RUNNING,
-                1,
                 drone -> drone == 0,
                 List.of());
 

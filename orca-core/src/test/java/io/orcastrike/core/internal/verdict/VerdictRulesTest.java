@@ -340,7 +340,7 @@ class VerdictRulesTest {
     assertThat(judgement().reasons())
         .extracting(Notice::kind, Notice::subject, Notice::toString)
         .containsExactly(
-            tuple(Kind.STEERING, "", "why it ended"),
+            tuple(Kind.STOP, "", "why it ended"),
             tuple(Kind.RUN, "", "data from a drone is missing"),
             tuple(Kind.THRESHOLD, "p95 < 5 ms", "threshold failed: p95 (limit 5 ms); because"));
   }

@@ -1,8 +1,6 @@
 package io.orcastrike.samples.embedded;
 
 import io.orcastrike.core.Run;
-import io.orcastrike.core.config.SteeringCommand;
-import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Progress;
@@ -28,7 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/** Starts runs, shows their status, and steers them, over HTTP. */
+/** Starts runs, shows their status, and stops them, over HTTP. */
 @RestController
 @RequestMapping("/runs")
 final class RunsController {
@@ -40,16 +38,6 @@ final class RunsController {
   RunsController(OrcaRuns runs, @Value("${orca.folder}") String folder) {
     this.runs = runs;
     this.folder = Path.of(folder);
-  }
-
-  /** A steering command, such as {@code rate 1.5} or {@code stop}. */
-  record Command(String command) {
-    Command {
-      if (command == null) {
-        throw new IllegalArgumentException(
-            "missing command, for example {\"command\": \"rate 1.5\"}");
-      }
-    }
   }
 
   @PostMapping
@@ -104,13 +92,11 @@ final class RunsController {
     return ResponseEntity.accepted().body(RunView.of(run));
   }
 
-  /** Waits for the leader's answer, some seconds at most. */
-  @PostMapping("/{id}/steer")
-  ResponseEntity<SteeringResponse> steer(@PathVariable String id, @RequestBody Command asked)
-      throws InterruptedException {
-    SteeringResponse answer = run(id).steer(SteeringCommand.parse(asked.command()), BY);
-    return ResponseEntity.status(answer.accepted() ? HttpStatus.OK : HttpStatus.CONFLICT)
-        .body(answer);
+  @PostMapping("/{id}/abort")
+  ResponseEntity<RunView> abort(@PathVariable String id) {
+    Run run = run(id);
+    run.abort("aborted by " + BY);
+    return ResponseEntity.accepted().body(RunView.of(run));
   }
 
   /** Returns the HTML report, even of a run from before the application was restarted. */

@@ -37,9 +37,20 @@ class EmbeddedLeaderTest {
   }
 
   @Test
-  void startsWatchesSteersAndStopsInProcessRun() throws Exception {
+  void startsWatchesAndStopsInProcessRun() throws Exception {
     try (Application application = start()) {
       drive(application);
+    }
+  }
+
+  @Test
+  void abortsARun() throws Exception {
+    try (Application application = start()) {
+      String id = application.begin(LONG_RUN);
+      assertThat(application.post("/runs/" + id + "/abort", "").statusCode()).isEqualTo(202);
+      JsonNode ended = application.await(id, run -> run.hasNonNull("report")).get("report");
+      assertThat(ended.get("verdict").asText()).isEqualTo("NOT_COMPLETED");
+      assertThat(ended.at("/reasons/0/text").asText()).isEqualTo("aborted by http");
     }
   }
 
@@ -73,22 +84,12 @@ class EmbeddedLeaderTest {
     assertThat(running.get("drones")).hasSize(2);
     assertThat(running.get("measured").findValuesAsText("name")).contains("say");
 
-    HttpResponse<String> steered =
-        application.post("/runs/" + id + "/steer", "{\"command\": \"rate 2\"}");
-    assertThat(steered.statusCode()).as(steered.body()).isEqualTo(200);
-    application.await(id, run -> run.at("/progress/rateFactor").asDouble() == 2);
-    HttpResponse<String> unknown =
-        application.post("/runs/" + id + "/steer", "{\"command\": \"pause\"}");
-    assertThat(unknown.statusCode()).isEqualTo(400);
-    assertThat(unknown.body()).contains("expected rate FACTOR, stop or abort");
     assertThat(application.get("/runs/" + id + "/report").statusCode()).isEqualTo(404);
 
     assertThat(application.post("/runs/" + id + "/stop", "").statusCode()).isEqualTo(202);
     JsonNode ended = application.await(id, run -> run.hasNonNull("report")).get("report");
     assertThat(ended.get("verdict").asText()).isEqualTo("INTERRUPTED");
     assertThat(ended.at("/reasons/0/text").asText()).isEqualTo("stopped by http");
-    assertThat(application.post("/runs/" + id + "/steer", "{\"command\": \"rate 3\"}").statusCode())
-        .isEqualTo(409);
     HttpResponse<String> report = application.get("/runs/" + id + "/report");
     assertThat(report.headers().firstValue("Content-Type").orElseThrow()).contains("text/html");
     assertThat(report.body()).contains(id, "echo");

@@ -11,7 +11,6 @@ import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.SteeringEventData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -210,10 +209,8 @@ class BaselineTest {
     assertThat(check(run(2).verdict(Verdict.INVALID))).isEqualTo(98);
     assertThat(check(run(3).verdict(Verdict.NOT_COMPLETED))).isEqualTo(5);
     assertThat(check(run(4).slower(1.3).verdict(Verdict.FAILED))).isEqualTo(99);
-    assertThat(check(run(5).steered(new SteeringEventData(3, "rate 1.5", "terminal", true, ""))))
-        .isEqualTo(98);
     assertThat(kept()).hasSize(1);
-    assertThat(console.out()).contains("only passed, unsteered runs can be a baseline");
+    assertThat(console.out()).contains("only passed runs can be a baseline");
   }
 
   @Test

@@ -88,7 +88,7 @@ final class SoakRun implements SimulatedSwarm.World, Probe {
         .sink(ResultFiles.in(folder))
         .sink(new ProgressLog(line -> {}))
         .sink(MicrometerSink.to(new SimpleMeterRegistry()))
-        .sink(LivePage.open(0, null))
+        .sink(LivePage.open(0))
         .sink(new CountingSink(folder))
         .start()
         .await();

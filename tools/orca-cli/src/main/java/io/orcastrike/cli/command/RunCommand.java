@@ -50,8 +50,7 @@ import picocli.CommandLine.Spec;
       "the --config file. Secrets come from ORCA_SECRET_<NAME>, _FILE or ORCA_SECRETS_FOLDER.",
       "",
       "Exit codes: 0 passed, 99 a threshold failed, 98 invalid or inconclusive, 5 not",
-      "completed, 4 the test could not be prepared, 2 usage error, 130 and 143 stopped by a"
-          + " signal.",
+      "completed, 4 the test could not be prepared, 2 usage error, 130 and 143 stopped early.",
       "A passed run exits with 99 if it is worse than its baseline, or 98 if it cannot be compared."
     })
 public final class RunCommand implements Callable<Integer> {

@@ -19,6 +19,7 @@ import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.html.LivePage;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Path;
@@ -106,20 +107,20 @@ final class Runner {
     } else if (!output.quiet) {
       builder.sink(new ProgressLog(console.screen()::line));
     }
-    Optional<LivePageLauncher> view = LivePageLauncher.open(console, output);
-    view.ifPresent(seen -> builder.sink(seen.page()));
+    Optional<LivePage> view = LivePageLauncher.open(console, output);
+    view.ifPresent(builder::sink);
     // Prometheus classes are loaded only if requested.
     try (PrometheusEndpoint metrics =
             output.prometheus == null ? null : PrometheusEndpoint.open(console, output.prometheus);
-        LivePageLauncher opened = view.orElse(null);
+        LivePage opened = view.orElse(null);
         ExitGuard guard = ExitGuard.begin(console.screen())) {
       if (metrics != null) {
         builder.sink(metrics.sink());
       }
       Run run = start(builder, test);
       guard.guard(run);
-      view.ifPresent(seen -> seen.steers(run));
-      live.ifPresent(terminal -> terminal.steers(run));
+      view.ifPresent(page -> page.attach(run));
+      live.ifPresent(terminal -> terminal.attach(run));
       try (SignalHandler signals = SignalHandler.end(run, console.screen())) {
         RunReport report = run.await();
         files.amend(report);

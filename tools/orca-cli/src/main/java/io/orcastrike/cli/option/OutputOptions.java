@@ -25,7 +25,7 @@ public final class OutputOptions {
       description = "Print the verdict and the files only.")
   public boolean quiet;
 
-  @Option(names = "--live", description = "Watch and steer the run in a browser on this machine.")
+  @Option(names = "--live", description = "Watch the run in a browser on this machine.")
   public boolean live;
 
   @Option(

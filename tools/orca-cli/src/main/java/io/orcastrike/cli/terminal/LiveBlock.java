@@ -119,7 +119,7 @@ public final class LiveBlock {
           .toString();
     }
     if (!progress.hasCurrentData()) {
-      return line.add("no current data" + steered(), TextStyle.DOUBTFUL).toString();
+      return line.add("no current data", TextStyle.DOUBTFUL).toString();
     }
     if (progress.state() == Progress.State.FINISHING) {
       return line.add("load ended")
@@ -132,17 +132,10 @@ public final class LiveBlock {
       line.add("   %s iterations/s".formatted(Formats.number(now.started())));
       line.add(" (%s planned)".formatted(Formats.number(now.target())));
     }
-    line.add(steered(), TextStyle.DOUBTFUL);
     line.add("   %s requests/s".formatted(Formats.number(now.requestRate()))).add("  ");
     int seconds = Math.clamp(line.left(), 0, MAX_SECONDS);
     return line.add(Bar.sparkline(now.requestRates(seconds), capabilities), TextStyle.BAR)
         .toString();
-  }
-
-  /** Describes the current load change, if any. */
-  private String steered() {
-    double factor = progress.rateFactor();
-    return factor == 1 ? "" : capabilities.text("   rate ×", "   rate x") + Formats.exact(factor);
   }
 
   private String latency() {

@@ -36,7 +36,7 @@ public final class LiveTerminal implements ResultSink {
   private @Nullable RunInfo info;
   private @Nullable Progress latest;
   private @Nullable Thread drawing;
-  private @Nullable SteeringKeys keys;
+  private @Nullable StopKeys keys;
   private boolean dirty;
   private boolean ending;
   private long linesLost;
@@ -53,12 +53,12 @@ public final class LiveTerminal implements ResultSink {
     return terminal;
   }
 
-  /** Enables steering by keyboard, if one is available. */
-  public void steers(Run run) {
+  /** Lets keys stop or abort a run, if there is a keyboard. */
+  public void attach(Run run) {
     if (Terminals.hasKeys()) {
       lock.lock();
       try {
-        keys = new SteeringKeys(run, screen);
+        keys = new StopKeys(run, screen);
         dirty = true;
         changed.signalAll();
       } finally {
@@ -162,16 +162,15 @@ public final class LiveTerminal implements ResultSink {
 
   private List<String> lines(RunInfo run, Progress progress, int width, boolean listening) {
     List<String> lines = new ArrayList<>(LiveBlock.lines(run, progress, capabilities, width));
-    boolean canSteer = listening && progress.state() != Progress.State.VERIFYING;
-    if (canSteer && lines.size() < TerminalDisplay.MAX_LINES) {
-      lines.add(
-          new TerminalLine(capabilities, width).add(SteeringKeys.HINT, TextStyle.DIM).toString());
+    boolean showsKeys = listening && progress.state() != Progress.State.VERIFYING;
+    if (showsKeys && lines.size() < TerminalDisplay.MAX_LINES) {
+      lines.add(new TerminalLine(capabilities, width).add(StopKeys.HINT, TextStyle.DIM).toString());
     }
     return lines;
   }
 
   /** Handles keys until the block is removed. */
-  private void listen(TerminalDisplay canvas, SteeringKeys pressed) {
+  private void listen(TerminalDisplay canvas, StopKeys pressed) {
     screen.onExit(canvas::restoreKeys);
     canvas.takeKeys();
     Thread.ofPlatform()
@@ -179,12 +178,8 @@ public final class LiveTerminal implements ResultSink {
         .name("orca-keys")
         .start(
             () -> {
-              try {
-                while (!isEnding()) {
-                  pressed.press(canvas.key(BETWEEN_DRAWINGS_MILLIS), rateFactor());
-                }
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+              while (!isEnding()) {
+                pressed.press(canvas.key(BETWEEN_DRAWINGS_MILLIS));
               }
             });
   }
@@ -193,15 +188,6 @@ public final class LiveTerminal implements ResultSink {
     lock.lock();
     try {
       return ending;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private double rateFactor() {
-    lock.lock();
-    try {
-      return latest == null ? 1 : latest.rateFactor();
     } finally {
       lock.unlock();
     }
@@ -240,6 +226,6 @@ public final class LiveTerminal implements ResultSink {
       List<String> above,
       @Nullable RunInfo info,
       @Nullable Progress progress,
-      @Nullable SteeringKeys keys,
+      @Nullable StopKeys keys,
       boolean more) {}
 }

@@ -3,14 +3,10 @@ package io.orcastrike.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Sources;
-import io.orcastrike.cli.SteeredRun;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.cli.option.OutputOptions;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -26,37 +22,6 @@ class LivePageLauncherTest {
       Pattern.compile("live page: (http://127\\.0\\.0\\.1:[0-9]+/)#([\\w-]+)");
 
   private final TestConsole console = new TestConsole().toleratingLag();
-  private final SteeredRun run = new SteeredRun();
-
-  @Test
-  void forwardsCommandsToRun() throws Exception {
-    OutputOptions output = new OutputOptions();
-    output.live = true;
-    try (LivePageLauncher view = LivePageLauncher.open(console.console(), output).orElseThrow()) {
-      assertThat(post("stop").body()).isEqualTo("the run has not started yet");
-      view.steers(run);
-      HttpResponse<String> answer = post("rate 1.5");
-      assertThat(answer.statusCode()).isEqualTo(200);
-      assertThat(answer.body()).isEqualTo("doing so at 00:47");
-      assertThat(post("rate 3").statusCode()).isEqualTo(409);
-      assertThat(post("pause").body())
-          .isEqualTo("unknown command \"pause\"; expected rate FACTOR, stop or abort");
-    }
-    assertThat(run.asked()).containsExactly("rate 1.5 by live page", "rate 3.0 by live page");
-  }
-
-  private HttpResponse<String> post(String command) throws Exception {
-    Matcher address = ADDRESS.matcher(console.err());
-    assertThat(address.find()).as(console.err()).isTrue();
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      return client.send(
-          HttpRequest.newBuilder(URI.create(address.group(1) + "steer"))
-              .header("X-Orca-Token", address.group(2))
-              .POST(HttpRequest.BodyPublishers.ofString(command))
-              .build(),
-          HttpResponse.BodyHandlers.ofString());
-    }
-  }
 
   @Test
   void isDisabledByDefault() throws Exception {

@@ -10,7 +10,6 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.WorkloadResult;
 import java.time.Duration;
@@ -55,11 +54,6 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
           .lateStart()
           .map(Durations::seconds)
           .ifPresent(at -> marks.add(new Mark(Math.round(at), ChartColor.GREY, text, text)));
-    }
-    for (SteeringEvent steering : report.steering()) {
-      String came = "%s, by %s: %s".formatted(steering.command(), steering.by(), steering.text());
-      String label = steering.accepted() ? came : "refused: " + came;
-      marks.add(new Mark(steering.at().toSeconds(), ChartColor.PURPLE, label, ""));
     }
     Stream.of(
             periods(report, "lost", ChartColor.RED, LedgerResult::lost),

@@ -8,7 +8,6 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
@@ -222,9 +221,6 @@ public record Answer(RunReport report) {
     load.addAll(selection());
     if (report.info().pauseScale() != 1) {
       load.add("with all pauses multiplied by " + Formats.exact(report.info().pauseScale()));
-    }
-    if (report.steering().stream().anyMatch(SteeringEvent::accepted)) {
-      load.add("but it was changed by hand during the run");
     }
     if (endedEarly()) {
       boolean aborted = !report.faults(Fault.EndedByThreshold.class).isEmpty();

@@ -97,9 +97,9 @@ function endWith(page, message) {
 
 function startLive() {
   let page = null;
-  const steering = startSteering(TOKEN);
+  const buttons = startStopButtons(TOKEN);
   listen((message) => {
-    steering.know(message);
+    buttons.know(message);
     showStatus(message.kind === 'ended' ? 'The run has ended. This is the final report.' : 'live', true);
     if (message.kind === 'ended' && page) {
       endWith(page, message);

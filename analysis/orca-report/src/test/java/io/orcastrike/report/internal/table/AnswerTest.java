@@ -18,7 +18,6 @@ import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -33,7 +32,6 @@ import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
-import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
@@ -269,16 +267,6 @@ class AnswerTest {
   }
 
   @Test
-  void saysThatTheLoadWasSteeredUnlessTheCommandWasRefused() {
-    SteeringEvent accepted = new SteeringEventData(3, "rate 1.5", "ann", true, "");
-    SteeringEvent refused = new SteeringEventData(3, "rate 1.5", "ann", false, "");
-
-    assertThat(part(passed().steering(List.of(accepted)), "Load"))
-        .containsExactly(LOAD, "but it was changed by hand during the run");
-    assertThat(part(passed().steering(List.of(refused)), "Load")).containsExactly(LOAD);
-  }
-
-  @Test
   void namesNoLoadIfNoneWasGenerated() {
     assertThat(parts(SampleReports.neverBegan()))
         .map(Answer.Part::label)
@@ -386,7 +374,6 @@ class AnswerTest {
                 .planned(Duration.ofMinutes(11))
                 .build())
         .thresholds(List.of(threshold("p95 < 500 ms", State.PASSED)))
-        .steering(List.of())
         .faults(List.of());
   }
 

@@ -15,7 +15,6 @@ final class Accounts {
   private static final String BALANCED = "planned = started + dropped + not reached + undelivered";
 
   private final Truth truth;
-  private final boolean steered;
   private final boolean losing;
   private final SimulatedBalance balance;
   private final List<CountAggregator> told;
@@ -27,18 +26,14 @@ final class Accounts {
       Map<Integer, CountAggregator> merged,
       Map<Integer, Message.FinalReport> lasts) {
     this.truth = truth;
-    this.steered = !machine.steering().isEmpty();
     this.losing = !machine.losses().isEmpty();
     this.told =
         IntStream.range(0, truth.team().size())
             .mapToObj(place -> merged.getOrDefault(place, new CountAggregator()))
             .toList();
-    this.balance =
-        SimulatedBalance.of(
-            spec.rate(), spec.seconds(), told, lasts, machine.losses(), machine.steering());
+    this.balance = SimulatedBalance.of(spec.rate(), spec.seconds(), told, lasts, machine.losses());
   }
 
-  /** Who learns too late of a change of the load may begin more than is planned. */
   void check(Mistake mistake, boolean complete) {
     long sum = 0;
     for (int place = 0; place < told.size(); place++) {
@@ -46,14 +41,14 @@ final class Accounts {
       String process = truth.process(place);
       long begun = truth.part(process).started();
       truth.check(
-          steered || begun <= totals.started() + totals.undelivered(),
+          begun <= totals.started() + totals.undelivered(),
           BALANCED,
           "%s began %d, of which there are %s",
           process,
           begun,
           totals);
       truth.check(
-          steered || losing || !complete || totals.undelivered() == 0,
+          losing || !complete || totals.undelivered() == 0,
           BALANCED,
           "%s was not lost and did not deliver all: %s",
           process,
@@ -65,7 +60,7 @@ final class Accounts {
       }
     }
     truth.check(
-        sum == balance.planned() || (steered && sum > balance.planned()),
+        sum == balance.planned(),
         BALANCED,
         "%d of %d: %s",
         sum,

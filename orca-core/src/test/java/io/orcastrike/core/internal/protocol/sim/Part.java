@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol.sim;
 
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -33,7 +32,6 @@ final class Part {
   private long confirmed;
   private long startedInWarmUp;
   private long startedJudged;
-  private int steered;
 
   Part(Truth truth, String process) {
     this.truth = truth;
@@ -70,19 +68,6 @@ final class Part {
     if (hasBegun() && barred.isEmpty()) {
       barred = why;
     }
-  }
-
-  /** It was told to change its load: in order, once each, and only what the leader has said. */
-  void steered(LoadChange change) {
-    truth.check(
-        steered < truth.steering().size() && truth.steering().get(steered).equals(change),
-        "changes of the load come in order, once each",
-        "%s took %s as number %d of %s",
-        process,
-        change,
-        steered,
-        truth.steering());
-    steered++;
   }
 
   void began(String identity) {

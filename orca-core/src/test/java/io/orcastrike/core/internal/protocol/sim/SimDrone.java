@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol.sim;
 
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.SimulatedLoad;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.DroneStateMachine;
@@ -154,8 +153,7 @@ final class SimDrone extends Participant {
           yield List.of(doubled);
         }
         Message go =
-            new Message.LeaderHeartbeat(
-                Message.Order.RUN, "", start.t0(), List.of(), List.of(), Map.of());
+            new Message.LeaderHeartbeat(Message.Order.RUN, "", start.t0(), List.of(), Map.of());
         Envelope odd = numbered(heard, 2 * header.number() + 1, header.sentAt());
         yield List.of(doubled, new Envelope(odd.header(), go));
       }
@@ -183,7 +181,7 @@ final class SimDrone extends Participant {
       perform(
           refuses
               ? machine.refused("policy", random.nextBoolean(), clock.now())
-              : machine.prepared(new PreparedTest(World.PLAN, 0, length, length), clock.now()));
+              : machine.prepared(new PreparedTest(World.PLAN, length, length), clock.now()));
     }
     if (load != null) {
       tickLoad();
@@ -208,7 +206,6 @@ final class SimDrone extends Participant {
     int second = (int) Math.max(0, (clock.nanos() - t0) / SECOND);
     if (overAt != 0 && world.now() >= overAt) {
       MetricsSnapshot snapshot = snapshot(Math.max(cut + 1, second));
-      checkExcess();
       Message.FinalReport last = last();
       load = null;
       perform(machine.ended(snapshot, last, clock.now()));
@@ -273,7 +270,6 @@ final class SimDrone extends Participant {
           alive = false;
           world.at(world.now() + 2 * SECOND, () -> world.join(name, clock));
         }
-        case Effect.ChangeLoad steer -> steer(steer.change());
         case Effect.Follow unused -> throw new AssertionError("no simulated workload waits");
         case Effect.SaveUnsent keep -> world.counts.kept++;
         case Effect.OfLeader unused -> {}
@@ -345,29 +341,6 @@ final class SimDrone extends Participant {
             begin.t0(),
             begin.leaseUntil(),
             recorder);
-  }
-
-  private void steer(LoadChange change) {
-    world.truth(run).part(process).steered(change);
-    if (load != null) {
-      load.steer(change);
-      checkExcess();
-    }
-  }
-
-  /** Who learns late has begun too much, says so, and begins no more of it. */
-  private void checkExcess() {
-    long reported = world.mistake == Mistake.HIDES_EXCESS ? 0 : load.excess();
-    world.counts.excess += load.excess() > 0 ? 1 : 0;
-    world
-        .truth(run)
-        .check(
-            load.startedEarly() <= reported,
-            "starts ≤ plan + reported excess",
-            "%s began %d early and reports %d",
-            process,
-            load.startedEarly(),
-            reported);
   }
 
   private void stop(String why) {

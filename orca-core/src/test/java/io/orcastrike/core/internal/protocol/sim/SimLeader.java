@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol.sim;
 
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.protocol.Effect;
@@ -29,7 +28,6 @@ final class SimLeader extends Participant {
 
   final Spec spec;
   private final SplittableRandom random;
-  private final SplittableRandom steers;
   private final Truth truth;
   private final String heartbeats;
   private final String toLeader;
@@ -58,7 +56,6 @@ final class SimLeader extends Participant {
     super(world, clock);
     this.spec = spec;
     this.random = random;
-    this.steers = new SplittableRandom(clock.wallNanos());
     this.truth = world.truth(spec.run());
     this.heartbeats = world.channels.heartbeat(spec.run());
     this.toLeader = world.channels.leader(spec.run());
@@ -185,21 +182,6 @@ final class SimLeader extends Participant {
       effects.addAll(machine.order(Order.ABORT, "the run did not end in time", clock.now()));
     }
     perform(effects);
-    SimSteering.sometimes(this, steers);
-  }
-
-  /** Changes the load, where the machine lets it. */
-  void steer(double factor, int secondsLater) {
-    if (!isRunning()) {
-      return;
-    }
-    long instant = machine.steerableFrom(clock.now()) + secondsLater * SECOND;
-    try {
-      perform(machine.steer(new LoadChange(instant, factor), clock.now()));
-      world.counts.steered++;
-    } catch (IllegalArgumentException | IllegalStateException e) {
-      world.counts.notSteered++;
-    }
   }
 
   void order(Order order) {

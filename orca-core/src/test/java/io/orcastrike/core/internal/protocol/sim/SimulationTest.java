@@ -29,9 +29,6 @@ class SimulationTest {
     assertThat(counts.lapsed).isGreaterThan(SEEDS / 10);
     assertThat(counts.kept).isGreaterThan(SEEDS / 25);
     assertThat(counts.ordered).isGreaterThan(SEEDS / 25);
-    assertThat(counts.steered).isGreaterThan(SEEDS / 10);
-    assertThat(counts.notSteered).isGreaterThan(SEEDS / 100);
-    assertThat(counts.excess).isGreaterThan(SEEDS / 100);
     assertThat(counts.joinedSlices).isGreaterThan(SEEDS / 50);
     assertThat(counts.unfit).isGreaterThan(SEEDS / 50);
     assertThat(counts.paused).isGreaterThan(SEEDS / 10);

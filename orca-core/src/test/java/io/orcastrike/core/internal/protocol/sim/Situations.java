@@ -17,8 +17,7 @@ final class Situations {
     NONE,
     STALLS_OVER_WARM_UP,
     OLD_STARTS,
-    EQUAL_NAMES,
-    UNHEARD_STEERING
+    EQUAL_NAMES
   }
 
   private final World world;
@@ -32,7 +31,6 @@ final class Situations {
           case 1, 9 -> Kind.STALLS_OVER_WARM_UP;
           case 5, 13 -> Kind.OLD_STARTS;
           case 6 -> Kind.EQUAL_NAMES;
-          case 14 -> Kind.UNHEARD_STEERING;
           default -> Kind.NONE;
         };
     this.random = new SplittableRandom(seed);
@@ -59,24 +57,7 @@ final class Situations {
     if (kind == Kind.STALLS_OVER_WARM_UP) {
       long end = world.now() + (2 + leader.spec.warmUp()) * SECOND;
       at(end + random.nextLong(SECOND), () -> anyone().ifPresent(this::stall));
-    } else if (kind == Kind.UNHEARD_STEERING) {
-      steerUnheard(leader, world.now() + (5 + random.nextLong(20)) * SECOND);
     }
-  }
-
-  /** A drone is cut off just before the load is lowered: it goes on as before until its lease. */
-  private void steerUnheard(SimLeader leader, long cutOff) {
-    at(
-        cutOff,
-        () ->
-            anyone()
-                .ifPresent(
-                    drone -> {
-                      drone.muteUntil = cutOff + 60 * SECOND;
-                      drone.deafUntil = drone.muteUntil;
-                      drone.trouble(drone.muteUntil);
-                    }));
-    at(cutOff + 2 * SECOND, () -> leader.steer(0.3, 0));
   }
 
   private void stall(SimDrone drone) {

@@ -13,9 +13,6 @@ final class Tally {
   int noQuorum;
   int ordered;
   int joinedSlices;
-  int steered;
-  int notSteered;
-  int excess;
   int paused;
   int unfit;
   int faultyStores;
@@ -25,7 +22,7 @@ final class Tally {
   public String toString() {
     return ("%s runs, %s went, %s complete, %s lost drones, "
             + "%s carried on, %s recovered, %s lapsed, %s kept a remainder, %s without quorum, "
-            + "%s ordered, %s changes of the load and %s refused, %s excesses, "
+            + "%s ordered, "
             + "%s slices over the end of warm-up, %s pauses within a round, "
             + "%s stores caught losing writes, %s sound stores with unreported writes")
         .formatted(
@@ -39,9 +36,6 @@ final class Tally {
             kept,
             noQuorum,
             ordered,
-            steered,
-            notSteered,
-            excess,
             joinedSlices,
             paused,
             faultyStores,

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol.sim;
 
-import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
@@ -19,7 +18,6 @@ final class Truth {
   private final Map<Long, String> starters = new HashMap<>();
   private List<TeamMember> team = List.of();
   private List<Loss> losses = List.of();
-  private List<LoadChange> steering = List.of();
   private long t0;
 
   Truth(World world, Spec spec) {
@@ -93,7 +91,6 @@ final class Truth {
   /** What was decided was told to drones: its journal must hold it. */
   void said(Message.LeaderHeartbeat heartbeat) {
     losses = grown("losses", losses, heartbeat.losses());
-    steering = grown("steering", steering, heartbeat.steering());
   }
 
   private <T> List<T> grown(String what, List<T> before, List<T> now) {
@@ -106,11 +103,6 @@ final class Truth {
         before,
         now);
     return now.size() > both ? now : before;
-  }
-
-  /** Returns the changes of the load that drones were told of. */
-  List<LoadChange> steering() {
-    return steering;
   }
 
   /** Returns nanoseconds from T0 by the clock of whoever tells the wall time. */

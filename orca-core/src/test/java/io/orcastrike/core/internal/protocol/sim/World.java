@@ -32,7 +32,6 @@ final class World {
   final Tally counts;
   final Bus bus;
   final boolean calm;
-  final boolean steers;
 
   /** Whether a dozen runs wait for the drones, and some of them can never start. */
   final boolean crowded;
@@ -85,7 +84,6 @@ final class World {
     this.counts = counts;
     this.random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
     this.calm = Math.floorMod(seed, 4) == 0;
-    this.steers = Math.floorMod(seed, 4) == 2;
     this.crowded = mistake == Mistake.NONE && Math.floorMod(seed, 32) == 12;
     boolean readsForReal =
         mistake == Mistake.NONE || mistake == Mistake.ONE_CLOCK_READING_PER_ROUND;
