@@ -55,8 +55,6 @@ module io.orcastrike.core {
       io.orcastrike.elasticsearch, io.orcastrike.junit, io.orcastrike.probes, io.orcastrike.report;
   exports io.orcastrike.core.internal.time to
       io.orcastrike.testkit;
-  exports io.orcastrike.core.internal.verdict to
-      io.orcastrike.report;
   exports io.orcastrike.result.internal to
       io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.result.internal.wording to

@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.leader.RunRecovery;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.protocol.RunSettings;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -36,6 +37,7 @@ public final class Recovery {
   private final Path folder;
   private final List<ResultSink> sinks = new ArrayList<>();
   private Function<String, Optional<String>> secrets = name -> Optional.empty();
+  private Optional<Deliveries> deliveries = Optional.empty();
 
   Recovery(TestLoader loader, Path folder) {
     this.loader = loader;
@@ -69,11 +71,23 @@ public final class Recovery {
     try (RunRecovery recovery = RunRecovery.of(folder)) {
       TestLifecycle test = load(recovery.settings());
       try {
-        return recovery.report(test, UnsentBatches.in(folder), sinks, Clock.system());
+        RunReport report = recovery.report(test, UnsentBatches.in(folder), Clock.system());
+        deliveries = Optional.of(recovery.deliver(report, sinks));
+        return report;
       } finally {
         test.discard();
       }
     }
+  }
+
+  /**
+   * Returns what happened to the sinks.
+   *
+   * @throws IllegalStateException if {@link #report} has not returned
+   */
+  public Deliveries deliveries() {
+    return deliveries.orElseThrow(
+        () -> new IllegalStateException("the run has not been recovered"));
   }
 
   private TestLifecycle load(RunSettings settings) throws TestNotFoundException {

@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import io.orcastrike.core.config.RunState;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -45,6 +46,15 @@ public interface Run extends AutoCloseable {
   Optional<RunReport> report();
 
   /**
+   * Returns what happened to the sinks, without waiting. The report's verdict does not allow for a
+   * required sink that lost data, or a result that could not be saved; {@link Deliveries#outcome}
+   * does.
+   *
+   * @throws IllegalStateException if the run has no {@link #report} yet
+   */
+  Deliveries deliveries();
+
+  /**
    * Stops the load gracefully, without waiting. No new iterations start, and running ones get 5
    * seconds to finish, or up to 30 seconds for an open request. Does nothing if the run has ended.
    *
@@ -69,7 +79,8 @@ public interface Run extends AutoCloseable {
    * Like {@link #stop}, for a process that is about to be killed: the result is saved within 8
    * seconds, and the verdict is {@link Verdict#TERMINATED}. Running iterations get one second.
    * Drones, probes, {@code tearDown} and sinks that do not finish in time are abandoned, and the
-   * report names them. Only a sink that saves the result is waited for as usual.
+   * report or the {@link #deliveries} name them. Only {@link io.orcastrike.spi.OutcomeSink}s, such
+   * as the result files, are waited for as usual.
    */
   void terminate(String reason);
 

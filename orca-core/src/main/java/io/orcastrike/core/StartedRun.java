@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -29,14 +30,16 @@ import java.util.concurrent.TimeoutException;
 /** A run whose leader is in this process, with local drones or a swarm. */
 final class StartedRun implements Run {
   private final String id;
-  private final FutureTask<RunReport> result;
+  private final FutureTask<Ended> result;
 
   /** Empty after the run, which an application may keep: the leader holds the test's classes. */
   private volatile Optional<Leader> leader;
 
   private volatile Optional<Progress> lastProgress = Optional.empty();
 
-  private StartedRun(String id, Leader leading, Callable<RunReport> lead) {
+  private record Ended(RunReport report, Deliveries deliveries) {}
+
+  private StartedRun(String id, Leader leading, Callable<Ended> lead) {
     this.id = id;
     this.leader = Optional.of(leading);
     this.result =
@@ -97,17 +100,18 @@ final class StartedRun implements Run {
     return run;
   }
 
-  private static RunReport lead(
+  private static Ended lead(
       Leader leader, LocalDrones local, RunFolder folder, JournalWriter log, RunSinks sinks)
       throws InterruptedException, IOException {
     try (folder;
         log) {
       local.start();
       RunReport report = leader.lead();
-      if (isComplete(report) && !log.hasFailed() && !sinks.isResultUnsaved()) {
+      Deliveries deliveries = sinks.end(report, leader.termination().begin(Stage.SINKS));
+      if (isComplete(report) && !log.hasFailed() && !deliveries.failed()) {
         folder.removeJournal();
       }
-      return report;
+      return new Ended(report, deliveries);
     } finally {
       local.close(leader.termination().begin(Stage.DRONES));
     }
@@ -140,6 +144,17 @@ final class StartedRun implements Run {
 
   @Override
   public Optional<RunReport> report() {
+    return ended().map(Ended::report);
+  }
+
+  @Override
+  public Deliveries deliveries() {
+    return ended()
+        .orElseThrow(() -> new IllegalStateException("the run has not ended"))
+        .deliveries();
+  }
+
+  private Optional<Ended> ended() {
     return switch (result.state()) {
       case SUCCESS -> Optional.of(result.resultNow());
       case FAILED -> throw failed(result.exceptionNow());
@@ -169,7 +184,7 @@ final class StartedRun implements Run {
   @Override
   public RunReport await() throws InterruptedException {
     try {
-      return result.get();
+      return result.get().report();
     } catch (ExecutionException e) {
       throw failed(result.exceptionNow());
     }
@@ -178,7 +193,7 @@ final class StartedRun implements Run {
   @Override
   public Optional<RunReport> await(Duration max) throws InterruptedException {
     try {
-      return Optional.of(result.get(max.toNanos(), TimeUnit.NANOSECONDS));
+      return Optional.of(result.get(max.toNanos(), TimeUnit.NANOSECONDS).report());
     } catch (TimeoutException e) {
       return Optional.empty();
     } catch (ExecutionException e) {

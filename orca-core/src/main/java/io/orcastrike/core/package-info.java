@@ -12,8 +12,8 @@
  *   run.progress().ifPresent(progress -> show(progress.elapsed(), progress.iterationTotals()));
  * }
  * RunReport report = run.await();
- * if (report.verdict() != Verdict.PASSED) {
- *   alert(report.reasons());
+ * if (run.deliveries().outcome(report) != Verdict.PASSED) {
+ *   alert(report.reasons(), run.deliveries().failures());
  * }
  * }</pre>
  *

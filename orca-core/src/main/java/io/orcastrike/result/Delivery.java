@@ -9,4 +9,10 @@ package io.orcastrike.result;
  * @param complete whether all results arrived
  * @param text how many arrived and what happened to the rest
  */
-public record Delivery(String sink, boolean complete, String text) {}
+public record Delivery(String sink, boolean complete, String text) {
+
+  /** Returns the outcome as a sentence, such as {@code es is missing data: 9 of 10 arrived}. */
+  public String description() {
+    return "%s%s: %s".formatted(sink, complete ? "" : " is missing data", text);
+  }
+}

@@ -11,8 +11,7 @@ import java.util.Optional;
  * <p>Immutable.
  *
  * @param kind what it is about
- * @param subject the expression of a threshold that did not pass, or the name of a required sink
- *     that is missing data; otherwise empty
+ * @param subject the expression of a threshold that did not pass; otherwise empty
  * @param text what happened
  * @param explanation details that follow the text; may be empty
  * @param advice what to do about it, if that is not part of the text
@@ -74,8 +73,6 @@ public record Notice(
     PROBE,
     /** The probes found a leak in the target, or nothing that explains a slow run. */
     DIAGNOSIS,
-    /** A sink failed or is missing data. */
-    SINK,
     /** A kind that only a later version knows. It occurs only in results read from files. */
     OTHER
   }

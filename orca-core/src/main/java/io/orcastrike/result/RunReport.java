@@ -155,9 +155,6 @@ public interface RunReport {
   @Experimental
   List<Profile> profiles();
 
-  /** Returns the outcomes of delivering the results to external systems. */
-  List<Delivery> deliveries();
-
   /**
    * Returns the {@linkplain DroneResult#setup setup} of all drones as text, sorted by name. One
    * drone's values are separated by commas. Where drones differ, semicolons separate them.

@@ -6,8 +6,8 @@ import io.orcastrike.result.RunReport;
 
 /**
  * A sink that passes every method of {@link ResultSink} on to another, including those that later
- * versions add. A subclass overrides only what it changes. To wrap an {@link IntervalSink}, it must
- * also implement that interface and pass on its methods.
+ * versions add. A subclass overrides only what it changes. To wrap an {@link IntervalSink} or an
+ * {@link OutcomeSink}, it must also implement that interface and pass on its methods.
  */
 public abstract class ForwardingSink implements ResultSink {
   private final ResultSink sink;
@@ -15,12 +15,18 @@ public abstract class ForwardingSink implements ResultSink {
   /**
    * Creates a wrapper of a sink.
    *
-   * @throws IllegalArgumentException if the sink is an {@link IntervalSink} and this wrapper is not
+   * @throws IllegalArgumentException if the sink is an {@link IntervalSink} and this wrapper is
+   *     not, or if the sink is an {@link OutcomeSink} and this wrapper is neither
    */
   protected ForwardingSink(ResultSink sink) {
     if (sink instanceof IntervalSink && !(this instanceof IntervalSink)) {
       throw new IllegalArgumentException(
           "a wrapper of an IntervalSink must implement IntervalSink: " + getClass().getName());
+    }
+    if (sink instanceof OutcomeSink
+        && !(this instanceof OutcomeSink || this instanceof IntervalSink)) {
+      throw new IllegalArgumentException(
+          "a wrapper of an OutcomeSink must implement OutcomeSink: " + getClass().getName());
     }
     this.sink = sink;
   }
@@ -58,11 +64,6 @@ public abstract class ForwardingSink implements ResultSink {
   @Override
   public void ended(RunReport report) throws Exception {
     sink.ended(report);
-  }
-
-  @Override
-  public boolean isResultUnsaved() {
-    return sink.isResultUnsaved();
   }
 
   @Override

@@ -10,7 +10,8 @@ import io.orcastrike.result.RunReport;
  * the load never starts, {@code started} is skipped. An exception becomes a warning and stops
  * neither the run nor other sinks. A slow sink misses progress updates, but never the end.
  *
- * <p>To wrap a sink, extend {@link ForwardingSink}.
+ * <p>To learn what happened to the other sinks, implement {@link OutcomeSink}. To wrap a sink,
+ * extend {@link ForwardingSink}.
  */
 public interface ResultSink extends AutoCloseable {
 
@@ -47,15 +48,6 @@ public interface ResultSink extends AutoCloseable {
 
   /** Receives the final report. */
   void ended(RunReport report) throws Exception;
-
-  /**
-   * Tells whether this sink is there to save the run's result, and has not done so; false by
-   * default. The leader asks on its own thread, before and after {@link #ended}. Such a sink gets
-   * the report ahead of the others; if it fails, the run is not completed, and its journal is kept.
-   */
-  default boolean isResultUnsaved() {
-    return false;
-  }
 
   /** Releases the sink's resources. Called even if other methods threw. */
   @Override

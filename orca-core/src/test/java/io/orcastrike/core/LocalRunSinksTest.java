@@ -3,7 +3,7 @@ package io.orcastrike.core;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -103,12 +103,12 @@ class LocalRunSinksTest {
           }
         };
     Sink other = new Sink();
-    RunReport report = load().run().sink(failing).sink(other).start().await();
+    Run run = load().run().sink(failing).sink(other).start();
+    RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(failing.calls).startsWith("started").endsWith("ended", "closed");
     assertThat(other.calls).startsWith("started").endsWith("ended", "closed");
-    assertThat(report.warnings())
-        .map(Notice::toString)
+    assertThat(run.deliveries().warnings())
         .allMatch(text -> text.startsWith("sink failing failed on "))
         .anyMatch(text -> text.endsWith("disk full at started"))
         .anyMatch(text -> text.endsWith("disk full at progressed"))
@@ -129,9 +129,9 @@ class LocalRunSinksTest {
             }
           }
         };
-    RunReport report = load().run().sink(broken).start().await();
-    assertThat(report.warnings())
-        .map(Notice::toString)
+    Run run = load().run().sink(broken).start();
+    run.await();
+    assertThat(run.deliveries().warnings())
         .singleElement()
         .asString()
         .contains("com/example/Chart");
@@ -152,9 +152,10 @@ class LocalRunSinksTest {
           }
         };
     Script script = load().tearDown(values -> loaded.countDown());
-    RunReport report = script.run().sink(slow).start().await();
+    Run run = script.run().sink(slow).start();
+    RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.warnings()).noneMatch(warning -> warning.kind() == Notice.Kind.SINK);
+    assertThat(run.deliveries()).isEqualTo(Deliveries.NONE);
     assertThat(slow.calls).startsWith("started", "progressed").endsWith("ended", "closed");
   }
 }

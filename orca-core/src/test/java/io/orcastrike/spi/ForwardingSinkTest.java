@@ -43,4 +43,17 @@ class ForwardingSinkTest {
         .isThrownBy(() -> new ForwardingSink((ResultSink) sink) {}.name())
         .withMessageContaining("must implement IntervalSink");
   }
+
+  @Test
+  void rejectsAnOutcomeSinkWhoseDeliveriesItWouldDrop() {
+    Object sink =
+        Proxy.newProxyInstance(
+            OutcomeSink.class.getClassLoader(),
+            new Class<?>[] {OutcomeSink.class},
+            (proxy, method, arguments) -> "sink");
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new ForwardingSink((ResultSink) sink) {}.name())
+        .withMessageContaining("must implement OutcomeSink");
+  }
 }

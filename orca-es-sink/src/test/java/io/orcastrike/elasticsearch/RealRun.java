@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Probe;
@@ -34,6 +36,7 @@ public record RealRun(
     String namespace,
     boolean histograms,
     RunReport report,
+    List<Delivery> deliveries,
     List<RecordedInterval> recorded) {
   private static final Duration LOAD = Duration.ofSeconds(11);
   private static final AtomicInteger PAYMENTS = new AtomicInteger();
@@ -65,7 +68,7 @@ public record RealRun(
     boolean histograms = ElasticsearchSetup.of(api.server()).install().histograms();
     String namespace = Deliveries.namespace();
     Duration patient = Duration.ofHours(1);
-    RunReport report =
+    Run run =
         Orca.test(() -> parameters -> plan())
             .drones(3)
             .maxLag(patient)
@@ -73,9 +76,10 @@ public record RealRun(
             .folder(folder)
             .probe(new SteadyProbe())
             .sink(sink(api, namespace, folder))
-            .start()
-            .await();
-    return new RealRun(api, namespace, histograms, report, Deliveries.recorded(folder));
+            .start();
+    RunReport report = run.await();
+    return new RealRun(
+        api, namespace, histograms, report, run.deliveries().sinks(), Deliveries.recorded(folder));
   }
 
   private static ElasticsearchSink sink(RestApi api, String namespace, Path folder) {

@@ -1,6 +1,5 @@
 package io.orcastrike.elasticsearch;
 
-import io.orcastrike.result.Fault.DataMissing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,6 +8,7 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Fault.DataMissing;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
@@ -50,7 +50,7 @@ class RealRunTest {
   void deliversAllDocuments() {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.faults(DataMissing.class)).isEmpty();
-    Delivery delivery = report.deliveries().get(0);
+    Delivery delivery = run.deliveries().get(0);
     assertThat(delivery.complete()).as(delivery.text()).isTrue();
     int all =
         new DataStreams(namespace)

@@ -14,11 +14,9 @@ import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
-import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.RunInfoData;
-import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +31,7 @@ import java.util.stream.Stream;
  * Compares runs with earlier good runs of the same plan and load, which it stores in a folder.
  *
  * <pre>{@code
- * Baseline.Result result = Baseline.in(Path.of("baseline")).check(report);
+ * Baseline.Result result = Baseline.in(Path.of("baseline")).check(run.await(), run.deliveries());
  * assertTrue(result.passed());
  * }</pre>
  *
@@ -101,7 +99,7 @@ public final class Baseline {
     STORED,
     /** The baseline is read-only. */
     READ_ONLY,
-    /** It did not pass, or was incomplete. */
+    /** It did not pass, or its results were not delivered. */
     INELIGIBLE,
     /** It is worse than the baseline, or not comparable. */
     REJECTED,
@@ -112,7 +110,8 @@ public final class Baseline {
   /**
    * The result of a check.
    *
-   * @param verdict the run's own
+   * @param verdict the run's own {@linkplain Deliveries#outcome outcome}
+   * @param deliveries the run's
    * @param reference the stored run that stands for the baseline; empty if nothing was compared
    * @param comparison what changed; empty if nothing was compared
    * @param notCompared the warning to show beside the verdict if nothing was compared
@@ -122,6 +121,7 @@ public final class Baseline {
   @Experimental
   public record Result(
       Verdict verdict,
+      Deliveries deliveries,
       Optional<RunReport> reference,
       Optional<Comparison> comparison,
       Optional<String> notCompared,
@@ -167,8 +167,8 @@ public final class Baseline {
       String note = "**Baseline:** " + note(ACCEPT_IN_CI) + ".";
       return comparison.isPresent()
           ? SummaryMarkdown.text(
-              reference.orElseThrow(), report, comparison.get(), warningLines + note)
-          : warningLines + note + "\n\n" + SummaryMarkdown.text(report);
+              reference.orElseThrow(), report, comparison.get(), deliveries, warningLines + note)
+          : warningLines + note + "\n\n" + SummaryMarkdown.text(report, deliveries);
     }
 
     /**
@@ -194,25 +194,35 @@ public final class Baseline {
     }
   }
 
-  /** Compares a run with the baseline, and stores it if it passed and is no worse or accepted. */
+  /** Like {@link #check(RunReport, Deliveries)}, without deliveries. */
   public Result check(RunReport report) {
+    return check(report, Deliveries.NONE);
+  }
+
+  /**
+   * Compares a run with the baseline, and stores it if it passed and is no worse or accepted. A run
+   * whose deliveries {@linkplain Deliveries#failed failed} is neither compared nor stored.
+   */
+  public Result check(RunReport report, Deliveries deliveries) {
+    Verdict outcome = deliveries.outcome(report);
+    boolean isGood = BaselineFolder.isGood(report) && !deliveries.failed();
     BaselineFolder runs = new BaselineFolder(folder, ignored, report);
-    List<RunReport> stored = runs.history();
-    List<RunReport> history = stored.stream().map(run -> withParametersOf(report, run)).toList();
+    List<RunReport> stored = deliveries.failed() ? List.of() : runs.history();
     Optional<RunReport> reference =
         stored.isEmpty() ? Optional.empty() : Optional.of(stored.getLast());
     List<String> warnings = new ArrayList<>(runs.warnings());
     Optional<Comparison> comparison =
-        reference.map(any -> RunComparer.history(history, runs.accepted(), report, settings));
+        reference.map(
+            any -> RunComparer.history(stored, runs.accepted(), ignored, report, settings));
     Optional<RunReport> other =
-        stored.isEmpty() && report.verdict() == Verdict.PASSED ? runs.closest() : Optional.empty();
+        stored.isEmpty() && outcome == Verdict.PASSED ? runs.closest() : Optional.empty();
     List<String> changes = other.map(runs::changesFrom).orElse(List.of());
     if (!stores && other.isPresent()) {
       reference = other;
       comparison = Optional.of(RunComparer.notComparable(other.get(), report, changes));
     }
     Storage storage;
-    if (!BaselineFolder.isGood(report)) {
+    if (!isGood) {
       storage = Storage.INELIGIBLE;
     } else if (!stores) {
       storage = Storage.READ_ONLY;
@@ -227,21 +237,27 @@ public final class Baseline {
         storage = Storage.WRITE_FAILED;
       }
     }
-    boolean accepted = accepts && BaselineFolder.isGood(report) && storage != Storage.WRITE_FAILED;
+    boolean accepted = accepts && isGood && storage != Storage.WRITE_FAILED;
     if (stores) {
       HistoryFolder.of(folder, report, ignored)
-          .add(RunRecord.of(report, comparison, accepted), warnings::add);
+          .add(RunRecord.of(report, deliveries, comparison, accepted), warnings::add);
     }
     return new Result(
-        report.verdict(),
+        outcome,
+        deliveries,
         reference,
         accepted ? comparison.map(RunComparer::accepted) : comparison,
-        comparison.isPresent() ? Optional.empty() : Optional.of(notCompared(report, changes)),
+        comparison.isPresent()
+            ? Optional.empty()
+            : Optional.of(notCompared(report, deliveries, changes)),
         storage,
         warnings);
   }
 
-  private static String notCompared(RunReport report, List<String> changes) {
+  private static String notCompared(RunReport report, Deliveries deliveries, List<String> changes) {
+    if (deliveries.failed()) {
+      return "nothing was compared: the results were not delivered";
+    }
     return "%snothing was compared: %s"
         .formatted(
             report.verdict() == Verdict.PASSED ? "PASSED, but " : "",
@@ -251,27 +267,28 @@ public final class Baseline {
   }
 
   /**
-   * Like {@link #check(RunReport)}, and adds the result to the run's files. That replaces {@code
-   * summary.md} and {@code report.html}. With a comparison, it also writes {@code comparison.json}
-   * and replaces {@code junit.xml}. {@code history.html} charts the runs that were checked,
-   * whatever their result, except by a read-only baseline. A file that cannot be written becomes a
-   * warning.
+   * Like {@link #check(RunReport, Deliveries)}, and adds the result to the run's files. That
+   * replaces {@code summary.md} and {@code report.html}. With a comparison, it also writes {@code
+   * comparison.json} and replaces {@code junit.xml}. {@code history.html} charts the runs that were
+   * checked, whatever their result, except by a read-only baseline. A file that cannot be written
+   * becomes a warning.
    *
    * @param files the folder to write to, which is created if needed
    */
-  public Result check(RunReport report, Path files) {
-    Result result = check(report);
+  public Result check(RunReport report, Deliveries deliveries, Path files) {
+    Result result = check(report, deliveries);
     List<String> warnings = new ArrayList<>(result.warnings);
     try {
       AtomicFile.write(files.resolve("summary.md"), result.summary(report));
       if (result.reference.isPresent() && result.comparison.isPresent()) {
         ComparisonJson.write(files, result.reference.get(), report, result.comparison.get());
-        ReportPage.of(report)
+        ReportPage.of(report, deliveries)
             .against(result.reference.get(), result.comparison.get())
             .writeTo(files.resolve(ReportPage.NAME));
         JUnitXml.write(files, report, result.comparison.get());
       } else {
-        ReportPage.of(withWarning(report, result.notCompared.orElseThrow()))
+        ReportPage.of(report, deliveries)
+            .warnings(result.notCompared.stream().toList())
             .writeTo(files.resolve(ReportPage.NAME));
       }
     } catch (IOException e) {
@@ -293,21 +310,11 @@ public final class Baseline {
     }
     return new Result(
         result.verdict,
+        deliveries,
         result.reference,
         result.comparison,
         result.notCompared,
         result.storage,
         warnings);
-  }
-
-  private static RunReport withWarning(RunReport report, String text) {
-    return report;
-  }
-
-  /** Keeps ignored parameters from counting as a different load. All others are equal already. */
-  private static RunReport withParametersOf(RunReport report, RunReport before) {
-    RunInfo info =
-        RunInfoData.toBuilder(before.info()).parameters(report.info().parameters()).build();
-    return RunReportData.toBuilder(before).info(info).build();
   }
 }

@@ -1,13 +1,16 @@
 package io.orcastrike.report;
 
 import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.file.CapacityJson;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +88,7 @@ final class CapacityFiles {
    * @param best the trial to show in the report
    * @param failed the run that ended the search early
    */
-  void write(CapacitySearchResult result, Optional<RunReport> best, Optional<RunReport> failed) {
+  void write(CapacitySearchResult result, Optional<RunReport> best, Optional<EarlyEnd> failed) {
     Path folder = base;
     if (folder == null) {
       return;
@@ -106,7 +109,7 @@ final class CapacityFiles {
     return new TrialSink();
   }
 
-  private final class TrialSink implements ResultSink {
+  private final class TrialSink implements OutcomeSink {
     private volatile boolean saved;
 
     @Override
@@ -115,10 +118,10 @@ final class CapacityFiles {
     }
 
     @Override
-    public void ended(RunReport report) {
+    public void ended(RunReport report, Deliveries deliveries) {
       Path folder = folder(report.info().runId());
       try {
-        ResultJson.write(folder.resolve(ResultJson.NAME), report);
+        new ResultJson(folder).ended(report, deliveries);
         saved = true;
         new CollapsedStacks(folder).ended(report);
       } catch (IOException e) {

@@ -4,10 +4,10 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
-import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultDataBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -94,7 +94,7 @@ public final class CapacityFinder {
       CapacitySearchResult search,
       Verdict verdict,
       Optional<RunReport> best,
-      Optional<RunReport> failed,
+      Optional<EarlyEnd> failed,
       List<Path> files,
       List<String> warnings) {
     /** Copies the lists. */
@@ -155,7 +155,7 @@ public final class CapacityFinder {
   }
 
   private Verdict verdict(CapacitySearchResult result) {
-    Optional<Verdict> ended = trials.ended().or(() -> trials.failed().map(RunReport::verdict));
+    Optional<Verdict> ended = trials.ended().or(() -> trials.failed().map(EarlyEnd::verdict));
     return ended.orElse(
         switch (result.outcome()) {
           case FOUND, NEVER_FAILED -> Verdict.PASSED;
@@ -176,17 +176,17 @@ public final class CapacityFinder {
 
   /** Ends the search without waiting, and stops the current trial as {@link Run#stop} does. */
   public void stop(String reason) {
-    trials.end(StopReason.stopped(reason), run -> run.stop(reason));
+    trials.end(Verdict.INTERRUPTED, run -> run.stop(reason));
   }
 
   /** Like {@link #stop}, but ends the current trial as {@link Run#abort} does. */
   public void abort(String reason) {
-    trials.end(StopReason.aborted(reason), run -> run.abort(reason));
+    trials.end(Verdict.NOT_COMPLETED, run -> run.abort(reason));
   }
 
   /** Like {@link #stop}, but ends the current trial as {@link Run#terminate} does. */
   public void terminate(String reason) {
-    trials.end(StopReason.terminated(reason), run -> run.terminate(reason));
+    trials.end(Verdict.TERMINATED, run -> run.terminate(reason));
   }
 
   /**

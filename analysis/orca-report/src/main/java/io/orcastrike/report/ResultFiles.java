@@ -1,13 +1,13 @@
 package io.orcastrike.report;
 
-import io.orcastrike.core.internal.verdict.SinkFailures;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HtmlReportSink;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.function.Function;
  *
  * <p>Serves one run. Safe for use by many threads.
  */
-public final class ResultFiles implements ResultSink {
+public final class ResultFiles implements OutcomeSink {
   private final Function<String, Path> folders;
   private final Set<Path> written = new CopyOnWriteArraySet<>();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
@@ -76,25 +76,21 @@ public final class ResultFiles implements ResultSink {
    * Writes the files. One that cannot be written does not prevent the others. Without {@code
    * result.json}, they show the run as not completed.
    *
-   * <p>The files do not wait for other sinks. To add what those report later, such as a refused
-   * export, call this again with the report that the run returns.
-   *
    * @throws IOException if any could not be written
    */
   @Override
-  public void ended(RunReport report) throws IOException {
+  public void ended(RunReport report, Deliveries deliveries) throws IOException {
     warnings.clear();
     Path folder = folder(report.info().runId());
     ResultJson json = new ResultJson(folder);
     HtmlReportSink html = new HtmlReportSink(folder);
     JUnitXml xml = new JUnitXml(folder);
     SummaryMarkdown markdown = new SummaryMarkdown(folder);
-    write(folder.resolve(json.name()), () -> json.ended(report));
-    RunReport shown =
-        isResultUnsaved() ? SinkFailures.apply(report, List.of(SinkFailures.UNSAVED)) : report;
-    write(folder.resolve(html.name()), () -> html.ended(shown));
-    write(folder.resolve(xml.name()), () -> xml.ended(shown));
-    write(folder.resolve(markdown.name()), () -> markdown.ended(shown));
+    write(folder.resolve(json.name()), () -> json.ended(report, deliveries));
+    Deliveries shown = isResultUnsaved() ? deliveries.withResultUnsaved() : deliveries;
+    write(folder.resolve(html.name()), () -> html.ended(report, shown));
+    write(folder.resolve(xml.name()), () -> xml.ended(report, shown));
+    write(folder.resolve(markdown.name()), () -> markdown.ended(report, shown));
     try {
       written.addAll(new CollapsedStacks(folder).write(report));
     } catch (IOException e) {

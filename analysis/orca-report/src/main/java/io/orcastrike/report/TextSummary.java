@@ -11,6 +11,7 @@ import io.orcastrike.report.internal.text.RunText;
 import io.orcastrike.report.internal.text.Summary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextPage;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.List;
  * The result of a run, a comparison or a capacity search as text, as the command line prints it.
  *
  * <pre>{@code
- * System.out.print(TextSummary.of(report).text());
+ * System.out.print(TextSummary.of(run.await(), run.deliveries()).text());
  * }</pre>
  *
  * <p>The text is for people, and its layout may change. By default it has no colors and only ASCII
@@ -41,9 +42,14 @@ public final class TextSummary {
     this.subject = subject;
   }
 
-  /** Returns the summary of a run: the load, the verdict and its causes, and then the figures. */
+  /** Like {@link #of(RunReport, Deliveries)}, without deliveries. */
   public static TextSummary of(RunReport report) {
-    return new TextSummary(new RunText(report));
+    return of(report, Deliveries.NONE);
+  }
+
+  /** Returns the summary of a run: the load, the verdict and its causes, and then the figures. */
+  public static TextSummary of(RunReport report, Deliveries deliveries) {
+    return new TextSummary(new RunText(report, deliveries));
   }
 
   /** Returns the summary of a comparison of two runs: the outcome, and what changed. */

@@ -2,9 +2,11 @@ package io.orcastrike.report;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
-import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.EarlyEnd;
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -16,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +38,12 @@ final class TrialRunner {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private Optional<RunReport> best = Optional.empty();
   private double bestKept;
-  private Optional<RunReport> failed = Optional.empty();
+  private Optional<EarlyEnd> failed = Optional.empty();
   private volatile SearchSettings settings;
   private volatile @Nullable Run current;
   private volatile @Nullable Ending end;
 
-  private record Ending(StopReason reason, Consumer<Run> action) {}
+  private record Ending(Verdict verdict, Consumer<Run> action) {}
 
   TrialRunner(SearchSettings settings, Supplier<Orca.Builder> runs, CapacityFiles files) {
     this.settings = settings;
@@ -53,8 +56,8 @@ final class TrialRunner {
     listener.planned(settings.trialTime());
     OptionalDouble next = settings.search().next(trials);
     while (next.isPresent() && shouldContinue()) {
-      RunReport report = execute(next.getAsDouble(), listener);
-      evaluate(next.getAsDouble(), report, listener);
+      Run run = execute(next.getAsDouble(), listener);
+      evaluate(next.getAsDouble(), run.await(), run.deliveries(), listener);
       next = settings.search().next(trials);
     }
   }
@@ -66,7 +69,8 @@ final class TrialRunner {
             current == null ? 0 : settings.settle().toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private RunReport execute(double load, CapacityFinder.Listener listener)
+  /** Runs a trial to its end. */
+  private Run execute(double load, CapacityFinder.Listener listener)
       throws TestNotFoundException, InterruptedException {
     files.begin(trials.size() + 1);
     Orca.Builder builder = runs.get();
@@ -83,25 +87,37 @@ final class TrialRunner {
       if (asked != null) {
         asked.action().accept(run);
       }
-      return run.await();
+      run.await();
+      return run;
     }
   }
 
-  private void evaluate(double load, RunReport report, CapacityFinder.Listener listener) {
+  private void evaluate(
+      double load, RunReport report, Deliveries deliveries, CapacityFinder.Listener listener) {
     Optional<Trial> trial = settings.evaluator().of(load, report);
-    Optional<RunReport> outlasted = settings.evaluator().outlasted(report);
-    if (trial.isEmpty() || outlasted.isPresent()) {
-      failed = Optional.of(outlasted.orElse(report));
+    Optional<EarlyEnd> outlasted = settings.evaluator().outlasted(report);
+    if (outlasted.isPresent()) {
+      failed = outlasted;
+    } else if (trial.isEmpty() || deliveries.failed()) {
+      fail(report, deliveries);
     } else if (settings.journey().length().isZero() && learnJourney(report)) {
       files.setTrialAside();
       listener.planned(settings.trialTime());
     } else if (bestKept == 0 && settings.evaluator().lacksData(report)) {
-      failed = Optional.of(report); // less load would not give more data
+      fail(report, deliveries); // less load would not give more data
     } else {
       trials.add(trial.get());
       listener.finished(trials.size(), trial.get());
       keep(trial.get(), report);
     }
+  }
+
+  private void fail(RunReport report, Deliveries deliveries) {
+    Optional<String> reason =
+        Stream.concat(
+                deliveries.failures().stream(), report.reasons().stream().map(Notice::toString))
+            .findFirst();
+    failed = Optional.of(new EarlyEnd(report, deliveries.outcome(report), reason));
   }
 
   /** Tells whether the run showed long journeys. */
@@ -134,20 +150,22 @@ final class TrialRunner {
     return best;
   }
 
-  /** The report of the run that did not take place as planned, and ended the search. */
-  Optional<RunReport> failed() {
+  /** The run that did not take place as planned, and ended the search. */
+  Optional<EarlyEnd> failed() {
     return failed;
   }
 
   /** What ended the search from outside. */
   Optional<Verdict> ended() {
-    return Optional.ofNullable(end).map(ending -> ending.reason().verdict());
+    return Optional.ofNullable(end).map(Ending::verdict);
   }
 
-  /** Ends the search, and its current trial with the action. The first reason wins, as in a run. */
-  synchronized void end(StopReason reason, Consumer<Run> action) {
+  /**
+   * Ends the search, and its current trial with the action. The first verdict wins, as in a run.
+   */
+  synchronized void end(Verdict verdict, Consumer<Run> action) {
     if (end == null) {
-      end = new Ending(reason, action);
+      end = new Ending(verdict, action);
     }
     stopped.countDown();
     Run run = current;

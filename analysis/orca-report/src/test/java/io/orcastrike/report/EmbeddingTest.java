@@ -2,6 +2,7 @@ package io.orcastrike.report;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.Rate.perSecond;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -15,7 +16,9 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
+import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
@@ -50,18 +53,22 @@ class EmbeddingTest {
   }
 
   @Test
-  void addsFailuresOfLaterSinksWhenGivenTheFinalReport() throws Exception {
+  void writesFailuresOfOtherSinksIntoTheFiles() throws Exception {
     ResultFiles files = ResultFiles.in(folder);
-    Path blocked = Files.createFile(folder.resolve("blocked"));
 
-    files.ended(
-        test(Duration.ofMillis(200))
-            .sink(files)
-            .sink(new SummaryMarkdown(blocked))
-            .start()
-            .await());
+    test(Duration.ofMillis(200))
+        .sink(files)
+        .sink(
+            new ProgressLog(
+                line -> {
+                  throw new IllegalStateException("log is full");
+                }))
+        .start()
+        .await();
 
-    assertThat(folder.resolve("result.json")).content().contains("sink summary.md failed on end");
+    assertThat(List.of("result.json", "summary.md", "report.html"))
+        .allSatisfy(
+            name -> assertThat(folder.resolve(name)).content(UTF_8).contains("log is full"));
     assertThat(files.written()).hasSize(4);
   }
 
@@ -82,16 +89,16 @@ class EmbeddingTest {
     Files.createDirectories(folder.resolve("result.json/occupied"));
     Path other = folder.resolve("other");
 
-    RunReport report =
+    Run run =
         test(Duration.ofMillis(200))
             .folder(folder)
             .sink(new SummaryMarkdown(other))
             .sink(ResultFiles.in(folder))
-            .start()
-            .await();
+            .start();
+    RunReport report = run.await();
 
-    assertThat(report.verdict().exitCode()).isEqualTo(5);
-    assertThat(report.reasons().toString()).contains("the result could not be saved");
+    assertThat(run.deliveries().outcome(report).exitCode()).isEqualTo(5);
+    assertThat(run.deliveries().failures()).containsExactly("the result could not be saved");
     assertThat(PrivateFolder.in(folder).resolve(JournalFile.NAME)).isNotEmptyFile();
     assertThat(List.of("summary.md", "junit.xml", "other/summary.md"))
         .allSatisfy(
@@ -124,6 +131,33 @@ class EmbeddingTest {
     assertThat(result.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(result.warnings()).singleElement().asString().contains("trial-01");
     assertThat(PrivateFolder.in(trial).resolve(JournalFile.NAME)).isNotEmptyFile();
+  }
+
+  @Test
+  void noFileLooksGreenWhenRequiredSinkLostData() throws Exception {
+    Deliveries lost = new Deliveries(List.of(), List.of("es is missing data"), List.of());
+    RunReport report = SampleReports.passed();
+
+    ResultFiles.in(folder).ended(report, lost);
+    assertFilesShow("es is missing data");
+    Baseline.Result checked =
+        Baseline.in(folder.resolve("kept")).accepting().check(report, lost, folder);
+
+    assertFilesShow("es is missing data");
+    assertThat(checked.exitCode()).isEqualTo(5);
+    assertThat(checked.storage()).isEqualTo(Baseline.Storage.INELIGIBLE);
+    Path json = folder.resolve("result.json");
+    assertThat(json).content().contains("\"exitCode\" : 5");
+    assertThat(ResultJson.read(json).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(ResultJson.readDeliveries(json)).isEqualTo(lost);
+  }
+
+  private void assertFilesShow(String failure) {
+    assertThat(folder.resolve("junit.xml")).content(UTF_8).contains("errors=\"1\"");
+    assertThat(List.of("summary.md", "junit.xml", "report.html"))
+        .allSatisfy(
+            name ->
+                assertThat(folder.resolve(name)).content(UTF_8).contains("NOT COMPLETED", failure));
   }
 
   @Test

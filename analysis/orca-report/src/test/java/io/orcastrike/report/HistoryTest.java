@@ -16,6 +16,7 @@ import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.Measure;
 import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.report.internal.history.RunRecord.Result;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunInfoData;
@@ -97,7 +98,9 @@ class HistoryTest {
       Files.createFile(records.resolve(String.format(Locale.ROOT, "%013d-old.json", i)));
     }
 
-    history().add(RunRecord.of(run(1).report(), Optional.empty(), false), warning -> {});
+    history()
+        .add(
+            RunRecord.of(run(1).report(), Deliveries.NONE, Optional.empty(), false), warning -> {});
 
     assertThat(records.toFile().list()).hasSize(2_000).doesNotContain("0000000000000-old.json");
   }
@@ -157,7 +160,7 @@ class HistoryTest {
     Path record = onlyFileIn(history().path());
     replace(record, JSON.readTree(record.toFile()), pointer, value);
 
-    Baseline.Result result = baseline().readOnly().check(run(1).report(), folder);
+    Baseline.Result result = baseline().readOnly().check(run(1).report(), Deliveries.NONE, folder);
 
     assertThat(result.passed()).isTrue();
     assertThat(result.warnings())
@@ -196,7 +199,7 @@ class HistoryTest {
         replace(file, intact, pointer, "null");
         assertThatNoException()
             .as("%s in %s", pointer, file)
-            .isThrownBy(() -> baseline().readOnly().check(next, folder));
+            .isThrownBy(() -> baseline().readOnly().check(next, Deliveries.NONE, folder));
       }
       JSON.writeValue(file.toFile(), intact);
     }
@@ -254,7 +257,7 @@ class HistoryTest {
   void warnsIfThePageCannotBeWritten() throws IOException {
     Files.createDirectories(folder.resolve("history.html/occupied"));
 
-    Baseline.Result result = baseline().check(run(1).report(), folder);
+    Baseline.Result result = baseline().check(run(1).report(), Deliveries.NONE, folder);
 
     assertThat(result.passed()).isTrue();
     assertThat(result.warnings()).singleElement().asString().contains("cannot write history.html");
@@ -278,7 +281,7 @@ class HistoryTest {
   }
 
   private String page() throws IOException {
-    baseline().readOnly().check(run(1).report(), folder);
+    baseline().readOnly().check(run(1).report(), Deliveries.NONE, folder);
     return Files.readString(folder.resolve("history.html"));
   }
 }

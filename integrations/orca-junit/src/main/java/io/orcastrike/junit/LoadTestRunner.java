@@ -4,6 +4,8 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -31,21 +33,37 @@ public final class LoadTestRunner {
    * Runs a test. If the JVM shuts down meanwhile, the run first ends as {@link Verdict#TERMINATED}.
    *
    * @return the report, even if the load never started
-   * @throws AssertionError if there is no such test
+   * @throws AssertionError if there is no such test, or the run's deliveries {@linkplain
+   *     Deliveries#failed failed} in a way that its verdict does not show
    * @throws InterruptedException if the calling thread is interrupted, as JUnit's time-outs do; the
    *     run is aborted and over by then, so that its load does not overlap the next test
    */
   public static RunReport run(Orca.Builder asked) throws InterruptedException {
-    try (ShutdownGuard guard = new ShutdownGuard()) {
-      Run run = start(asked);
-      guard.endWith(run::terminate, run::abort);
-      return await(run);
+    Run run = runToEnd(asked);
+    RunReport report = run.await();
+    assertDelivered(report, run.deliveries());
+    return report;
+  }
+
+  /** Fails if the report alone would hide that a delivery failed. */
+  static void assertDelivered(RunReport report, Deliveries deliveries) {
+    if (deliveries.outcome(report) != report.verdict()) {
+      throw new AssertionError(TextSummary.of(report, deliveries).brief().stripTrailing());
     }
   }
 
-  private static RunReport await(Run run) throws InterruptedException {
+  static Run runToEnd(Orca.Builder asked) throws InterruptedException {
+    try (ShutdownGuard guard = new ShutdownGuard()) {
+      Run run = start(asked);
+      guard.endWith(run::terminate, run::abort);
+      await(run);
+      return run;
+    }
+  }
+
+  private static void await(Run run) throws InterruptedException {
     try {
-      return run.await();
+      run.await();
     } catch (InterruptedException e) {
       run.abort("the JUnit test was interrupted");
       run.await();

@@ -2,6 +2,7 @@ package io.orcastrike.junit;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.Baseline;
@@ -11,6 +12,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -78,7 +80,8 @@ public final class OrcaRunner {
    * Secrets that the builder has no source for come from the environment. If {@code orca.baseline}
    * is set, the run must also pass that baseline. The builder is not changed.
    *
-   * @throws AssertionError if the run does not pass, or there is no such test
+   * @throws AssertionError if the run does not pass, its deliveries {@linkplain Deliveries#failed
+   *     failed}, or there is no such test
    * @throws InterruptedException if the calling thread is interrupted, as time-outs do
    */
   public RunReport run(Orca.Builder asked) throws InterruptedException {
@@ -98,25 +101,31 @@ public final class OrcaRunner {
     }
     run.sink(ResultFiles.in(folder));
     long before = lastModified(folder);
-    RunReport report;
+    Run ended;
     String link;
     try {
-      report = LoadTestRunner.run(run);
+      ended = LoadTestRunner.runToEnd(run);
     } finally {
       link = publish(folder, before);
     }
+    RunReport report = ended.await();
+    Deliveries deliveries = ended.deliveries();
+    deliveries.warnings().forEach(OrcaRunner::warn);
     Optional<Baseline.Result> checked =
-        baseline.filter(any -> !isSmoke()).map(it -> it.check(report, folder));
+        baseline.filter(any -> !isSmoke()).map(it -> it.check(report, deliveries, folder));
     checked.ifPresent(result -> result.warnings().forEach(OrcaRunner::warn));
     if (!isSmoke() && expected == Verdict.PASSED) {
       addToJob(
           () ->
-              checked.map(it -> it.summary(report)).orElseGet(() -> SummaryMarkdown.text(report)));
+              checked
+                  .map(it -> it.summary(report))
+                  .orElseGet(() -> SummaryMarkdown.text(report, deliveries)));
     } else if (baseline.isPresent()) {
       String warning = "a smoke run is not compared with the baseline: pass -Dorca.smoke=false";
       warn(warning);
       addToJob(() -> "⚠️ " + warning + "\n");
     }
+    LoadTestRunner.assertDelivered(report, deliveries);
     if (expected == Verdict.PASSED && report.verdict() != expected && !isSmoke()) {
       throw new AssertionError(summary(report)); // withPlaces adds the link
     }

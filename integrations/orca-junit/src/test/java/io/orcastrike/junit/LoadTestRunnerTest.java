@@ -8,15 +8,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class LoadTestRunnerTest {
@@ -32,6 +37,16 @@ class LoadTestRunnerTest {
     // By default, the verdict also depends on the machine.
     assertThat(byDefault).isComplete().isBalanced().succeededIterations().isEqualTo(5);
     assertThat(lenient).passed().isBalanced().succeededIterations().isEqualTo(5);
+  }
+
+  @Test
+  void failsWhenRequiredSinkFails(@TempDir Path folder) throws Exception {
+    Path blocked = Files.createFile(folder.resolve("blocked"));
+    Orca.Builder run = Orca.test(() -> test).sink(IntervalSink.required(new JUnitXml(blocked)));
+
+    assertThatThrownBy(() -> LoadTestRunner.run(run))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("NOT COMPLETED", "junit.xml is missing data");
   }
 
   /** In real time. Needs an otherwise idle machine. */

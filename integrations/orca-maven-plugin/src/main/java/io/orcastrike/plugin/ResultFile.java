@@ -45,17 +45,24 @@ final class ResultFile {
     }
     String verdict = result.path("verdict").asText();
     String report = " Report: " + file.resolveSibling("report.html");
+    List<String> undelivered =
+        result.at("/deliveries/failures").valueStream().map(JsonNode::asText).toList();
     if (!verdict.equals("PASSED")) {
-      String reasons =
+      Stream<String> ofLoad =
           result
               .path("reasons")
               .valueStream()
               .flatMap(reason -> Stream.of("text", "explanation", "advice").map(reason::path))
               .map(part -> part.asText(""))
-              .filter(text -> !text.isEmpty())
-              .collect(Collectors.joining("; "));
+              .filter(text -> !text.isEmpty());
+      String reasons =
+          Stream.concat(ofLoad, undelivered.stream()).collect(Collectors.joining("; "));
       return Optional.of(
           "Load test %s: %s.%s".formatted(verdict.replace('_', ' '), reasons, report));
+    }
+    if (!undelivered.isEmpty()) {
+      return Optional.of(
+          "The load test passed, but %s.%s".formatted(String.join("; ", undelivered), report));
     }
     if (!result.path("complete").asBoolean()) {
       return Optional.of("The load test's result is incomplete." + report);

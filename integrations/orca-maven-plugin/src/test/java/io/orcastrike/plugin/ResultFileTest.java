@@ -65,6 +65,18 @@ class ResultFileTest {
     assertThat(result.failure(99)).get().asString().contains("worse than its baseline");
   }
 
+  @Test
+  void failsAPassedRunWhoseRequiredSinkLostData() throws IOException {
+    ResultFile result = new ResultFile(folder);
+    Files.writeString(
+        folder.resolve("result.json"),
+        """
+        {"info": {"runId": "new"}, "verdict": "PASSED", "complete": true,
+         "deliveries": {"failures": ["es is missing data: 9 of 10"]}}
+        """);
+    assertThat(result.failure(5)).get().asString().contains("es is missing data: 9 of 10");
+  }
+
   private void write(String runId, String verdict, boolean complete) throws IOException {
     Files.writeString(
         folder.resolve("result.json"),

@@ -19,7 +19,6 @@ import io.orcastrike.http.JsonCodec;
 import io.orcastrike.micrometer.MicrometerSink;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Delivery;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.nio.file.Path;
@@ -72,8 +71,8 @@ class LibrariesTest {
         RunReport report = run.await();
 
         assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-        assertThat(report.warnings()).noneMatch(each -> each.kind() == Notice.Kind.SINK);
-        assertThat(report.deliveries()).isNotEmpty().allMatch(Delivery::complete);
+        assertThat(run.deliveries().warnings()).isEmpty();
+        assertThat(run.deliveries().sinks()).isNotEmpty().allMatch(Delivery::complete);
         assertThat(new ObjectMapper().findAndRegisterModules().writeValueAsString(report))
             .contains("\"verdict\":\"PASSED\"", "\"p95\"");
       }

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 
 /** The entry point for assertions on run reports. Import {@code assertThat} from here. */
@@ -8,6 +9,14 @@ public final class OrcaAssertions {
 
   /** Begins assertions on a report. */
   public static RunReportAssert assertThat(RunReport report) {
-    return new RunReportAssert(report);
+    return assertThat(report, Deliveries.NONE);
+  }
+
+  /**
+   * Begins assertions on a report and its deliveries. Those on the verdict check the {@linkplain
+   * Deliveries#outcome outcome}, and those on reasons and warnings include the sinks'.
+   */
+  public static RunReportAssert assertThat(RunReport report, Deliveries deliveries) {
+    return new RunReportAssert(report, deliveries);
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
@@ -23,9 +24,14 @@ final class ReportDescription {
   private ReportDescription() {}
 
   static String of(RunReport report) {
+    return of(report, Deliveries.NONE);
+  }
+
+  static String of(RunReport report, Deliveries deliveries) {
     StringBuilder text = new StringBuilder();
     text.append("run %s of plan \"%s\": ".formatted(report.info().runId(), report.info().plan()));
-    text.append(report.verdict());
+    text.append(deliveries.outcome(report));
+    deliveries.failures().forEach(failure -> line(text, "because", failure));
     report.reasons().stream().limit(MAX_LINES).forEach(r -> line(text, "because", r.toString()));
     line(text, "totals", totals(report.iterationTotals()));
     report.thresholds().forEach(threshold -> line(text, "threshold", threshold(threshold)));
@@ -44,6 +50,7 @@ final class ReportDescription {
       line(text, "error", "and %s more kinds".formatted(report.errors().size() - MAX_ERRORS));
     }
     report.warnings().stream().limit(MAX_LINES).forEach(w -> line(text, "warning", w.toString()));
+    deliveries.warnings().stream().limit(MAX_LINES).forEach(w -> line(text, "warning", w));
     return text.toString();
   }
 

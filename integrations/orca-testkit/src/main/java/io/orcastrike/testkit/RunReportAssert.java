@@ -1,6 +1,7 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
@@ -10,6 +11,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.assertj.core.api.AbstractAssert;
 import org.assertj.core.api.AbstractDoubleAssert;
 import org.assertj.core.api.AbstractLongAssert;
@@ -24,8 +26,11 @@ import org.assertj.core.api.ObjectAssert;
  */
 public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunReport> {
 
-  RunReportAssert(RunReport actual) {
+  private final Deliveries deliveries;
+
+  RunReportAssert(RunReport actual, Deliveries deliveries) {
     super(actual, RunReportAssert.class);
+    this.deliveries = deliveries;
   }
 
   /** Verifies that the verdict is {@link Verdict#PASSED}. */
@@ -35,12 +40,12 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /** Verifies the verdict. */
   public RunReportAssert hasVerdict(Verdict expected) {
-    return rule(nonNullReport().verdict() == expected, "the verdict to be " + expected);
+    return rule(outcome() == expected, "the verdict to be " + expected);
   }
 
   /** Verifies that the verdict is not the given one. */
   public RunReportAssert doesNotHaveVerdict(Verdict unexpected) {
-    return rule(nonNullReport().verdict() != unexpected, "the verdict not to be " + unexpected);
+    return rule(outcome() != unexpected, "the verdict not to be " + unexpected);
   }
 
   /**
@@ -51,7 +56,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
    */
   public RunReportAssert works(double maxFailures) {
     boolean ended =
-        switch (nonNullReport().verdict()) {
+        switch (outcome()) {
           case PASSED, FAILED, INVALID, INCONCLUSIVE -> true;
           case INTERNAL_ERROR,
               USAGE,
@@ -88,17 +93,18 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /** Verifies that one of the verdict's reasons contains a text. */
   public RunReportAssert hasReason(String text) {
-    return contains(nonNullReport().reasons(), "reason", text);
+    return contains(nonNullReport().reasons(), deliveries.failures(), "reason", text);
   }
 
   /** Verifies that one of the warnings contains a text. */
   public RunReportAssert hasWarning(String text) {
-    return contains(nonNullReport().warnings(), "warning", text);
+    return contains(nonNullReport().warnings(), deliveries.warnings(), "warning", text);
   }
 
   /** Verifies that there are no warnings. */
   public RunReportAssert hasNoWarnings() {
-    return rule(nonNullReport().warnings().isEmpty(), "no warnings");
+    return rule(
+        nonNullReport().warnings().isEmpty() && deliveries.warnings().isEmpty(), "no warnings");
   }
 
   /** Verifies that an iteration started, and that no iteration or step failed. */
@@ -239,17 +245,26 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
         .as(() -> "%s in %s".formatted(what, ReportDescription.of(actual)));
   }
 
-  private RunReportAssert contains(List<Notice> notices, String what, String text) {
-    boolean found = notices.stream().anyMatch(notice -> notice.toString().contains(text));
+  private RunReportAssert contains(
+      List<Notice> notices, List<String> ofSinks, String what, String text) {
+    boolean found =
+        Stream.concat(notices.stream().map(Notice::toString), ofSinks.stream())
+            .anyMatch(each -> each.contains(text));
     return rule(found, "a %s that contains \"%s\"".formatted(what, text));
   }
 
   private RunReportAssert rule(boolean kept, String expected) {
     if (!kept) {
       failWithMessage(
-          "%s", "expected %s in%n%s".formatted(expected, ReportDescription.of(nonNullReport())));
+          "%s",
+          "expected %s in%n%s"
+              .formatted(expected, ReportDescription.of(nonNullReport(), deliveries)));
     }
     return this;
+  }
+
+  private Verdict outcome() {
+    return deliveries.outcome(nonNullReport());
   }
 
   private RunReport nonNullReport() {

@@ -4,11 +4,13 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunReportData;
+import java.util.List;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,19 @@ class AssertionsTest {
     assertThat(passed).counter("other").isZero();
     assertThat(passed).checkRate("shop").isBetween(0.99, 0.999);
     assertThat(passed).report().extracting(RunReport::verdict).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  void includeDeliveries() {
+    Deliveries lost =
+        new Deliveries(List.of(), List.of("es is missing data"), List.of("es is slow"));
+
+    assertThat(passed, lost)
+        .hasVerdict(Verdict.NOT_COMPLETED)
+        .hasReason("missing")
+        .hasWarning("slow");
+    assertThatThrownBy(() -> assertThat(passed, lost).passed())
+        .hasMessageContaining("because: es is missing data");
   }
 
   @Test

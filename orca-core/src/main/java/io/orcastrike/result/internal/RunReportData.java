@@ -5,7 +5,6 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.CustomValues;
-import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
@@ -70,8 +69,7 @@ public record RunReportData(
     List<StatementResult> statements,
     List<TargetSeries> targetSeries,
     List<Finding> findings,
-    List<Profile> profiles,
-    List<Delivery> deliveries)
+    List<Profile> profiles)
     implements RunReport {
   /** Copies the collections. */
   public RunReportData {
@@ -95,7 +93,6 @@ public record RunReportData(
     targetSeries = List.copyOf(targetSeries);
     findings = List.copyOf(findings);
     profiles = List.copyOf(profiles);
-    deliveries = List.copyOf(deliveries);
   }
 
   /** Returns a builder that begins with the values of another. */

@@ -431,7 +431,7 @@ class ArchitectureTest {
         .extracting(JavaClass::getSimpleName)
         .containsOnly(
             """
-            CheckResult Delivery Distribution Bucket Example ErrorKey LockedFile Notice \
+            CheckResult Deliveries Delivery Distribution Bucket Example ErrorKey LockedFile Notice \
             Point IterationTotals Dropped\
             """
                 .split(" "));

@@ -6,6 +6,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.spi.SinkProvider;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -136,6 +137,11 @@ class PluginCommandsTest {
                 5, "run test.jar --max-lag 1h --plugins plugins --sink-required --sink " + ADDRESS))
         .contains("report not delivered");
     assertThat(out.resolve("result.json")).content().contains("403 for").doesNotContain(SECRET);
+
+    ends(0, "report " + out + " --out again.html");
+    assertThat(folder.resolve("again.html"))
+        .content(StandardCharsets.UTF_8)
+        .contains("NOT COMPLETED", "report not delivered");
   }
 
   @Test

@@ -102,7 +102,7 @@ class SwarmElasticsearchTest {
     result.assertBalanced();
     assertThat(swarm.target().numbers()).doesNotHaveDuplicates();
     drones.forEach(drone -> result.assertCounts(drone, swarm.target()));
-    JsonNode delivery = result.json().at("/deliveries/0");
+    JsonNode delivery = result.json().at("/deliveries/sinks/0");
     assertThat(delivery.path("complete").asBoolean()).as("%s", delivery).isTrue();
     assertIsThere(result.json(), "killed");
     assertThat(delivery.path("text").asText())

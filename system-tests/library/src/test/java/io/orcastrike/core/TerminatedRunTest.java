@@ -48,8 +48,8 @@ class TerminatedRunTest {
             .cleanup(drone -> hang())
             .tearDown(values -> hang());
 
-    RunReport report =
-        terminate(script.run().probe(probe(() -> this::hang)).sink(sinkHangingAt("ended")));
+    Run run = script.run().probe(probe(() -> this::hang)).sink(sinkHangingAt("ended")).start();
+    RunReport report = terminate(run);
 
     assertThat(report.reasons())
         .map(Notice::toString)
@@ -57,7 +57,9 @@ class TerminatedRunTest {
     assertThat(report.warnings())
         .filteredOn(each -> each.text().contains("when the run was stopped"))
         .map(Notice::kind)
-        .containsExactly(Notice.Kind.TEST, Notice.Kind.PROBE, Notice.Kind.SINK);
+        .containsExactly(Notice.Kind.TEST, Notice.Kind.PROBE);
+    assertThat(run.deliveries().warnings())
+        .containsExactly("sink elsewhere had not finished when the run was stopped");
     assertThat(report.iterationTotals().failed()).isEqualTo(1);
     assertThat(script.calls("tearDown")).isEqualTo(1);
   }
@@ -72,7 +74,7 @@ class TerminatedRunTest {
               return () -> {};
             });
 
-    RunReport report = terminate(script.run().probe(probe).sink(sinkHangingAt("check")));
+    RunReport report = terminate(script.run().probe(probe).sink(sinkHangingAt("check")).start());
 
     assertThat(report.warnings())
         .map(Notice::toString)
@@ -82,8 +84,7 @@ class TerminatedRunTest {
     assertThat(script.calls()).containsExactly("setUp", "tearDown");
   }
 
-  private RunReport terminate(Orca.Builder builder) throws Exception {
-    Run run = builder.start();
+  private RunReport terminate(Run run) throws Exception {
     hanging.await();
     run.terminate("SIGTERM");
     RunReport report = run.await();

@@ -63,6 +63,7 @@ final class ChangeDetector {
 
   private final RunSamples before;
   private final RunSamples after;
+  private final Set<String> ignoredParameters;
   private final CompareSettings settings;
   private final List<RunSamples> allBefore;
   private final List<RunSamples> allAfter;
@@ -98,12 +99,14 @@ final class ChangeDetector {
       List<RunReport> before,
       List<RunReport> after,
       History history,
+      Set<String> ignoredParameters,
       CompareSettings settings) {
     this.history = history;
     this.before = new RunSamples(reference);
     this.after = new RunSamples(RunComparer.median(after));
     this.allBefore = before.stream().map(RunSamples::new).toList();
     this.allAfter = after.stream().map(RunSamples::new).toList();
+    this.ignoredParameters = ignoredParameters;
     this.settings = settings;
   }
 
@@ -127,7 +130,8 @@ final class ChangeDetector {
     List<Change> all = new ArrayList<>();
     for (String scenario : scenarios) {
       found.clear();
-      boolean isSameLoad = !otherLoad.test(scenario) && before.hasLoadOf(after, scenario);
+      boolean isSameLoad =
+          !otherLoad.test(scenario) && before.hasLoadOf(after, scenario, ignoredParameters);
       noteOmissions(scenario, isSameLoad, otherSteps.test(scenario));
       List<Selector> keys = overallKeys(scenario, otherSteps);
       for (Selector overall : keys) {

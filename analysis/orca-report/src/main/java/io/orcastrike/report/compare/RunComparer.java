@@ -59,7 +59,7 @@ public final class RunComparer {
       List<RunReport> before, List<RunReport> after, CompareSettings settings) {
     List<RunReport> inOrder =
         before.stream().sorted(Comparator.comparing(run -> run.info().startedAt())).toList();
-    return compare(median(inOrder), inOrder, after, Set.of(), settings);
+    return compare(median(inOrder), inOrder, after, Set.of(), Set.of(), settings);
   }
 
   /**
@@ -79,10 +79,24 @@ public final class RunComparer {
    */
   public static Comparison history(
       List<RunReport> history, Set<String> accepted, RunReport after, CompareSettings settings) {
+    return history(history, accepted, Set.of(), after, settings);
+  }
+
+  /**
+   * Like {@link #history(List, Set, RunReport, CompareSettings)}, for runs that have the same load
+   * even if they differ in the named parameters.
+   */
+  public static Comparison history(
+      List<RunReport> history,
+      Set<String> accepted,
+      Set<String> ignoredParameters,
+      RunReport after,
+      CompareSettings settings) {
     if (history.isEmpty()) {
       throw new IllegalArgumentException("history must not be empty");
     }
-    return compare(history.getLast(), history, List.of(after), accepted, settings);
+    return compare(
+        history.getLast(), history, List.of(after), accepted, ignoredParameters, settings);
   }
 
   /**
@@ -102,6 +116,7 @@ public final class RunComparer {
       List<RunReport> earlier,
       List<RunReport> later,
       Set<String> accepted,
+      Set<String> ignoredParameters,
       CompareSettings settings) {
     History history = new History(earlier, accepted);
     RunReport after = median(later);
@@ -110,7 +125,7 @@ public final class RunComparer {
         ComparisonDataBuilder.builder()
             .runsBefore(earlier.size())
             .runsAfter(later.size())
-            .setUp(SetupDifferences.differences(before, after));
+            .setUp(SetupDifferences.differences(before, after, ignoredParameters));
     List<String> mismatches = new ArrayList<>();
     addMismatch(mismatches, "plans", all, info -> '"' + info.plan() + '"');
     addMismatch(mismatches, "pause scales", all, info -> Formats.exact(info.pauseScale()));
@@ -120,13 +135,14 @@ public final class RunComparer {
     }
     Set<String> scenarios = RunSamples.scenarios(after);
     scenarios.retainAll(RunSamples.scenarios(before));
-    Shortfalls less = new Shortfalls(before, after);
-    Shortfalls more = new Shortfalls(after, before);
+    Shortfalls less = new Shortfalls(before, after, ignoredParameters);
+    Shortfalls more = new Shortfalls(after, before, ignoredParameters);
     Predicate<String> otherLoad =
         scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario);
     Predicate<String> otherSteps =
         scenario -> less.hasRarerSteps(scenario) || more.hasRarerSteps(scenario);
-    ChangeDetector detector = new ChangeDetector(before, earlier, later, history, settings);
+    ChangeDetector detector =
+        new ChangeDetector(before, earlier, later, history, ignoredParameters, settings);
     List<Change> changes = detector.of(scenarios, otherLoad, otherSteps);
     Load load;
     if (detector.fellBehind()
@@ -265,7 +281,7 @@ public final class RunComparer {
         ComparisonDataBuilder.builder()
             .runsBefore(1)
             .runsAfter(1)
-            .setUp(SetupDifferences.differences(before, after)),
+            .setUp(SetupDifferences.differences(before, after, Set.of())),
         reasons);
   }
 

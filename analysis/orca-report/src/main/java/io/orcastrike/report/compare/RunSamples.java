@@ -252,12 +252,12 @@ final class RunSamples {
    * Tells whether another run planned the same load: the same arrival rate and, for a scenario with
    * users, the same settings.
    */
-  boolean hasLoadOf(RunSamples other, String scenario) {
+  boolean hasLoadOf(RunSamples other, String scenario, Set<String> ignoredParameters) {
     double rate = load(scenario, WorkloadResult::plannedArrivalRate);
     double others = other.load(scenario, WorkloadResult::plannedArrivalRate);
     return Math.abs(rate - others) <= SAME_RATE * Math.max(rate, others)
         && ((hasOnlyArrivals(scenario) && other.hasOnlyArrivals(scenario))
-            || SetupDifferences.sameOrders(report, other.report));
+            || SetupDifferences.sameOrders(report, other.report, ignoredParameters));
   }
 
   boolean hasOnlyArrivals(String scenario) {

@@ -9,10 +9,12 @@ import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,10 +31,16 @@ final class SetupDifferences {
   private SetupDifferences() {}
 
   /** Tells whether both runs had the same scale, duration and parameters. */
-  static boolean sameOrders(RunReport before, RunReport after) {
+  static boolean sameOrders(RunReport before, RunReport after, Set<String> ignored) {
     return before.info().scale() == after.info().scale()
         && before.info().planned().equals(after.info().planned())
-        && before.info().parameters().equals(after.info().parameters());
+        && parameters(before, ignored).equals(parameters(after, ignored));
+  }
+
+  private static Map<String, String> parameters(RunReport run, Set<String> ignored) {
+    Map<String, String> parameters = new HashMap<>(run.info().parameters());
+    parameters.keySet().removeAll(ignored);
+    return parameters;
   }
 
   /** Tells whether runs had the same scale, duration and workloads. */
@@ -44,14 +52,14 @@ final class SetupDifferences {
         == 1;
   }
 
-  static List<Difference> differences(RunReport before, RunReport after) {
+  static List<Difference> differences(RunReport before, RunReport after, Set<String> ignored) {
     RunInfo first = before.info();
     RunInfo second = after.info();
     List<Difference> found = new ArrayList<>();
     add(found, "plan", first.plan(), second.plan());
     add(found, "test", first.test(), second.test());
     addFiles(found, first.lock(), second.lock());
-    addEach(found, "parameter ", first.parameters(), second.parameters());
+    addEach(found, "parameter ", parameters(before, ignored), parameters(after, ignored));
     add(found, "scale", first.scale() + "", second.scale() + "");
     add(found, "pause scale", first.pauseScale() + "", second.pauseScale() + "");
     add(found, "selection", SelectionWords.of(first.only()), SelectionWords.of(second.only()));

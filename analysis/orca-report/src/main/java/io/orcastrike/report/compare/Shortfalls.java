@@ -38,6 +38,7 @@ final class Shortfalls {
 
   private final RunReport before;
   private final RunReport after;
+  private final Set<String> ignoredParameters;
   private final RunSamples was;
   private final RunSamples is;
   private final List<String> reasons = new ArrayList<>();
@@ -45,7 +46,8 @@ final class Shortfalls {
   private final Set<String> withRarerSteps = new HashSet<>();
   private final double significance;
 
-  Shortfalls(RunReport before, RunReport after) {
+  Shortfalls(RunReport before, RunReport after, Set<String> ignoredParameters) {
+    this.ignoredParameters = ignoredParameters;
     this.before = before;
     this.after = after;
     was = new RunSamples(before);
@@ -94,7 +96,7 @@ final class Shortfalls {
     // Different settings may make the same number of users pause for longer, so compare their
     // request rates. With equal settings, a lower rate is the target's fault, and ChangeDetector
     // reports it as lower throughput.
-    if (load.isRate() || SetupDifferences.sameOrders(before, after)) {
+    if (load.isRate() || SetupDifferences.sameOrders(before, after, ignoredParameters)) {
       return false;
     }
     EventRate earlier = was.requestRate(workload);

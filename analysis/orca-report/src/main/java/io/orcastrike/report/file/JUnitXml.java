@@ -6,11 +6,12 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.ThresholdRow;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -18,7 +19,7 @@ import java.util.Optional;
 
 /** Writes {@code junit.xml} for build servers: a test case for each threshold, and the verdict. */
 @Experimental
-public final class JUnitXml implements ResultSink {
+public final class JUnitXml implements OutcomeSink {
   private final Path folder;
 
   /** Creates a sink that writes into a folder, creating the folder if needed. */
@@ -32,22 +33,25 @@ public final class JUnitXml implements ResultSink {
   }
 
   @Override
-  public void ended(RunReport report) throws IOException {
-    AtomicFile.write(folder.resolve("junit.xml"), text(report));
+  public void ended(RunReport report, Deliveries deliveries) throws IOException {
+    AtomicFile.write(
+        folder.resolve("junit.xml"), text(new Answer(report, deliveries), Optional.empty()));
   }
 
   /** Writes the file with one more test case, which fails if a baseline rejects the run. */
   public static void write(Path folder, RunReport report, Comparison comparison)
       throws IOException {
-    AtomicFile.write(folder.resolve("junit.xml"), text(report, Optional.of(comparison)));
+    AtomicFile.write(
+        folder.resolve("junit.xml"), text(new Answer(report), Optional.of(comparison)));
   }
 
   /** Returns the document. */
   static String text(RunReport report) {
-    return text(report, Optional.empty());
+    return text(new Answer(report), Optional.empty());
   }
 
-  private static String text(RunReport report, Optional<Comparison> comparison) {
+  private static String text(Answer answer, Optional<Comparison> comparison) {
+    RunReport report = answer.report();
     StringBuilder cases = new StringBuilder();
     int failures = 0;
     int errors = 0;
@@ -59,12 +63,12 @@ public final class JUnitXml implements ResultSink {
       }
       addCase(cases, report, threshold.expression(), "0.000", problem(threshold));
     }
-    if (report.verdict() == Verdict.FAILED) {
+    if (answer.outcome() == Verdict.FAILED) {
       failures++;
-    } else if (report.verdict() != Verdict.PASSED) {
+    } else if (answer.outcome() != Verdict.PASSED) {
       errors++;
     }
-    addCase(cases, report, "verdict", seconds(report), problem(report));
+    addCase(cases, report, "verdict", seconds(report), problem(answer));
     if (comparison.isPresent()) {
       String problem = problem(comparison.get());
       failures += problem.isEmpty() ? 0 : 1;
@@ -122,13 +126,14 @@ public final class JUnitXml implements ResultSink {
         : element("failure", "baseline", message);
   }
 
-  private static String problem(RunReport report) {
-    return switch (report.verdict()) {
+  private static String problem(Answer answer) {
+    String text = String.join("\n", answer.lines());
+    return switch (answer.outcome()) {
       case PASSED ->
-          report.reasons().isEmpty()
+          answer.report().reasons().isEmpty()
               ? ""
-              : "<system-out>%s</system-out>".formatted(Xml.escape(answer(report)));
-      case FAILED -> element("failure", "verdict", answer(report));
+              : "<system-out>%s</system-out>".formatted(Xml.escape(text));
+      case FAILED -> element("failure", "verdict", text);
       case INTERNAL_ERROR,
           USAGE,
           NO_QUORUM,
@@ -139,7 +144,7 @@ public final class JUnitXml implements ResultSink {
           INTERRUPTED,
           TERMINATED,
           UNKNOWN ->
-          element("error", "verdict", answer(report));
+          element("error", "verdict", text);
     };
   }
 
@@ -159,10 +164,6 @@ public final class JUnitXml implements ResultSink {
 
   private static String property(String name, String value) {
     return "    <property name=\"%s\" value=\"%s\"/>\n".formatted(name, Xml.escape(value));
-  }
-
-  private static String answer(RunReport report) {
-    return String.join("\n", new Answer(report).lines());
   }
 
   private static String element(String name, String type, String message) {

@@ -6,9 +6,10 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -18,13 +19,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@code result.json}, the whole {@link RunReport} for machines, and reads it back.
- * docs/reference/result.md describes it.
+ * Writes {@code result.json}, the whole {@link RunReport} and its {@link Deliveries} for machines,
+ * and reads it back. docs/reference/result.md describes it.
  *
  * <p>Used by one thread at a time.
  */
-public final class ResultJson implements ResultSink {
+public final class ResultJson implements OutcomeSink {
   private static final String SCHEMA = "orca.result/7";
+
+  private static final String DELIVERIES = "deliveries";
 
   /** The file's name. */
   public static final String NAME = "result.json";
@@ -45,10 +48,16 @@ public final class ResultJson implements ResultSink {
     return SCHEMA;
   }
 
-  /** Returns the document, with a line break at its end; every character in it is ASCII. */
+  /** Like {@link #text(RunReport, Deliveries)}, without deliveries. */
   public static String text(RunReport report) {
+    return text(report, Deliveries.NONE);
+  }
+
+  /** Returns the document, with a line break at its end; every character in it is ASCII. */
+  public static String text(RunReport report, Deliveries deliveries) {
     ObjectNode document = ReportMapper.document(SCHEMA);
-    document.put("exitCode", report.verdict().exitCode());
+    document.put("exitCode", deliveries.outcome(report).exitCode());
+    document.set(DELIVERIES, ReportMapper.tree(deliveries));
     document.setAll((ObjectNode) ReportMapper.tree(report));
     addIndex(document, "measured", report.measured());
     addIndex(document, "warmUp", report.warmUp());
@@ -59,7 +68,7 @@ public final class ResultJson implements ResultSink {
     ((ObjectNode) document.get(tree)).setAll((ObjectNode) ReportMapper.tree(StatsIndex.of(run)));
   }
 
-  /** Writes the document to a file atomically. */
+  /** Writes the document to a file atomically, without deliveries. */
   public static void write(Path file, RunReport report) throws IOException {
     AtomicFile.write(file, text(report));
   }
@@ -75,6 +84,28 @@ public final class ResultJson implements ResultSink {
    *     the version {@link #schema()}; the message says what is wrong, and where
    */
   public static RunReport read(Path file) throws IOException {
+    return read(file, LaterConstants::read);
+  }
+
+  /**
+   * Reads the deliveries that stand beside a result.
+   *
+   * @throws IOException as {@link #read(Path)} does
+   */
+  public static Deliveries readDeliveries(Path file) throws IOException {
+    return read(
+        file,
+        document ->
+            document.path(DELIVERIES).isObject()
+                ? ReportMapper.JSON.treeToValue(document.get(DELIVERIES), Deliveries.class)
+                : Deliveries.NONE);
+  }
+
+  private interface Part<T> {
+    T of(JsonNode document) throws IOException;
+  }
+
+  private static <T> T read(Path file, Part<T> part) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
       bytes = Files.size(file) > MAX_BYTES ? new byte[0] : in.readNBytes((int) MAX_BYTES + 1);
@@ -90,7 +121,7 @@ public final class ResultJson implements ResultSink {
     }
     JsonNode document = document(bytes, file);
     try {
-      return LaterConstants.read(document);
+      return part.of(document);
     } catch (JsonMappingException e) {
       String path =
           e.getPath().stream()
@@ -139,9 +170,9 @@ public final class ResultJson implements ResultSink {
   }
 
   @Override
-  public void ended(RunReport report) throws IOException {
+  public void ended(RunReport report, Deliveries deliveries) throws IOException {
     saved = false;
-    write(folder.resolve(NAME), report);
+    AtomicFile.write(folder.resolve(NAME), text(report, deliveries));
     saved = true;
   }
 

@@ -7,6 +7,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
@@ -20,11 +21,12 @@ import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.ThresholdTable;
 import io.orcastrike.report.internal.table.TrialTable;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,13 +38,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes {@code summary.md}, a readable summary of the result. The verdict and its causes come
  * first.
  */
 @Experimental
-public final class SummaryMarkdown implements ResultSink {
+public final class SummaryMarkdown implements OutcomeSink {
   private static final int MAX_FIGURES = 100;
   private static final int MAX_TEXTS = 10;
 
@@ -59,8 +62,8 @@ public final class SummaryMarkdown implements ResultSink {
   }
 
   @Override
-  public void ended(RunReport report) throws IOException {
-    AtomicFile.write(folder.resolve("summary.md"), text(report));
+  public void ended(RunReport report, Deliveries deliveries) throws IOException {
+    AtomicFile.write(folder.resolve("summary.md"), text(report, deliveries));
   }
 
   /**
@@ -70,7 +73,7 @@ public final class SummaryMarkdown implements ResultSink {
    * @param failed the run that ended the search early
    */
   public static String text(
-      CapacitySearchResult search, Optional<RunReport> best, Optional<RunReport> failed) {
+      CapacitySearchResult search, Optional<RunReport> best, Optional<EarlyEnd> failed) {
     CapacityAnswer answer = new CapacityAnswer(search, best, failed);
     StringBuilder document =
         new StringBuilder(
@@ -94,16 +97,21 @@ public final class SummaryMarkdown implements ResultSink {
    * follows, collapsed if the run passed.
    */
   public static String text(RunReport before, RunReport after, Comparison comparison) {
-    return text(before, after, comparison, "");
+    return text(before, after, comparison, Deliveries.NONE, "");
   }
 
   /**
    * Like {@link #text(RunReport, RunReport, Comparison)}, with advice below the largest changes.
    *
+   * @param deliveries those of the later run
    * @param advice a paragraph in Markdown; may be empty
    */
   public static String text(
-      RunReport before, RunReport after, Comparison comparison, String advice) {
+      RunReport before,
+      RunReport after,
+      Comparison comparison,
+      Deliveries deliveries,
+      String advice) {
     ComparisonAnswer answer = new ComparisonAnswer(before, after, comparison);
     String heading = mark(answer.style()) + " Orca: ";
     StringBuilder document =
@@ -119,11 +127,11 @@ public final class SummaryMarkdown implements ResultSink {
             "All figures, changed or not",
             MarkdownTables.table(ComparisonTables.all(comparison, MAX_FIGURES))));
     if (after.verdict() != Verdict.PASSED) {
-      return document + "\n" + text(after);
+      return document + "\n" + text(after, deliveries);
     }
     addTexts(
         document, "", new Answer(after).warnings().stream().map(Answer.Part::toString).toList());
-    return document + folded("The run", "\n" + text(after));
+    return document + folded("The run", "\n" + text(after, deliveries));
   }
 
   /**
@@ -162,22 +170,31 @@ public final class SummaryMarkdown implements ResultSink {
     }
   }
 
-  /** Returns the document. */
+  /** Like {@link #text(RunReport, Deliveries)}, without deliveries. */
   public static String text(RunReport report) {
+    return text(report, Deliveries.NONE);
+  }
+
+  /** Returns the document. */
+  public static String text(RunReport report, Deliveries deliveries) {
     MarkdownTables tables = new MarkdownTables(report);
     StringBuilder document = new StringBuilder();
-    Answer answer = new Answer(report);
+    Answer answer = new Answer(report, deliveries);
     document.append(
         "## %s %s %s\n\n"
             .formatted(
-                mark(StatusStyle.of(report.verdict())),
+                mark(StatusStyle.of(answer.outcome())),
                 answer.verdict(),
                 plain(answer.headline())));
     addParts(document, answer.facts());
     document.append(MarkdownTables.thresholds(answer.thresholds())).append('\n');
     addParts(document, answer.conclusions());
     addTexts(document, "Evidence", answer.evidence());
-    addTexts(document, "Notes", report.notes().stream().map(Notice::toString).toList());
+    addTexts(
+        document,
+        "Notes",
+        Stream.concat(report.notes().stream().map(Notice::toString), deliveries.warnings().stream())
+            .toList());
     document
         .append(tables.places())
         .append(
@@ -190,8 +207,7 @@ public final class SummaryMarkdown implements ResultSink {
         .append(tables.requests());
     addParagraph(document, StepTable.notes(report));
     document.append(tables.errors()).append(tables.connections()).append(tables.costs());
-    addTexts(
-        document, "Sinks", report.deliveries().stream().map(SummaryMarkdown::delivery).toList());
+    addTexts(document, "Sinks", deliveries.sinks().stream().map(Delivery::description).toList());
     if (!report.drones().isEmpty()) {
       document.append(
           wrapped(
@@ -221,11 +237,6 @@ public final class SummaryMarkdown implements ResultSink {
       case BAD -> "❌";
       case DOUBTFUL -> "⚠️";
     };
-  }
-
-  private static String delivery(Delivery delivery) {
-    return "%s%s: %s"
-        .formatted(delivery.sink(), delivery.complete() ? "" : " is missing data", delivery.text());
   }
 
   private static void addTexts(StringBuilder to, String title, List<String> texts) {

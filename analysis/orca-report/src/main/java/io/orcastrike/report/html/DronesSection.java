@@ -18,12 +18,12 @@ final class DronesSection {
 
   private DronesSection() {}
 
-  static void write(HtmlWriter html, RunReport report) {
-    if (report.drones().isEmpty() && report.deliveries().isEmpty()) {
+  static void write(HtmlWriter html, RunReport report, List<Delivery> deliveries) {
+    if (report.drones().isEmpty() && deliveries.isEmpty()) {
       return;
     }
     boolean isWell =
-        !RunTables.showsDrones(report) && report.deliveries().stream().allMatch(Delivery::complete);
+        !RunTables.showsDrones(report) && deliveries.stream().allMatch(Delivery::complete);
     begin(html, !isWell);
     HtmlTable.write(html, "drones-table", "Drones", RunTables.drones(report, MAX_DRONES));
     List<String> notes = new ArrayList<>();
@@ -37,7 +37,7 @@ final class DronesSection {
       new TreeMap<>(drone.results())
           .forEach((name, value) -> notes.add("%s: %s = %s".formatted(drone.name(), name, value)));
     }
-    for (Delivery delivery : report.deliveries()) {
+    for (Delivery delivery : deliveries) {
       notes.add("%s: %s".formatted(delivery.sink(), delivery.text()));
     }
     TextList.write(html, notes);

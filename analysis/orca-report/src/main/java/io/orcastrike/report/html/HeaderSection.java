@@ -7,6 +7,7 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.report.internal.table.ThresholdTable;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
@@ -22,19 +23,22 @@ final class HeaderSection {
 
   private final HtmlWriter html;
   private final RunReport report;
+  private final Deliveries deliveries;
 
-  HeaderSection(HtmlWriter html, RunReport report) {
+  HeaderSection(HtmlWriter html, RunReport report, Deliveries deliveries) {
     this.html = html;
     this.report = report;
+    this.deliveries = deliveries;
   }
 
-  void write() {
+  /** Writes the section, with further warnings beside the verdict. */
+  void write(List<String> warnings) {
     html.begin("header").begin("div", "class", "title");
     html.element("h1", report.info().plan(), "dir", "auto");
     html.element("p", subtitle(), "class", "quiet", "dir", "auto");
     html.end();
     html.begin("div", "class", "opening");
-    verdict();
+    verdict(warnings);
     OverviewSection.write(html, report);
     html.end();
     writeEvidence();
@@ -46,7 +50,7 @@ final class HeaderSection {
     findings();
     TargetSection.writeEvidence(html, report);
     html.begin("div", "class", "answers");
-    ValiditySummary.write(html, report);
+    ValiditySummary.write(html, report, deliveries.warnings());
     TimeBreakdownSection.write(html, TimeBreakdown.of(report.measured(), report.warmUp()));
     html.end();
     facts(report.info());
@@ -65,12 +69,12 @@ final class HeaderSection {
             Formats.clock(report.elapsed().toSeconds()));
   }
 
-  private void verdict() {
-    StatusStyle tone = StatusStyle.of(report.verdict());
+  private void verdict(List<String> warnings) {
+    Answer answer = new Answer(report, deliveries);
+    StatusStyle tone = StatusStyle.of(answer.outcome());
     html.begin("section", "class", "answer " + tone.styled(), "id", "verdict");
     html.element("h2", "Did it pass?", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
-    Answer answer = new Answer(report);
     html.begin("span").element("strong", answer.verdict()).text(" ");
     html.element("span", answer.headline(), "dir", "auto").end().end();
     parts(answer.facts());
@@ -89,6 +93,9 @@ final class HeaderSection {
         each -> new String[] {"class", new ThresholdRow(each).tone().styled()});
     if (!thresholds.rest().isEmpty()) {
       html.element("p", thresholds.rest(), "class", "quiet");
+    }
+    if (!warnings.isEmpty()) {
+      parts(List.of(new Answer.Part("Warning", warnings)));
     }
     parts(answer.conclusions());
     html.end();

@@ -1,8 +1,9 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -12,7 +13,7 @@ import java.nio.file.Path;
  * <p>Used by one thread at a time.
  */
 @Experimental
-public final class HtmlReportSink implements ResultSink {
+public final class HtmlReportSink implements OutcomeSink {
   private final Path folder;
 
   /** Creates a sink that writes into a folder, creating the folder if needed. */
@@ -26,7 +27,7 @@ public final class HtmlReportSink implements ResultSink {
   }
 
   @Override
-  public void ended(RunReport report) throws IOException {
-    ReportPage.of(report).writeTo(folder.resolve(ReportPage.NAME));
+  public void ended(RunReport report, Deliveries deliveries) throws IOException {
+    ReportPage.of(report, deliveries).writeTo(folder.resolve(ReportPage.NAME));
   }
 }

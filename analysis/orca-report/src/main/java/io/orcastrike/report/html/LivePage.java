@@ -2,10 +2,11 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.Run;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 
 /**
@@ -15,7 +16,7 @@ import java.io.IOException;
  * <p>Safe for use by many threads.
  */
 @Experimental
-public final class LivePage implements ResultSink {
+public final class LivePage implements OutcomeSink {
   private final LiveState state = new LiveState(LiveState.SHARE_OF_A_PROCESSOR);
   private final LiveServer server;
 
@@ -67,8 +68,8 @@ public final class LivePage implements ResultSink {
   }
 
   @Override
-  public void ended(RunReport report) {
-    state.ended(report);
+  public void ended(RunReport report, Deliveries deliveries) {
+    state.ended(report, deliveries);
   }
 
   @Override

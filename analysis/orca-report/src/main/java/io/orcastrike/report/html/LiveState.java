@@ -5,6 +5,7 @@ import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.StepRow;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -40,6 +41,7 @@ final class LiveState {
   private @Nullable RunInfo info;
   private @Nullable Progress progress;
   private @Nullable RunReport report;
+  private Deliveries deliveries = Deliveries.NONE;
   private @Nullable LiveMessage written;
   private boolean isClosed;
 
@@ -65,8 +67,12 @@ final class LiveState {
         });
   }
 
-  void ended(RunReport whole) {
-    change(() -> report = whole);
+  void ended(RunReport whole, Deliveries delivered) {
+    change(
+        () -> {
+          report = whole;
+          deliveries = delivered;
+        });
   }
 
   /** Wakes all waiting threads. */
@@ -144,7 +150,7 @@ final class LiveState {
   private LiveMessage write() {
     HtmlWriter main = new HtmlWriter();
     if (report != null) {
-      ReportPage.of(report).writeSections(main);
+      ReportPage.of(report, deliveries).writeSections(main);
       return LiveMessage.of(version, LiveMessage.Kind.ENDED, main, PageData.of(report));
     }
     if (info == null || progress == null) {

@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.HtmlWriter;
@@ -9,9 +10,11 @@ import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,30 +29,47 @@ public final class ReportPage {
   public static final String NAME = "report.html";
 
   private final RunReport report;
+  private final Deliveries deliveries;
+  private final List<String> warnings;
   private final @Nullable RunReport earlier;
   private final @Nullable Comparison comparison;
   private final @Nullable CapacityAnswer capacity;
 
   private ReportPage(
       RunReport report,
+      Deliveries deliveries,
+      List<String> warnings,
       @Nullable RunReport earlier,
       @Nullable Comparison comparison,
       @Nullable CapacityAnswer capacity) {
     this.report = report;
+    this.deliveries = deliveries;
+    this.warnings = List.copyOf(warnings);
     this.earlier = earlier;
     this.comparison = comparison;
     this.capacity = capacity;
   }
 
-  /** Returns the page of a run. */
+  /** Like {@link #of(RunReport, Deliveries)}, without deliveries. */
   public static ReportPage of(RunReport report) {
-    return new ReportPage(report, null, null, null);
+    return of(report, Deliveries.NONE);
+  }
+
+  /** Returns the page of a run. */
+  public static ReportPage of(RunReport report, Deliveries deliveries) {
+    return new ReportPage(report, deliveries, List.of(), null, null, null);
+  }
+
+  /** Returns the page with further warnings beside its verdict. */
+  @Experimental
+  public ReportPage warnings(List<String> others) {
+    return new ReportPage(report, deliveries, others, earlier, comparison, capacity);
   }
 
   /** Returns the page with an earlier run laid over it, and with what has changed since. */
   @Experimental
   public ReportPage against(RunReport earlierReport, Comparison change) {
-    return new ReportPage(report, earlierReport, change, capacity);
+    return new ReportPage(report, deliveries, warnings, earlierReport, change, capacity);
   }
 
   /**
@@ -58,9 +78,14 @@ public final class ReportPage {
    * @param failed the run that ended the search early
    */
   @Experimental
-  public ReportPage capacity(CapacitySearchResult search, Optional<RunReport> failed) {
+  public ReportPage capacity(CapacitySearchResult search, Optional<EarlyEnd> failed) {
     return new ReportPage(
-        report, earlier, comparison, new CapacityAnswer(search, Optional.of(report), failed));
+        report,
+        deliveries,
+        warnings,
+        earlier,
+        comparison,
+        new CapacityAnswer(search, Optional.of(report), failed));
   }
 
   /** Returns the page. */
@@ -69,7 +94,7 @@ public final class ReportPage {
     String title =
         capacity != null
             ? capacity.headline()
-            : "%s %s".formatted(report.info().plan(), report.verdict());
+            : "%s %s".formatted(report.info().plan(), deliveries.outcome(report));
     PageFrame frame = PageFrame.begin(html, title, false, !report.profiles().isEmpty());
     writeSections(html);
     frame.endSections();
@@ -86,11 +111,12 @@ public final class ReportPage {
     if (comparison != null && earlier != null) {
       ComparisonSection.write(html, new ComparisonAnswer(earlier, report, comparison));
     }
+    HeaderSection header = new HeaderSection(html, report, deliveries);
     if (capacity == null) {
-      new HeaderSection(html, report).write();
+      header.write(warnings);
     } else {
       CapacitySection.write(html, capacity, report.info().runId());
-      new HeaderSection(html, report).writeEvidence();
+      header.writeEvidence();
     }
     HtmlWriter details = details();
     html.begin("nav", "aria-label", "Sections").element("a", "Verdict", "href", "#verdict");
@@ -111,7 +137,7 @@ public final class ReportPage {
     TracesSection.write(html, report);
     ConnectionsSection.write(html, report.connections());
     CustomMetricsSection.write(html, report);
-    DronesSection.write(html, report);
+    DronesSection.write(html, report, deliveries.sinks());
     RerunSection.write(html, report.info());
     return html;
   }

@@ -13,7 +13,7 @@ import java.util.List;
 final class ValiditySummary {
   private ValiditySummary() {}
 
-  static void write(HtmlWriter html, RunReport report) {
+  static void write(HtmlWriter html, RunReport report, List<String> sinkWarnings) {
     Validity validity = report.validity();
     boolean isDisturbed = !report.faults(Fault.Disturbance.class).isEmpty();
     StatusStyle tone =
@@ -43,6 +43,7 @@ final class ValiditySummary {
             .filter(warning -> warning.kind() != Notice.Kind.DIAGNOSIS) // shown with the findings
             .map(Notice::toString)
             .toList());
+    TextList.write(html, sinkWarnings);
     html.end();
   }
 }

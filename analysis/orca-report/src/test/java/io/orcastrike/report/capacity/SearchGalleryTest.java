@@ -159,7 +159,9 @@ class SearchGalleryTest {
   void advisesFixingTheRunThatEndedIt() {
     assertThat(
             SummaryMarkdown.text(
-                search(3, SearchGalleryTest::upTo80).search(), Optional.empty(), Optional.of(RUN)))
+                search(3, SearchGalleryTest::upTo80).search(),
+                Optional.empty(),
+                Optional.of(new EarlyEnd(RUN, Verdict.NOT_COMPLETED, Optional.empty()))))
         .contains("Fix what ended the search");
   }
 

@@ -13,6 +13,7 @@ import io.orcastrike.result.internal.StatsData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -292,6 +293,6 @@ class ShortfallsTest {
   }
 
   private static List<String> shortfalls(RunReport before, RunReport after) {
-    return new Shortfalls(before, after).reasons();
+    return new Shortfalls(before, after, Set.of()).reasons();
   }
 }

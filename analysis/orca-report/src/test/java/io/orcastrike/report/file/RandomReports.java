@@ -4,7 +4,6 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult.Reason;
-import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
@@ -125,7 +124,6 @@ final class RandomReports {
         .drones(drones)
         .losses(list(() -> new DroneLossData(text(), whole(), text())))
         .timeline(list(full ? 3 * max : random.nextInt(max + 1), this::interval))
-        .deliveries(list(() -> new Delivery(text(), random.nextBoolean(), text())))
         .ledgers(list(this::ledger))
         .build();
   }

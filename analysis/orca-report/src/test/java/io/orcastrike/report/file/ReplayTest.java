@@ -57,7 +57,8 @@ class ReplayTest {
     assertThat(later.intervals).isNotEmpty().containsExactlyElementsOf(live.intervals);
     assertThat(later.report).isEqualTo(report);
     assertThat(delivery).isEqualTo(live.delivery());
-    assertThat(report.deliveries()).containsExactly(delivery);
+    assertThat(ResultJson.readDeliveries(folder.resolve(ResultJson.NAME)).sinks())
+        .containsExactly(delivery);
 
     NotedRecordSink again = new NotedRecordSink();
     Replay.of(folder).into(again);

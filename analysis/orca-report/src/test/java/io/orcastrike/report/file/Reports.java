@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -100,7 +101,6 @@ final class Reports {
                     9,
                     List.of(HOSTILE),
                     HOSTILE)))
-        .deliveries(List.of(new Delivery("elsewhere", false, HOSTILE)))
         .build();
   }
 
@@ -159,5 +159,11 @@ final class Reports {
         .observed(observed)
         .firstBreach(breach)
         .build();
+  }
+
+  /** Returns deliveries with hostile texts, which leave the outcome alone. */
+  static Deliveries deliveries() {
+    return new Deliveries(
+        List.of(new Delivery("elsewhere", false, HOSTILE)), List.of(), List.of(HOSTILE));
   }
 }

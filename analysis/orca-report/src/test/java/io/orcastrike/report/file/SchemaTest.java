@@ -10,6 +10,7 @@ import com.networknt.schema.SpecVersion;
 import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
@@ -50,19 +51,19 @@ class SchemaTest {
 
   @Test
   void matchesResultSchema() throws IOException {
+    Map<String, Class<?>> others = new LinkedHashMap<>();
+    others.put("exitCode", int.class);
+    others.put("deliveries", Deliveries.class);
     check(
         "result.schema.json",
         SchemaOfRecords.of(
-            ResultJson.schema(),
-            "What a load test came to",
-            RunReport.class,
-            Map.of("exitCode", int.class)));
+            ResultJson.schema(), "What a load test came to", RunReport.class, others));
     List<RunReport> reports = new ArrayList<>(List.of(Reports.unmeasured()));
     for (int seed = 0; seed < 20; seed++) {
       reports.add(RandomReports.of(seed));
     }
     for (RunReport report : reports) {
-      String text = ResultJson.text(report);
+      String text = ResultJson.text(report, Reports.deliveries());
       assertThat(schema("result.schema.json").validate(ReportMapper.JSON.readTree(text))).isEmpty();
     }
   }

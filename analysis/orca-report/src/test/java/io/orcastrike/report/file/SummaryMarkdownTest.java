@@ -42,7 +42,7 @@ class SummaryMarkdownTest {
 
   @Test
   void startsWithTheAnswerAndFoldsOnlyTheListOfAllThresholds() throws Exception {
-    new SummaryMarkdown(folder).ended(Reports.full());
+    new SummaryMarkdown(folder).ended(Reports.full(), Reports.deliveries());
     assertThat(Files.readString(folder.resolve("summary.md")))
         .startsWith(
             """

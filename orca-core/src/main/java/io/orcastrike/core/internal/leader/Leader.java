@@ -141,7 +141,10 @@ public final class Leader {
     return latest;
   }
 
-  /** Leads the run to its end and returns the report. Called once. */
+  /**
+   * Leads the run to its end and returns the report, which the caller hands to the sinks. Called
+   * once.
+   */
   public RunReport lead() throws InterruptedException {
     try (probes) {
       Optional<String> refusal = sinks.check(control::hasEnding);
@@ -170,8 +173,7 @@ public final class Leader {
           .ifPresent(text -> reports.warn(Notice.Kind.TEST, text));
     }
     probes.warnings().forEach(text -> reports.warn(Notice.Kind.PROBE, text));
-    sinks.warnings().forEach(text -> reports.warn(Notice.Kind.SINK, text));
-    return sinks.end(reports.build(load), () -> termination.begin(Stage.SINKS));
+    return reports.build(load);
   }
 
   /** Announces the run, and drives the state machine until the drones are released. */

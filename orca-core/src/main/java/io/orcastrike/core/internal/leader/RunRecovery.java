@@ -16,6 +16,7 @@ import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
@@ -75,14 +76,13 @@ public final class RunRecovery implements AutoCloseable {
   }
 
   /**
-   * Replays the rest of the journal, and hands the report to the sinks. Called once.
+   * Replays the rest of the journal, and returns the report. Called once.
    *
    * @param test planned with the run's {@link #settings}
    * @param unsent unacknowledged batches that drones saved
    * @throws IOException if the journal cannot be read, or the run's intervals cannot be written
    */
-  public RunReport report(
-      TestLifecycle test, List<Envelope> unsent, List<ResultSink> resultSinks, Clock clock)
+  public RunReport report(TestLifecycle test, List<Envelope> unsent, Clock clock)
       throws IOException, InterruptedException {
     test.use(SetUpRows.blank(started.rowCounts()));
     ReportAssembler reports =
@@ -106,12 +106,17 @@ public final class RunRecovery implements AutoCloseable {
     if (load.isPresent()) {
       reports.verified(load.get().verify(started.run(), clock, true, () -> true, left -> {}));
     }
-    RunReport report = reports.build(load);
+    return reports.build(load);
+  }
+
+  /** Hands the recovered {@link #report} to sinks, and waits for them. */
+  public Deliveries deliver(RunReport report, List<ResultSink> resultSinks)
+      throws InterruptedException {
     RunSinks sinks = new RunSinks(resultSinks, Optional.of(folder));
     if (load.isPresent()) {
       sinks.started(report.info());
     }
-    return sinks.end(report);
+    return sinks.end(report, () -> false);
   }
 
   private void replay(

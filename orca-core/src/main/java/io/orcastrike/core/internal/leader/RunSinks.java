@@ -1,13 +1,13 @@
 package io.orcastrike.core.internal.leader;
 
-import io.orcastrike.core.internal.verdict.SinkFailures;
+import io.orcastrike.core.internal.net.TimeLimit.Outcome;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.spi.IntervalSink;
+import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,27 +15,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
- * Drives all sinks of a run. The report goes to interval sinks, then to those that save the result,
- * then to the rest, so that each can show what happened before. A sink is waited for in full only
- * if its failure changes the verdict.
+ * Drives all sinks of a run. At the end, the {@link OutcomeSink}s come last, so that they can show
+ * what happened to the others.
  */
 public final class RunSinks {
   private static final Duration MAX_ENDING = Duration.ofSeconds(60);
 
-  /** A run without load has little to deliver, and the sink is often why it failed. */
+  /** A run without load has little to deliver, and a sink is often why it failed. */
   private static final Duration MAX_WITHOUT_LOAD = Duration.ofSeconds(5);
 
-  /** How long the other sinks wait for the delivery status of an optional one. */
-  private static final Duration MAX_OPTIONAL = Duration.ofSeconds(5);
+  /** How long a slow sink can keep the result from being saved. */
+  private static final Duration MAX_UNSAVED = Duration.ofSeconds(5);
 
   private final Duration maxEnding;
-  private final Duration maxOptional;
+  private final Duration maxUnsaved;
   private final List<IntervalSinkRunner> records = new ArrayList<>();
   private final List<SinkRunner> all = new ArrayList<>();
-  private final List<SinkRunner> others = new ArrayList<>();
+  private final List<SinkRunner> outcomes = new ArrayList<>();
   private final List<String> unreachable = new ArrayList<>();
 
   /**
@@ -44,7 +42,7 @@ public final class RunSinks {
    * @param folder holds the run's intervals, if a sink needs them
    */
   public RunSinks(List<ResultSink> sinks, Optional<Path> folder) {
-    this(sinks, folder, MAX_ENDING, MAX_OPTIONAL);
+    this(sinks, folder, MAX_ENDING, MAX_UNSAVED);
   }
 
   /**
@@ -52,12 +50,11 @@ public final class RunSinks {
    *
    * @param folder holds the run's intervals, if a sink needs them
    * @param maxEnding how long a sink may take to finish
-   * @param maxOptional how long the other sinks wait for an optional interval sink
+   * @param maxUnsaved how long the outcome sinks wait for the others before a first call
    */
-  RunSinks(
-      List<ResultSink> sinks, Optional<Path> folder, Duration maxEnding, Duration maxOptional) {
+  RunSinks(List<ResultSink> sinks, Optional<Path> folder, Duration maxEnding, Duration maxUnsaved) {
     this.maxEnding = maxEnding;
-    this.maxOptional = maxOptional;
+    this.maxUnsaved = maxUnsaved;
     for (ResultSink sink : sinks) {
       if (sink instanceof IntervalSink published) {
         IntervalSinkRunner feed = new IntervalSinkRunner(published, folder.orElseThrow());
@@ -65,8 +62,11 @@ public final class RunSinks {
         all.add(feed.calls());
       } else {
         SinkRunner feed = new SinkRunner(sink, SinkRunner.PeriodicTask.NOTHING);
-        others.add(feed);
         all.add(feed);
+        if (sink instanceof OutcomeSink) {
+          // Those that save the result come first, so that the rest can show their failure.
+          outcomes.add(feed.isResultUnsaved() ? 0 : outcomes.size(), feed);
+        }
       }
     }
   }
@@ -112,92 +112,65 @@ public final class RunSinks {
     all.forEach(feed -> feed.progressed(progress));
   }
 
-  /** Returns what went wrong up to now. */
-  List<String> warnings() {
-    List<String> warnings = new ArrayList<>(unreachable);
-    all.forEach(feed -> warnings.addAll(feed.warnings()));
-    return warnings;
-  }
-
   /**
-   * Hands all sinks the report and waits for them, for a bounded time.
+   * Hands all sinks the report, and waits for them for a bounded time.
    *
-   * @return the report with its final delivery results
+   * @param overdue tells whether to give up early on the sinks that are no outcome sinks
    */
-  RunReport end(RunReport report) throws InterruptedException {
-    return end(report, () -> () -> false);
-  }
-
-  /**
-   * Like {@link #end(RunReport)}, but may give up sooner on the sinks that do not save the result.
-   *
-   * @param waits begins a wait, and returns what tells whether to give it up
-   */
-  RunReport end(RunReport report, Supplier<BooleanSupplier> waits) throws InterruptedException {
+  public Deliveries end(RunReport report, BooleanSupplier overdue) throws InterruptedException {
     boolean hasStarted = !report.info().drones().isEmpty();
     Duration max = hasStarted ? maxEnding : shorter(maxEnding, MAX_WITHOUT_LOAD);
-    records.forEach(feed -> feed.calls().ended(report));
-    BooleanSupplier recordsOverdue = waits.get();
-    for (IntervalSinkRunner feed : records) {
-      if (feed.isRequired()) {
-        feed.calls().join(max, recordsOverdue);
-      } else {
-        feed.calls().await(shorter(max, maxOptional), recordsOverdue);
-      }
+    List<SinkRunner> others = all.stream().filter(feed -> !outcomes.contains(feed)).toList();
+    for (SinkRunner feed : others) {
+      feed.ended(report, Deliveries.NONE);
+      feed.close();
     }
-    List<SinkRunner> savers = others.stream().filter(SinkRunner::isResultUnsaved).toList();
-    RunReport delivered = withDeliveries(report, false);
-    savers.forEach(feed -> feed.ended(delivered));
-    for (SinkRunner feed : savers) {
-      feed.join(maxEnding, () -> false);
-    }
-    RunReport saved = withDeliveries(report, isResultUnsaved());
-    others.stream().filter(feed -> !savers.contains(feed)).forEach(feed -> feed.ended(saved));
-    BooleanSupplier othersOverdue = waits.get();
-    for (IntervalSinkRunner feed : records) {
-      feed.calls().join(max, recordsOverdue);
+    if (maxUnsaved.compareTo(max) < 0 && areSlow(others, overdue)) {
+      Deliveries soFar = deliveries();
+      outcomes.forEach(feed -> feed.ended(report, soFar));
     }
     for (SinkRunner feed : others) {
-      feed.join(maxEnding, othersOverdue);
+      feed.join(max, overdue);
     }
-    return withDeliveries(report, isResultUnsaved());
+    for (SinkRunner feed : outcomes) {
+      feed.ended(report, deliveries());
+      feed.close();
+      feed.join(maxEnding, () -> false);
+    }
+    return deliveries();
   }
 
-  /** Tells whether a sink that should have saved the result has ended without doing so. */
-  public boolean isResultUnsaved() {
-    return all.stream().anyMatch(feed -> !feed.isWorking() && feed.isResultUnsaved());
-  }
-
-  /** Adds the sinks' current status and warnings to a report. */
-  private RunReport withDeliveries(RunReport report, boolean isUnsaved) {
-    List<Notice> warnings = new ArrayList<>(report.warnings());
-    all.forEach(feed -> addNew(warnings, feed.warnings()));
-    List<Notice> missing = new ArrayList<>();
-    if (isUnsaved) {
-      missing.add(SinkFailures.UNSAVED);
-    }
-    List<Delivery> deliveries = new ArrayList<>();
-    for (IntervalSinkRunner feed : records) {
-      Delivery delivery = feed.delivery();
-      deliveries.add(delivery);
-      // Otherwise the gap is only listed under deliveries and does not affect the verdict.
-      if (!delivery.complete() && feed.isRequired()) {
-        String text = "%s is missing data: %s".formatted(delivery.sink(), delivery.text());
-        missing.add(new Notice(Notice.Kind.SINK, delivery.sink(), text, ""));
+  private boolean areSlow(List<SinkRunner> feeds, BooleanSupplier overdue)
+      throws InterruptedException {
+    for (SinkRunner feed : feeds) {
+      if (feed.await(maxUnsaved, overdue) == Outcome.TIMED_OUT) {
+        return true;
       }
     }
-    RunReport delivered = RunReportData.toBuilder(report).deliveries(deliveries).build();
-    return SinkFailures.apply(delivered, missing);
+    return false;
+  }
+
+  /** Returns the sinks' status so far. */
+  private Deliveries deliveries() {
+    List<Delivery> statuses = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
+    for (IntervalSinkRunner feed : records) {
+      Delivery delivery = feed.delivery();
+      statuses.add(delivery);
+      if (!delivery.complete() && feed.isRequired()) {
+        failures.add(delivery.description());
+      }
+    }
+    List<String> warnings = new ArrayList<>(unreachable);
+    all.forEach(feed -> warnings.addAll(feed.warnings()));
+    Deliveries deliveries =
+        new Deliveries(statuses, failures, warnings.stream().distinct().toList());
+    boolean isUnsaved =
+        outcomes.stream().anyMatch(feed -> !feed.isWorking() && feed.isResultUnsaved());
+    return isUnsaved ? deliveries.withResultUnsaved() : deliveries;
   }
 
   private static Duration shorter(Duration one, Duration other) {
     return one.compareTo(other) < 0 ? one : other;
-  }
-
-  private static void addNew(List<Notice> warnings, List<String> more) {
-    more.stream()
-        .map(text -> Notice.of(Notice.Kind.SINK, text))
-        .filter(warning -> !warnings.contains(warning))
-        .forEach(warnings::add);
   }
 }

@@ -3,10 +3,12 @@ package io.orcastrike.core.internal.leader;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.net.TimeLimit.Outcome;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.time.Duration;
@@ -103,16 +105,24 @@ final class SinkRunner {
     }
   }
 
-  void ended(RunReport report) {
+  /** Queues the report. Only an {@link OutcomeSink} receives the deliveries. */
+  void ended(RunReport report, Deliveries deliveries) {
     endingSince = Clock.system().nanos();
     calls.add(
         new Call(
             "end",
             false,
             () -> {
-              sink.ended(report);
+              if (sink instanceof OutcomeSink outcome) {
+                outcome.ended(report, deliveries);
+              } else {
+                sink.ended(report);
+              }
               ended = true;
             }));
+  }
+
+  void close() {
     calls.add(new Call("close", true, () -> {}));
   }
 
@@ -149,7 +159,7 @@ final class SinkRunner {
 
   boolean isResultUnsaved() {
     try {
-      return sink.isResultUnsaved();
+      return sink instanceof OutcomeSink outcome && outcome.isResultUnsaved();
     } catch (RuntimeException e) {
       LOG.warn("sink {} cannot tell whether it saved the result", sink.name(), e);
       return true;

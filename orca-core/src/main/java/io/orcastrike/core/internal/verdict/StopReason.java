@@ -5,11 +5,7 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.RunReportData;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -81,19 +77,6 @@ public record StopReason(Verdict verdict, Fault fault, boolean interrupts) {
   private static Fault mistake(MetricsSnapshot.Failures errors) {
     return new Fault.Mistake(
         errors.key().place(), errors.samples().stream().findFirst().orElse(""));
-  }
-
-  /** Returns the report of a capacity trial whose journeys outlasted the wait for them. */
-  public static RunReport withJourneysCutOff(RunReport report) {
-    Fault reason =
-        new Fault.RunFailed(
-            "journeys were cut off, so their length is unknown; set grace(...) to the length of the"
-                + " longest journey");
-    return RunReportData.toBuilder(report)
-        .verdict(Verdict.NOT_COMPLETED)
-        .validity(Validity.PARTIAL)
-        .faults(List.of(reason))
-        .build();
   }
 
   /** Tells whether the process is about to be killed. */

@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.Recovery;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.SwarmDrone;
@@ -71,7 +72,8 @@ class RecordSinkRunTest {
   @Test
   void deliversStoredRecordsToSink() throws Exception {
     NotedRecordSink sink = noted(new NotedRecordSink());
-    RunReport report = script.run().drones(2).folder(folder).sink(sink).start().await();
+    Run run = script.run().drones(2).folder(folder).sink(sink).start();
+    RunReport report = run.await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(sink.order()).containsExactly("started", "recorded", "ended", "closed");
     assertThat(sink.intervals).containsExactlyElementsOf(record(folder));
@@ -80,7 +82,7 @@ class RecordSinkRunTest {
         .filteredOn(DroneInterval.class::isInstance)
         .extracting(interval -> ((DroneInterval) interval).name())
         .contains("drone-1", "drone-2");
-    assertThat(report.deliveries()).containsExactly(sink.delivery());
+    assertThat(run.deliveries().sinks()).containsExactly(sink.delivery());
   }
 
   static List<RecordedInterval> record(Path folder) throws IOException {
@@ -118,8 +120,9 @@ class RecordSinkRunTest {
     RunReport report = run.await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.warnings()).isEmpty();
+    assertThat(run.deliveries().warnings()).isEmpty();
     assertThat(blocking.intervals).containsExactlyElementsOf(other.intervals);
-    assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(true, true);
+    assertThat(run.deliveries().sinks()).extracting(Delivery::complete).containsExactly(true, true);
   }
 
   @Test
@@ -157,13 +160,13 @@ class RecordSinkRunTest {
   void warnsWhenOptionalSinkIsUnreachable() throws Exception {
     NotedRecordSink sink = outOfReach();
     sink.complete = false;
-    RunReport report = script.run().sink(sink).start().await();
+    Run run = script.run().sink(sink).start();
+    RunReport report = run.await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons()).isEmpty();
-    assertThat(report.warnings())
-        .map(Notice::toString)
+    assertThat(run.deliveries().warnings())
         .containsExactly("cannot reach sink: elsewhere: no route");
-    assertThat(report.deliveries())
+    assertThat(run.deliveries().sinks())
         .containsExactly(
             new Delivery(
                 "elsewhere", false, "%s intervals have arrived".formatted(sink.intervals.size())));
@@ -175,16 +178,17 @@ class RecordSinkRunTest {
     NotedRecordSink sink = noted(new NotedRecordSink());
     sink.required = true;
     sink.complete = false;
-    RunReport report = script.run().sink(sink).start().await();
-    assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons())
-        .map(Notice::toString)
+    Run run = script.run().sink(sink).start();
+    RunReport report = run.await();
+    assertThat(run.deliveries().outcome(report)).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(run.deliveries().failures())
         .singleElement()
         .asString()
         .isEqualTo(
             "elsewhere is missing data: %s intervals have arrived"
                 .formatted(sink.intervals.size()));
-    assertThat(sink.report.verdict()).as("what it was handed").isEqualTo(Verdict.PASSED);
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(sink.report).isSameAs(report);
   }
 
   @Test
@@ -215,7 +219,9 @@ class RecordSinkRunTest {
       assertThat(PrivateFolder.in(folder).resolve("journal")).doesNotExist();
       NotedRecordSink sink = outOfReach();
       sink.required = true;
-      RunReport again = Orca.recover(loader, copy).sink(sink).report();
+      Recovery recovery = Orca.recover(loader, copy).sink(sink);
+      RunReport again = recovery.report();
+      assertThat(recovery.deliveries().sinks()).containsExactly(sink.delivery());
       assertThat(again.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
       assertThat(again.measured()).isEqualTo(first.measured());
       assertThat(again.measured().count()).isPositive();

@@ -7,9 +7,9 @@ import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.protocol.JournalReader;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -19,6 +19,7 @@ import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SwarmIntervalData;
+import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -99,7 +101,7 @@ class RunSinksTest {
     return IntStream.range(0, count).mapToObj(RunSinksTest::interval).toArray(SwarmInterval[]::new);
   }
 
-  private static RunReport report(Verdict verdict, List<Notice> reasons) {
+  private static RunReport report(Verdict verdict) {
     RunInfo info =
         RunInfoData.builder("run", "plan")
             .test("test")
@@ -112,7 +114,11 @@ class RunSinksTest {
     return RunReportData.builder(info, verdict).elapsed(Duration.ofSeconds(1)).build();
   }
 
-  private static final RunReport PASSED = report(Verdict.PASSED, List.of());
+  private static final RunReport PASSED = report(Verdict.PASSED);
+
+  private static Deliveries end(RunSinks feeds) throws InterruptedException {
+    return feeds.end(PASSED, () -> false);
+  }
 
   @Test
   void deliversEveryIntervalOnceInOrderBeforeEnd() throws Exception {
@@ -126,15 +132,15 @@ class RunSinksTest {
         first.began.await();
       }
     }
-    RunReport report = feeds.end(PASSED);
+    Deliveries deliveries = end(feeds);
     for (NotedRecordSink sink : List.of(first, second)) {
       assertThat(sink.order()).containsExactly("started", "recorded", "ended", "closed");
       assertThat(sink.intervals).containsExactly(intervals(50));
       assertThat(sink.report).isEqualTo(PASSED);
     }
     Delivery delivery = new Delivery("elsewhere", true, "50 intervals have arrived");
-    assertThat(report.deliveries()).containsExactly(delivery, delivery);
-    assertThat(RunReportData.toBuilder(report).deliveries(List.of()).build()).isEqualTo(PASSED);
+    assertThat(deliveries)
+        .isEqualTo(new Deliveries(List.of(delivery, delivery), List.of(), List.of()));
   }
 
   @Test
@@ -160,8 +166,7 @@ class RunSinksTest {
       feeds.refused("run", "drone", "busy");
     }
 
-    assertThat(feeds.end(PASSED).warnings())
-        .extracting(Notice::text)
+    assertThat(end(feeds).warnings())
         .containsExactly("sink chat failed on refusal: request 1 timed out");
     assertThat(calls).hasValue(50);
   }
@@ -197,18 +202,16 @@ class RunSinksTest {
     record(0);
     record(1);
     blocking.began.await();
-    RunReport report = feeds.end(PASSED);
+    Deliveries deliveries = end(feeds);
     assertThat(blocking.order()).containsExactly("started", "recorded", "closed");
     assertThat(blocking.intervals).containsExactly(intervals(1));
     assertThat(other.order()).containsExactly("started", "recorded", "ended", "closed");
     assertThat(other.intervals).containsExactly(intervals(2));
-    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(false, true);
+    assertThat(deliveries.outcome(PASSED)).isEqualTo(Verdict.PASSED);
+    assertThat(deliveries.sinks()).extracting(Delivery::complete).containsExactly(false, true);
     String text = "1 intervals have arrived; some results were not delivered";
-    assertThat(report.deliveries().getFirst().text()).isEqualTo(text);
-    assertThat(report.warnings())
-        .map(Notice::toString)
-        .containsExactly("sink elsewhere did not finish within 0 s");
+    assertThat(deliveries.sinks().getFirst().text()).isEqualTo(text);
+    assertThat(deliveries.warnings()).containsExactly("sink elsewhere did not finish within 0 s");
   }
 
   /**
@@ -236,10 +239,10 @@ class RunSinksTest {
       record(number);
     }
     swallowing.began.await();
-    RunReport report = feeds.end(PASSED);
+    Deliveries deliveries = end(feeds);
     assertThat(swallowing.order()).containsExactly("started", "recorded", "closed");
     assertThat(swallowing.intervals).containsExactly(intervals(1));
-    assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(false);
+    assertThat(deliveries.sinks()).extracting(Delivery::complete).containsExactly(false);
   }
 
   @Test
@@ -259,74 +262,102 @@ class RunSinksTest {
       record(number);
     }
     feeds.started(PASSED.info());
-    RunReport report = feeds.end(PASSED);
+    Deliveries deliveries = end(feeds);
     assertThat(failing.order()).containsExactly("started", "recorded", "ended", "closed");
     assertThat(failing.intervals).containsExactly(intervals(4));
-    assertThat(report.warnings())
-        .map(Notice::toString)
-        .containsExactly("sink elsewhere failed on record: too large");
-    assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(false);
+    assertThat(deliveries.warnings()).containsExactly("sink elsewhere failed on record: too large");
+    assertThat(deliveries.sinks()).extracting(Delivery::complete).containsExactly(false);
   }
 
   @Test
-  void incompleteRequiredSinkOverridesEvaluatedVerdict() throws Exception {
+  void incompleteRequiredSinkDecidesOutcomeUnlessRunWasStopped() throws Exception {
     NotedRecordSink required = noted(new NotedRecordSink());
     required.required = true;
     required.complete = false;
-    RunReport report = feeds(PATIENT).end(PASSED);
+    Deliveries deliveries = end(feeds(PATIENT));
     String text = "elsewhere is missing data: 0 intervals have arrived";
-    assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons())
-        .containsExactly(new Notice(Notice.Kind.SINK, "elsewhere", text, ""));
-    assertThat(report.warnings()).isEmpty();
+    assertThat(deliveries.failures()).containsExactly(text);
+    assertThat(deliveries.warnings()).isEmpty();
+    assertThat(deliveries.outcome(PASSED)).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(deliveries.outcome(report(Verdict.FAILED))).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(deliveries.outcome(report(Verdict.INTERRUPTED))).isEqualTo(Verdict.INTERRUPTED);
+  }
 
-    RunReport stopped =
-        report(Verdict.INTERRUPTED, List.of(Notice.of(Notice.Kind.STOP, "by hand")));
-    NotedRecordSink again = noted(new NotedRecordSink());
-    again.required = true;
-    again.complete = false;
-    RunReport ended =
-        new RunSinks(List.of(again), Optional.of(folder), PATIENT, PATIENT).end(stopped);
-    assertThat(ended.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(ended.reasons()).map(Notice::toString).containsExactly("by hand");
-    assertThat(ended.warnings()).as("told where deliveries are, and once").isEmpty();
-    assertThat(ended.deliveries()).extracting(Delivery::complete).containsExactly(false);
+  /** Notes the deliveries of each call. */
+  private static final class ResultStore implements OutcomeSink {
+    final List<Deliveries> shown = new CopyOnWriteArrayList<>();
+    final CompletableFuture<RunReport> served = new CompletableFuture<>();
+
+    @Override
+    public String name() {
+      return "files";
+    }
+
+    @Override
+    public void ended(RunReport report, Deliveries deliveries) {
+      shown.add(deliveries);
+      served.complete(report);
+    }
   }
 
   @Test
-  void servesOtherSinksWhileOptionalSinkIsStuck() throws Exception {
-    CompletableFuture<RunReport> served = new CompletableFuture<>();
-    ResultSink files =
-        new ResultSink() {
-          @Override
-          public String name() {
-            return "files";
-          }
+  void callsOutcomeSinkOnceWithFinalDeliveries() throws Exception {
+    ResultStore files = new ResultStore();
+    NotedRecordSink other = noted(new NotedRecordSink());
+    Deliveries deliveries =
+        end(
+            new RunSinks(
+                List.of(files, other), Optional.of(folder), PATIENT, PATIENT.minusSeconds(1)));
+    assertThat(files.shown).containsExactly(deliveries);
+    assertThat(deliveries.sinks()).extracting(Delivery::complete).containsExactly(true);
+  }
 
-          @Override
-          public void ended(RunReport report) {
-            served.complete(report);
-          }
-        };
+  @Test
+  void savesResultOfTerminatedRunWhileRequiredSinkHangs() throws Exception {
+    ResultStore files = new ResultStore();
+    NotedRecordSink hanging =
+        noted(
+            new NotedRecordSink() {
+              @Override
+              protected void on(String call) throws InterruptedException {
+                if (call.equals("ended")) {
+                  new CountDownLatch(1).await();
+                }
+              }
+            });
+    hanging.required = true;
+    Deliveries deliveries =
+        new RunSinks(List.of(files, hanging), Optional.of(folder)).end(PASSED, () -> true);
+    assertThat(files.shown).containsExactly(deliveries);
+    assertThat(deliveries.failed()).isTrue();
+    assertThat(deliveries.warnings())
+        .containsExactly("sink elsewhere had not finished when the run was stopped");
+  }
+
+  @Test
+  void savesResultWhileSinkIsStuckAndAgainWhenItHasFinished() throws Exception {
+    ResultStore files = new ResultStore();
     NotedRecordSink stuck =
         noted(
             new NotedRecordSink() {
               @Override
               protected void on(String call) {
                 if (call.equals("ended")) {
-                  served.join();
+                  files.served.join();
                 }
               }
             });
 
-    RunReport report =
-        new RunSinks(List.of(stuck, files), Optional.of(folder), PATIENT, Duration.ZERO)
-            .end(PASSED);
-
+    stuck.required = true;
+    Deliveries deliveries =
+        end(new RunSinks(List.of(stuck, files), Optional.of(folder), PATIENT, Duration.ZERO));
     String text = "0 intervals have arrived; delivery was still in progress";
-    assertThat(served.get().deliveries()).containsExactly(new Delivery("elsewhere", false, text));
-    assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(true);
-    assertThat(report.warnings()).isEmpty();
+    assertThat(files.shown).hasSize(2).endsWith(deliveries);
+    assertThat(files.shown).extracting(Deliveries::failed).containsExactly(true, false);
+    assertThat(files.shown.getFirst().sinks())
+        .containsExactly(new Delivery("elsewhere", false, text));
+    assertThat(deliveries.sinks()).extracting(Delivery::complete).containsExactly(true);
+    assertThat(deliveries.warnings()).isEmpty();
   }
 
   @Test
@@ -347,8 +378,7 @@ class RunSinksTest {
     RunSinks feeds = feeds(PATIENT);
 
     assertThat(feeds.check(() -> false)).isEmpty();
-    assertThat(feeds.warnings()).isEmpty();
-    feeds.end(PASSED);
+    assertThat(end(feeds).warnings()).isEmpty();
   }
 
   @Test
@@ -360,8 +390,8 @@ class RunSinksTest {
             throw new IllegalStateException("lost count");
           }
         });
-    RunReport report = feeds(PATIENT).end(PASSED);
-    assertThat(report.deliveries())
+    Deliveries deliveries = end(feeds(PATIENT));
+    assertThat(deliveries.sinks())
         .singleElement()
         .satisfies(delivery -> assertThat(delivery.complete()).isFalse())
         .satisfies(delivery -> assertThat(delivery.text()).contains("lost count"));
@@ -385,7 +415,6 @@ class RunSinksTest {
     RunSinks feeds = feeds(PATIENT);
     String refusal = "cannot reach required sink: elsewhere: no route";
     assertThat(feeds.check(() -> false)).hasValue(refusal + "; " + refusal);
-    assertThat(feeds.warnings()).containsExactly("cannot reach sink: elsewhere: no route");
-    feeds.end(PASSED);
+    assertThat(end(feeds).warnings()).containsExactly("cannot reach sink: elsewhere: no route");
   }
 }

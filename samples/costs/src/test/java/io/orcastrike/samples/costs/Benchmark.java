@@ -5,6 +5,7 @@ import io.orcastrike.junit.LoadTestRunner;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.samples.costs.app.Change;
 import java.nio.file.Files;
@@ -140,7 +141,7 @@ final class Benchmark {
     Map<Judgement, Integer> counts = new EnumMap<>(Judgement.class);
     for (Trial trial : trials) {
       RunReport report = runs.get(trial).get();
-      Baseline.Result result = baseline.check(report, out.resolve(trial.name()));
+      Baseline.Result result = baseline.check(report, Deliveries.NONE, out.resolve(trial.name()));
       result.warnings().forEach(System.err::println);
       Judgement judgement = Judgement.of(trial.change(), result.comparison().orElseThrow());
       counts.merge(judgement, 1, Integer::sum);

@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
-import io.orcastrike.junit.LoadTestRunner;
-import io.orcastrike.result.Notice;
+import io.orcastrike.core.Run;
 import io.orcastrike.result.RunReport;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -17,37 +16,38 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ChatRunTest {
 
-  private static RunReport run(Chat chat) throws InterruptedException {
-    return LoadTestRunner.run(
-        Orca.test(
-                () ->
-                    parameters ->
-                        Plan.named("tiny")
-                            .load("load", iterations(5).users(1))
-                            .scenario("scenario", it -> it.step("step", () -> {}))
-                            .build())
-            .maxLag(Duration.ofSeconds(1)) // a machine that builds is busy
-            .sink(new ChatWebhook(chat.webhook())));
+  private static Run start(Chat chat) throws Exception {
+    return Orca.test(
+            () ->
+                parameters ->
+                    Plan.named("tiny")
+                        .load("load", iterations(5).users(1))
+                        .scenario("scenario", it -> it.step("step", () -> {}))
+                        .build())
+        .maxLag(Duration.ofSeconds(1)) // a machine that builds is busy
+        .sink(new ChatWebhook(chat.webhook()))
+        .start();
   }
 
   @Test
   void postsOneMessage() throws Exception {
-    try (Chat chat = new Chat(200)) {
-      RunReport report = run(chat);
+    try (Chat chat = new Chat(200);
+        Run run = start(chat)) {
+      run.await();
 
       assertThat(chat.texts()).singleElement().asString().contains("tiny", "5 iterations");
-      assertThat(report.warnings()).isEmpty();
+      assertThat(run.deliveries().warnings()).isEmpty();
     }
   }
 
   @Test
   void webhookFailureOnlyWarnsAndHidesUrl() throws Exception {
-    try (Chat chat = new Chat(410)) {
-      RunReport report = run(chat);
+    try (Chat chat = new Chat(410);
+        Run run = start(chat)) {
+      RunReport report = run.await();
 
       assertThat(report).isComplete();
-      assertThat(report.warnings())
-          .map(Notice::toString)
+      assertThat(run.deliveries().warnings())
           .singleElement()
           .asString()
           .contains("sink chat", "127.0.0.1", "410")

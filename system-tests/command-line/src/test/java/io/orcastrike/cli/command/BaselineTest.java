@@ -9,6 +9,7 @@ import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.SimulatedRun;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.nio.file.Files;
@@ -347,7 +348,7 @@ class BaselineTest {
     RunReport report = run.report();
     return new BaselineCheck(
             console.console(), output, Path.of("kept"), options, CompareSettings.DEFAULT)
-        .exitCode(report, folder.resolve("files"));
+        .exitCode(report, Deliveries.NONE, folder.resolve("files"));
   }
 
   private List<String> kept() throws Exception {

@@ -62,7 +62,9 @@ class SoakTest {
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.iterationTotals().ended()).isEqualTo(iterations);
-    assertThat(report.deliveries().getFirst().text()).isEqualTo(Long.toString(iterations));
+    assertThat(
+            ResultJson.readDeliveries(folder.resolve("run/result.json")).sinks().getFirst().text())
+        .isEqualTo(Long.toString(iterations));
     assertThat(report.ledgers().getFirst().found().orElseThrow())
         .isEqualTo(iterations / SoakPlan.WRITE_EVERY);
     assertShowsStall(report, stall);

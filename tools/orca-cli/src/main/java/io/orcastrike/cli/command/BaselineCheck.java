@@ -12,6 +12,7 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 
@@ -45,8 +46,8 @@ final class BaselineCheck {
    * @param files the folder of the run's files, where the comparison is written too
    * @return the exit code: that of the run, unless it passed and is worse or not comparable
    */
-  int exitCode(RunReport report, Path files) {
-    Baseline.Result result = baseline.check(report, files);
+  int exitCode(RunReport report, Deliveries deliveries, Path files) {
+    Baseline.Result result = baseline.check(report, deliveries, files);
     result.warnings().forEach(this::warn);
     if (result.reference().isPresent() && result.comparison().isPresent()) {
       printComparison(result.reference().get(), report, result.comparison().get());

@@ -297,7 +297,7 @@ public final class KubernetesCommand {
       String repeat = RepeatHint.text(report, ShellQuoting.quote(test) + maven.flags(), folder);
       console.printSummary(
           console
-              .styled(TextSummary.of(report))
+              .styled(TextSummary.of(report, ResultJson.readDeliveries(result)))
               .explanation(repeat)
               .files(files)
               .repeatCommand(next)

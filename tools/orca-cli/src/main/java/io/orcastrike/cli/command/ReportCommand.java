@@ -8,6 +8,7 @@ import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.Recovery;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.drone.UnsentBatches;
@@ -69,7 +70,7 @@ public final class ReportCommand implements Callable<Integer> {
     }
     StoredResult result = StoredResult.read(console, given);
     Path page = out == null ? result.file().resolveSibling(ReportPage.NAME) : out;
-    StoredResult.write(console, ReportPage.of(result.report()), page);
+    StoredResult.write(console, ReportPage.of(result.report(), result.deliveries()), page);
     console.print("%s%n".formatted(page));
     return 0;
   }
@@ -88,11 +89,11 @@ public final class ReportCommand implements Callable<Integer> {
   private void finish(Path folder) throws CliException, InterruptedException {
     RunFiles files = new RunFiles(console, Optional.of(folder));
     try {
-      Orca.recover(SwarmTestArgument.ofRun(folder, console, maven), folder)
-          .secrets(new TestEnvironment(console.environment()))
-          .sink(files)
-          .sink(files.jobSummary())
-          .report();
+      Recovery recovery =
+          Orca.recover(SwarmTestArgument.ofRun(folder, console, maven), folder)
+              .secrets(new TestEnvironment(console.environment()))
+              .sink(files);
+      files.appendToJob(recovery.report(), recovery.deliveries());
     } catch (IOException e) {
       throw unreadable(folder, e);
     } catch (TestNotFoundException e) {

@@ -3,22 +3,22 @@ package io.orcastrike.cli.command;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** A run's {@link ResultFiles}, by default in {@code orca-out/<run>}, and GitHub's job summary. */
-final class RunFiles implements ResultSink {
+final class RunFiles implements OutcomeSink {
   private final Console console;
   private final Optional<Path> given;
   private final ResultFiles files;
-  private final List<String> warnings = new CopyOnWriteArrayList<>();
-  private volatile @Nullable RunReport saved;
+  private final List<String> jobWarnings = new ArrayList<>();
 
   /**
    * @param given the folder, where one was asked for
@@ -53,46 +53,23 @@ final class RunFiles implements ResultSink {
   }
 
   @Override
-  public void ended(RunReport report) {
+  public void ended(RunReport report, Deliveries deliveries) {
     try {
-      files.ended(report);
-      saved = report;
+      files.ended(report, deliveries);
     } catch (IOException e) {
-      warnings.addAll(files.warnings()); // shown in the summary instead of the log
+      // The summary shows the warnings instead of the log.
     }
   }
 
-  /** Returns the sink for the job summary. It is separate so that it learns if this one fails. */
-  ResultSink jobSummary() {
-    return new ResultSink() {
-      @Override
-      public String name() {
-        return "job summary";
-      }
-
-      @Override
-      public void ended(RunReport report) {
-        SummaryMarkdown.appendToJob(
-            console.environment(), () -> SummaryMarkdown.text(report), warnings::add);
-      }
-    };
+  /** Adds the run to the job summary. That is no sink, because it cannot be replaced. */
+  void appendToJob(RunReport report, Deliveries deliveries) {
+    SummaryMarkdown.appendToJob(
+        console.environment(), () -> SummaryMarkdown.text(report, deliveries), jobWarnings::add);
   }
 
   @Override
   public boolean isResultUnsaved() {
     return files.isResultUnsaved();
-  }
-
-  /** Writes the files again if the final report differs. */
-  void amend(RunReport report) {
-    if (saved == null || saved.equals(report)) {
-      return;
-    }
-    try {
-      files.ended(report);
-    } catch (IOException e) {
-      warnings.add("the result files lack the final status of the sinks: " + e.getMessage());
-    }
   }
 
   /** Returns the written files, as paths to show the user. */
@@ -101,6 +78,6 @@ final class RunFiles implements ResultSink {
   }
 
   List<String> warnings() {
-    return List.copyOf(warnings);
+    return Stream.concat(files.warnings().stream(), jobWarnings.stream()).toList();
   }
 }

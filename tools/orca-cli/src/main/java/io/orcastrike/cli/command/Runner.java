@@ -20,6 +20,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.LivePage;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Path;
@@ -95,9 +96,6 @@ final class Runner {
     RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
     builder.secrets(new TestEnvironment(console.environment())).clock(console.clock());
     builder.folder(files::begin).sink(files);
-    if (baseline.isEmpty()) { // otherwise the comparison is the summary
-      builder.sink(files.jobSummary());
-    }
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
     output.otlp.builder(console).ifPresent(otlp -> builder.sink(otlp.build()));
     Optional<LiveTerminal> live = Optional.empty();
@@ -123,27 +121,31 @@ final class Runner {
       live.ifPresent(terminal -> terminal.attach(run));
       try (SignalHandler signals = SignalHandler.end(run, console.screen())) {
         RunReport report = run.await();
-        files.amend(report);
+        Deliveries deliveries = run.deliveries();
+        if (baseline.isEmpty()) { // otherwise the comparison is the summary
+          files.appendToJob(report, deliveries);
+        }
         String explanation =
             testArguments
                 .map(given -> RepeatHint.text(report, given, files.named(report.info().runId())))
                 .orElseGet(() -> explainer.apply(report));
-        printResult(report, files, next(report, files, next), explanation);
+        printResult(report, deliveries, files, next(report, deliveries, files, next), explanation);
         Path folder = files.folder(report.info().runId());
         return baseline
-            .map(check -> check.exitCode(report, folder))
-            .orElse(report.verdict().exitCode());
+            .map(check -> check.exitCode(report, deliveries, folder))
+            .orElse(deliveries.outcome(report).exitCode());
       }
     }
   }
 
   /** Suggests the next command: a recovery or a replay, if results are missing somewhere. */
-  private String next(RunReport report, RunFiles files, Function<RunReport, String> next) {
+  private String next(
+      RunReport report, Deliveries deliveries, RunFiles files, Function<RunReport, String> next) {
     String folder = ShellQuoting.quote(files.named(report.info().runId()).toString());
     if (files.isResultUnsaved()) {
       return "orca report " + folder;
     }
-    boolean isShort = report.deliveries().stream().anyMatch(delivery -> !delivery.complete());
+    boolean isShort = deliveries.sinks().stream().anyMatch(delivery -> !delivery.complete());
     return isShort ? "orca sink replay " + folder + output.sinks.flags() : next.apply(report);
   }
 
@@ -160,14 +162,15 @@ final class Runner {
     }
   }
 
-  private void printResult(RunReport report, RunFiles files, String next, String explanation) {
+  private void printResult(
+      RunReport report, Deliveries deliveries, RunFiles files, String next, String explanation) {
     if (output.json) {
-      console.print(ResultJson.text(report));
+      console.print(ResultJson.text(report, deliveries));
       files.warnings().forEach(warning -> console.screen().line("warning: " + warning));
     } else {
       TextSummary summary =
           console
-              .styled(TextSummary.of(report))
+              .styled(TextSummary.of(report, deliveries))
               .warnings(files.warnings())
               .explanation(explanation)
               .files(files.written(report.info().runId()))
@@ -182,7 +185,7 @@ final class Runner {
       }
     }
     if (GitHubAnnotations.runs(console.environment())) {
-      GitHubAnnotations.annotations(report).forEach(console.screen()::verbatim);
+      GitHubAnnotations.annotations(report, deliveries).forEach(console.screen()::verbatim);
     }
   }
 }

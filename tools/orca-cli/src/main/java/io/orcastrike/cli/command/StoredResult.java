@@ -6,6 +6,7 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +21,9 @@ import java.util.stream.Stream;
  *
  * @param file the path to show the user
  * @param report what it holds
+ * @param deliveries what happened to the run's sinks
  */
-record StoredResult(Path file, RunReport report) {
+record StoredResult(Path file, RunReport report, Deliveries deliveries) {
 
   private static final int MAX_RUNS = 100;
 
@@ -29,7 +31,8 @@ record StoredResult(Path file, RunReport report) {
     boolean isFolder = Files.isDirectory(console.directory().resolve(given));
     Path file = isFolder ? given.resolve(ResultJson.NAME) : given;
     try {
-      return new StoredResult(file, ResultJson.read(console.directory().resolve(file)));
+      Path place = console.directory().resolve(file);
+      return new StoredResult(file, ResultJson.read(place), ResultJson.readDeliveries(place));
     } catch (NoSuchFileException e) {
       if (isPending(console.directory().resolve(given))) {
         throw CliException.of(

@@ -3,7 +3,7 @@ package io.orcastrike.cli.terminal;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.text.TerminalText;
-import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -27,12 +27,12 @@ public final class GitHubAnnotations {
   }
 
   /** Returns annotations for a run's errors and warnings: at most ten, GitHub's limit per step. */
-  public static List<String> annotations(RunReport report) {
+  public static List<String> annotations(RunReport report, Deliveries deliveries) {
     List<String> all = new ArrayList<>();
     String plan = report.info().plan();
-    boolean hasPassed = report.verdict() == Verdict.PASSED;
+    boolean hasPassed = deliveries.outcome(report) == Verdict.PASSED;
     if (!hasPassed) {
-      Answer answer = new Answer(report);
+      Answer answer = new Answer(report, deliveries);
       String title = "Orca: %s: %s".formatted(plan, answer.verdict());
       all.add(command("error", title, String.join("\n", answer.lines())));
     }
@@ -40,9 +40,10 @@ public final class GitHubAnnotations {
     for (Notice warning : Stream.concat(beside.stream(), report.notes().stream()).toList()) {
       all.add(warning(report, warning.toString()));
     }
-    report.deliveries().stream()
+    deliveries.warnings().forEach(text -> all.add(warning(report, text)));
+    deliveries.sinks().stream()
         .filter(delivery -> !delivery.complete())
-        .forEach(delivery -> all.add(warning(report, text(delivery))));
+        .forEach(delivery -> all.add(warning(report, delivery.description())));
     if (all.size() <= MAX_ANNOTATIONS) {
       return all;
     }
@@ -69,10 +70,6 @@ public final class GitHubAnnotations {
   /** Returns a warning about a run. */
   public static String warning(RunReport report, String text) {
     return command("warning", "Orca: " + report.info().plan(), text);
-  }
-
-  private static String text(Delivery delivery) {
-    return "%s is missing data: %s".formatted(delivery.sink(), delivery.text());
   }
 
   private static String command(String name, String title, String message) {

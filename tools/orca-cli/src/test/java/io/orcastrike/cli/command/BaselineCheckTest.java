@@ -8,6 +8,7 @@ import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunInfoData;
@@ -74,7 +75,7 @@ class BaselineCheckTest {
                 Path.of("baseline"),
                 new BaselineOptions(),
                 CompareSettings.DEFAULT)
-            .exitCode(report, folder);
+            .exitCode(report, Deliveries.NONE, folder);
     String[] paragraphs = streams.out().strip().split("\\R{2}", -1);
     return new Ending(exitCode, streams.out().strip(), paragraphs[paragraphs.length - 1]);
   }

@@ -3,6 +3,7 @@ package io.orcastrike.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice.Kind;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class GitHubAnnotationsTest {
   @Test
   void showsTheAnswerAsOneError() {
-    assertThat(GitHubAnnotations.annotations(Examples.report()))
+    assertThat(GitHubAnnotations.annotations(Examples.report(), Deliveries.NONE))
         .satisfiesExactly(
             error ->
                 assertThat(error)
@@ -40,31 +41,40 @@ class GitHubAnnotationsTest {
             .verdict(Verdict.INVALID)
             .faults(List.of(new Fault.RunFailed("d1 was late"), new Fault.RunFailed("d2 was late")))
             .build();
-    assertThat(GitHubAnnotations.annotations(report))
+    assertThat(GitHubAnnotations.annotations(report, Deliveries.NONE))
         .first()
         .asString()
         .startsWith("::error title=Orca%3A shop%3A INVALID::")
         .contains("Why: d1 was late%0AWhy: d2 was late%0ANext: Do not rely on these figures.");
-    assertThat(GitHubAnnotations.annotations(report)).noneMatch(line -> line.contains("p99.9"));
+    assertThat(GitHubAnnotations.annotations(report, Deliveries.NONE))
+        .noneMatch(line -> line.contains("p99.9"));
   }
 
   @Test
   void showsFailedDeliveries() {
-    RunReport report =
-        RunReportData.toBuilder(SampleReports.passed())
-            .faults(List.of())
-            .deliveries(
-                List.of(new Delivery("es", false, "9 of 10"), new Delivery("db", true, "all")))
-            .build();
-    assertThat(GitHubAnnotations.annotations(report))
+    RunReport report = RunReportData.toBuilder(SampleReports.passed()).faults(List.of()).build();
+    List<Delivery> sinks =
+        List.of(new Delivery("es", false, "9 of 10"), new Delivery("db", true, "all"));
+    assertThat(GitHubAnnotations.annotations(report, new Deliveries(sinks, List.of(), List.of())))
         .containsExactly("::warning title=Orca%3A shop::es is missing data: 9 of 10");
+  }
+
+  @Test
+  void showsErrorWhenResultOfPassedRunIsNotSaved() {
+    assertThat(
+            GitHubAnnotations.annotations(
+                    SampleReports.passed(), Deliveries.NONE.withResultUnsaved())
+                .getFirst())
+        .startsWith("::error")
+        .contains("NOT COMPLETED", "the result could not be saved");
   }
 
   @Test
   void printsNothingForPassedRun() {
     assertThat(
             GitHubAnnotations.annotations(
-                RunReportData.toBuilder(SampleReports.passed()).faults(List.of()).build()))
+                RunReportData.toBuilder(SampleReports.passed()).faults(List.of()).build(),
+                Deliveries.NONE))
         .isEmpty();
   }
 
@@ -77,7 +87,7 @@ class GitHubAnnotationsTest {
                     .<Fault>mapToObj(i -> new Fault.Message(Kind.TEST, "warning " + i))
                     .toList())
             .build();
-    List<String> lines = GitHubAnnotations.annotations(report);
+    List<String> lines = GitHubAnnotations.annotations(report, Deliveries.NONE);
     assertThat(lines).hasSize(10);
     assertThat(lines.get(0)).startsWith("::error");
     assertThat(lines.get(9)).endsWith("::32 more in the run summary");
@@ -91,7 +101,7 @@ class GitHubAnnotationsTest {
             .verdict(Verdict.FAILED)
             .faults(List.of(new Fault.RunFailed("::error::z\n::stop-commands::x")))
             .build();
-    assertThat(GitHubAnnotations.annotations(report))
+    assertThat(GitHubAnnotations.annotations(report, Deliveries.NONE))
         .isNotEmpty()
         .allMatch(line -> line.startsWith("::error title=") || line.startsWith("::warning title="))
         .allMatch(line -> line.lines().count() == 1)

@@ -7,6 +7,7 @@ import io.orcastrike.cli.Examples;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.CustomValues;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
@@ -172,12 +173,14 @@ class SummaryTest {
   @Test
   void reportsDeliveryOnce() {
     Delivery delivery = new Delivery("es", false, "9 of 10 arrived");
-    RunReport warned =
-        RunReportData.toBuilder(Examples.report()).deliveries(List.of(delivery)).build();
-    assertThat(text(warned, UNICODE)).containsOnlyOnce("9 of 10 arrived");
-    RunReport decided = RunReportData.toBuilder(warned).verdict(Verdict.NOT_COMPLETED).build();
-
-    assertThat(text(decided, UNICODE))
+    Deliveries optional = new Deliveries(List.of(delivery), List.of(), List.of());
+    assertThat(TextSummary.of(Examples.report(), optional).text())
+        .containsOnlyOnce("9 of 10 arrived");
+    Deliveries required =
+        new Deliveries(List.of(delivery), List.of(delivery.description()), List.of());
+    assertThat(TextSummary.of(Examples.report(), required).text())
+        .startsWith(
+            "NOT COMPLETED  shop: the verdict is FAILED, but the results were not delivered")
         .containsOnlyOnce("9 of 10 arrived")
         .contains("es  is missing data: see the verdict");
   }

@@ -10,9 +10,9 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.SteadyLoad;
-import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.result.Distribution;
@@ -100,16 +100,19 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   }
 
   /**
-   * Returns the run as not completed if its arrivals outlasted the wait for them. Their length is
+   * Returns the end of the search if a run's arrivals outlasted the wait for them. Their length is
    * then unknown, so no trial could let their load build up.
    */
-  public Optional<RunReport> outlasted(RunReport report) {
+  public Optional<EarlyEnd> outlasted(RunReport report) {
     if (unit(plan) == LoadUnit.USERS
         || journey.length().isPositive()
         || !journeyOf(report).isCutOff()) {
       return Optional.empty();
     }
-    return Optional.of(StopReason.withJourneysCutOff(report));
+    String reason =
+        "journeys were cut off, so their length is unknown; set grace(...) to the length of the"
+            + " longest journey";
+    return Optional.of(new EarlyEnd(report, Verdict.NOT_COMPLETED, Optional.of(reason)));
   }
 
   /** Users who fall behind their pace have not passed at that load. */

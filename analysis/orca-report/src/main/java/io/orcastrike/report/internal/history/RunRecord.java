@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * What the history keeps of a run.
@@ -49,16 +51,18 @@ public record RunRecord(
   }
 
   /** Returns the record of a run. */
-  public static RunRecord of(RunReport report, Optional<Comparison> comparison, boolean accepted) {
+  public static RunRecord of(
+      RunReport report, Deliveries deliveries, Optional<Comparison> comparison, boolean accepted) {
     RunInfo info = report.info();
     Map<String, String> labels = new LinkedHashMap<>();
     new TreeMap<>(info.tags()).forEach((name, value) -> labels.put("tag " + name, value));
     labels.put("test", info.test());
     labels.put("Orca", info.orcaVersion());
     labels.put("Java", info.javaVersion());
+    Verdict outcome = deliveries.outcome(report);
     Result result;
     String reason;
-    if (report.verdict() == Verdict.PASSED) {
+    if (outcome == Verdict.PASSED) {
       result =
           switch (comparison.map(Comparison::outcome).orElse(Outcome.NOISE)) {
             case NOISE -> Result.PASSED;
@@ -68,9 +72,11 @@ public record RunRecord(
           };
       reason = comparison.flatMap(changes -> changes.reasons().stream().findFirst()).orElse("");
     } else {
-      result = report.verdict() == Verdict.FAILED ? Result.FAILED : Result.NOT_JUDGED;
-      String verdict = Formats.words(report.verdict());
-      reason = report.reasons().stream().findFirst().map(Notice::text).orElse(verdict);
+      result = outcome == Verdict.FAILED ? Result.FAILED : Result.NOT_JUDGED;
+      reason =
+          Stream.concat(deliveries.failures().stream(), report.reasons().stream().map(Notice::text))
+              .findFirst()
+              .orElse(Formats.words(outcome));
     }
     return new RunRecord(
         info.runId(),

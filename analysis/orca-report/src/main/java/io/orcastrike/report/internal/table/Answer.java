@@ -3,6 +3,7 @@ package io.orcastrike.report.internal.table;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.SelectionWords;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
@@ -26,13 +27,18 @@ import java.util.stream.Stream;
  * What every summary of a run says first, in the same words: the headline, the facts, the deciding
  * thresholds and the conclusions. The texts may contain anything that a test or a target wrote.
  */
-public record Answer(RunReport report) {
+public record Answer(RunReport report, Deliveries deliveries) {
   /** The label of the advice. */
   public static final String NEXT = "Next";
 
   private static final int MAX_NOTICES = 5;
   private static final int MAX_TARGETS = 9;
   private static final int MAX_THRESHOLDS = 4;
+
+  /** Creates the answer of a run without deliveries. */
+  public Answer(RunReport report) {
+    this(report, Deliveries.NONE);
+  }
 
   /** One part of the answer, whose texts each begin a line. */
   public record Part(String label, List<String> texts) {
@@ -42,9 +48,14 @@ public record Answer(RunReport report) {
     }
   }
 
-  /** Returns the verdict as people read it, such as {@code NOT COMPLETED}. */
+  /** Returns how the run ended, its deliveries included. */
+  public Verdict outcome() {
+    return deliveries.outcome(report);
+  }
+
+  /** Returns the outcome as people read it, such as {@code NOT COMPLETED}. */
   public String verdict() {
-    return Formats.words(report.verdict());
+    return Formats.words(outcome());
   }
 
   /** Returns what follows the verdict, such as {@code shop: responses were too slow}. */
@@ -59,6 +70,12 @@ public record Answer(RunReport report) {
   }
 
   private Headline headlineOf() {
+    if (outcome() != report.verdict()) {
+      String text =
+          "%s: the verdict is %s, but the results were not delivered"
+              .formatted(report.info().plan(), Formats.words(report.verdict()));
+      return new Headline(text, Optional.empty());
+    }
     return Headline.of(
         report, report.verdict() == Verdict.PASSED ? report.reasons() : reasons(true));
   }
@@ -86,10 +103,11 @@ public record Answer(RunReport report) {
             .isPresent();
     return present(
         Stream.of(
+            new Part("Problem", deliveries.failures()),
             new Part(isTold ? "Also" : "Why", untold(reasons(true), told)),
             new Part("Cause", causes()),
             new Part("Warning", untold(reasons(false), told)),
-            new Part(NEXT, next())));
+            new Part(NEXT, outcome() == report.verdict() ? next() : List.of())));
   }
 
   /** Returns the first line of each finding that no warning repeats. */

@@ -5,6 +5,7 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * @param failed the run that ended the search early
  */
 public record CapacityAnswer(
-    CapacitySearchResult result, Optional<RunReport> shown, Optional<RunReport> failed) {
+    CapacitySearchResult result, Optional<RunReport> shown, Optional<EarlyEnd> failed) {
   private static final int MAX_TEXTS = 3;
 
   public String outcome() {
@@ -71,12 +72,12 @@ public record CapacityAnswer(
   }
 
   /** Says which run ended the search. */
-  public static String endedBy(RunReport report) {
+  public static String endedBy(EarlyEnd end) {
     return "Run %s ended the search: %s%s"
         .formatted(
-            report.info().runId(),
-            Formats.words(report.verdict()),
-            report.reasons().isEmpty() ? "" : ", " + report.reasons().getFirst());
+            end.run().info().runId(),
+            Formats.words(end.verdict()),
+            end.reason().map(text -> ", " + text).orElse(""));
   }
 
   /** Returns the thresholds to meet, in words. */

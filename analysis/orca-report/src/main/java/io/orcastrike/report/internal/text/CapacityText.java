@@ -2,12 +2,12 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
-import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,8 +51,8 @@ public record CapacityText(CapacityAnswer answer, List<String> warnings) impleme
   }
 
   /** Says which run ended the search. */
-  public static String endedBy(RunReport report) {
-    return TerminalText.harmless(CapacityAnswer.endedBy(report));
+  public static String endedBy(EarlyEnd end) {
+    return TerminalText.harmless(CapacityAnswer.endedBy(end));
   }
 
   private List<String> trials(TerminalCapabilities capabilities) {

@@ -6,6 +6,7 @@ import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.ThresholdTable;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -14,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A run's result as text. */
-public record RunText(RunReport report) implements Summary {
+public record RunText(RunReport report, Deliveries deliveries) implements Summary {
   private static final int MAX_NAME = 60;
 
   private static final int MAX_STATEMENTS = 5;
@@ -24,7 +25,7 @@ public record RunText(RunReport report) implements Summary {
 
   @Override
   public void addOutcome(TextPage page) {
-    SummaryHead.add(new Answer(report), page);
+    SummaryHead.add(new Answer(report, deliveries), page);
   }
 
   @Override
@@ -63,7 +64,7 @@ public record RunText(RunReport report) implements Summary {
             MAX_STATEMENT,
             row -> TextStyle.PLAIN));
     page.section("validity", validity(tables, capabilities));
-    page.section("sinks", deliveries(capabilities));
+    page.section("sinks", sinks(capabilities));
   }
 
   /**
@@ -96,6 +97,7 @@ public record RunText(RunReport report) implements Summary {
   /** Adds the warnings that do not belong beside the verdict, and remarks on passed thresholds. */
   private void addNotes(TextPage page, List<String> others) {
     List<String> all = new ArrayList<>(report.notes().stream().map(Notice::toString).toList());
+    all.addAll(deliveries.warnings());
     all.addAll(others);
     report.thresholds().stream()
         .filter(each -> each.state() == ThresholdResult.State.PASSED)
@@ -112,13 +114,10 @@ public record RunText(RunReport report) implements Summary {
     }
   }
 
-  private List<String> deliveries(TerminalCapabilities capabilities) {
+  private List<String> sinks(TerminalCapabilities capabilities) {
     List<String> lines = new ArrayList<>();
-    for (Delivery delivery : report.deliveries()) {
-      boolean isReason =
-          !delivery.complete()
-              && report.reasons().stream()
-                  .anyMatch(reason -> reason.isAbout(Notice.Kind.SINK, delivery.sink()));
+    for (Delivery delivery : deliveries.sinks()) {
+      boolean isReason = deliveries.failures().contains(delivery.description());
       TextStyle paint = delivery.complete() ? TextStyle.PLAIN : TextStyle.DOUBTFUL;
       String text = isReason ? "is missing data: see the verdict" : delivery.text();
       lines.add(

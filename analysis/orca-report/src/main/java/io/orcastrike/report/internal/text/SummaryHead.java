@@ -16,7 +16,7 @@ final class SummaryHead {
   private SummaryHead() {}
 
   static void add(Answer answer, TextPage page) {
-    TextStyle style = TextStyle.of(StatusStyle.of(answer.report().verdict()));
+    TextStyle style = TextStyle.of(StatusStyle.of(answer.outcome()));
     addHeadline(answer.verdict(), style, answer.headline(), page);
     answer.facts().forEach(part -> add(part, page));
     List<String> table = lines(answer.thresholds(), page.capabilities());

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Plan;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
@@ -55,7 +56,7 @@ class TrialEvaluatorTest {
   void endsSearchIfJourneysOutlastTheWaitButNotIfTheyAreHeld() {
     Stats cutOff = StatsData.builder(Kind.ITERATIONS, "").interrupted(100).build();
 
-    assertThat(EVALUATOR.outlasted(run(610, cutOff).build()).map(RunReport::verdict))
+    assertThat(EVALUATOR.outlasted(run(610, cutOff).build()).map(EarlyEnd::verdict))
         .contains(Verdict.NOT_COMPLETED);
     assertThat(EVALUATOR.outlasted(run(11, cutOff).build())).isEmpty();
   }

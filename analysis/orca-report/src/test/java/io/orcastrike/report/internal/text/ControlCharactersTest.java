@@ -3,9 +3,12 @@ package io.orcastrike.report.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Names and messages of a test or its target cannot control the terminal. */
@@ -35,6 +38,8 @@ class ControlCharactersTest {
 
   @Test
   void replacesThemInReasonThatEndedSearch() {
-    assertThat(CapacityText.endedBy(REPORT)).contains("?[2J").doesNotContain(ESCAPE);
+    EarlyEnd end = new EarlyEnd(REPORT, Verdict.USAGE, Optional.of(ESCAPE + "[2J"));
+
+    assertThat(CapacityText.endedBy(end)).contains("?[2J").doesNotContain(ESCAPE);
   }
 }

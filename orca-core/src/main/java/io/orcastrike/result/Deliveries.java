@@ -1,0 +1,58 @@
+package io.orcastrike.result;
+
+import io.orcastrike.api.Experimental;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What happened when a run's results were handed to its sinks. It stands beside the {@link
+ * RunReport}, whose verdict is about the load alone.
+ *
+ * <p>Immutable.
+ *
+ * @param sinks the status of each sink that takes intervals or is required
+ * @param failures one sentence for each required sink that is missing data, and one if the result
+ *     could not be saved
+ * @param warnings one sentence for each call of a sink that failed or did not finish
+ */
+public record Deliveries(List<Delivery> sinks, List<String> failures, List<String> warnings) {
+
+  /** The deliveries of a run whose sinks have nothing to report. */
+  public static final Deliveries NONE = new Deliveries(List.of(), List.of(), List.of());
+
+  private static final String UNSAVED = "the result could not be saved";
+
+  /** The verdicts of a run that reached its end. Any other says more than a failed delivery. */
+  private static final Set<Verdict> JUDGED =
+      Set.of(Verdict.PASSED, Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.INVALID);
+
+  /** Copies the lists. Later versions may add components. */
+  @Experimental
+  public Deliveries {
+    sinks = List.copyOf(sinks);
+    failures = List.copyOf(failures);
+    warnings = List.copyOf(warnings);
+  }
+
+  /** Tells whether a required sink is missing data, or the result could not be saved. */
+  public boolean failed() {
+    return !failures.isEmpty();
+  }
+
+  /**
+   * Returns how a run ended as a whole, which gives its {@linkplain Verdict#exitCode exit code}.
+   * That is the report's verdict, but if a delivery {@link #failed}, {@link Verdict#NOT_COMPLETED}
+   * takes the place of PASSED, FAILED, INCONCLUSIVE and INVALID.
+   */
+  public Verdict outcome(RunReport report) {
+    return failed() && JUDGED.contains(report.verdict()) ? Verdict.NOT_COMPLETED : report.verdict();
+  }
+
+  /** Returns a copy whose failures say that the result could not be saved. */
+  @Experimental
+  public Deliveries withResultUnsaved() {
+    return new Deliveries(
+        sinks, Stream.concat(Stream.of(UNSAVED), failures.stream()).distinct().toList(), warnings);
+  }
+}

@@ -1,0 +1,35 @@
+package io.orcastrike.spi;
+
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunReport;
+import java.io.IOException;
+
+/**
+ * A sink that shows how a run ended as a whole, as the result files do. It receives the report
+ * after the other sinks, together with what happened to them.
+ *
+ * <p>If the other sinks need more than 5 seconds, it is called twice: first with their status so
+ * far, and then with the final one, which must replace the first. A terminated run waits for it as
+ * usual, so it should not depend on a network.
+ */
+public interface OutcomeSink extends ResultSink {
+
+  /** Receives the final report, and what happened to the sinks before this one. */
+  void ended(RunReport report, Deliveries deliveries) throws IOException;
+
+  /** Receives a report without deliveries. The leader does not call this method. */
+  @Override
+  default void ended(RunReport report) throws IOException {
+    ended(report, Deliveries.NONE);
+  }
+
+  /**
+   * Tells whether this sink is there to save the run's result, and has not done so; false by
+   * default. The leader asks on its own thread, before and after {@code ended}. Such a sink is
+   * called ahead of the other outcome sinks. If it fails, the deliveries have {@linkplain
+   * Deliveries#failed failed}, and the run's journal is kept.
+   */
+  default boolean isResultUnsaved() {
+    return false;
+  }
+}
