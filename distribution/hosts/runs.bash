@@ -68,7 +68,7 @@ complete() {
   shift
   ended "$run"
   must "exit code of $run ($(result "$run" '.reasons[].text' 2>&1 || tail -n 3 "$work/$run.log"))" "$status" 0
-  must "verdict of $run" "$(result "$run" '.verdict, .complete' | xargs)" 'PASSED true'
+  must "verdict of $run" "$(result "$run" '.verdict')" PASSED
   must "team of $run" "$(result "$run" '.drones[].name' | sort | xargs)" "$*"
   must "visits of $run" "$(seen "$run" | wc -l)" "$(result "$run" .totals.planned)"
   must "visits of $run that were duplicated" "$(twice "$run")" 0

@@ -64,9 +64,7 @@ final class ResultFile {
       return Optional.of(
           "The load test passed, but %s.%s".formatted(String.join("; ", undelivered), report));
     }
-    if (!result.path("complete").asBoolean()) {
-      return Optional.of("The load test's result is incomplete." + report);
-    }
+
     if (exitCode != 0) {
       return Optional.of(
           "The load test passed its thresholds, but Orca exited with code %s: %s.%s"

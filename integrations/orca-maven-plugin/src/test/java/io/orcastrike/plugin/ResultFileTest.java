@@ -14,9 +14,9 @@ class ResultFileTest {
 
   @Test
   void passesOnACompleteResultThatPassed() throws IOException {
-    write("earlier", "FAILED", true);
+    write("earlier", "FAILED");
     ResultFile result = new ResultFile(folder);
-    write("new", "PASSED", true);
+    write("new", "PASSED");
     assertThat(result.failure(0)).isEmpty();
   }
 
@@ -27,31 +27,23 @@ class ResultFileTest {
 
   @Test
   void ignoresTheResultOfAnEarlierRun() throws IOException {
-    write("earlier", "PASSED", true);
+    write("earlier", "PASSED");
     assertThat(new ResultFile(folder).failure(0)).get().asString().contains("wrote no result");
     assertThat(folder.toFile().list()).containsExactly("result.json.earlier");
   }
 
   @Test
   void rejectsATruncatedResult() throws IOException {
-    write("earlier", "PASSED", true);
+    write("earlier", "PASSED");
     ResultFile result = new ResultFile(folder);
-    Files.writeString(
-        folder.resolve("result.json"), "{\"verdict\": \"PASSED\", \"complete\": true,");
+    Files.writeString(folder.resolve("result.json"), "{\"verdict\": \"PASSED\", ");
     assertThat(result.failure(0)).get().asString().contains("wrote no result");
-  }
-
-  @Test
-  void rejectsAnIncompleteResult() throws IOException {
-    ResultFile result = new ResultFile(folder);
-    write("new", "PASSED", false);
-    assertThat(result.failure(0)).get().asString().contains("incomplete");
   }
 
   @Test
   void reportsTheVerdictWithItsReasons() throws IOException {
     ResultFile result = new ResultFile(folder);
-    write("new", "NOT_PREPARED", false);
+    write("new", "NOT_PREPARED");
     assertThat(result.failure(4))
         .contains(
             "Load test NOT PREPARED: first; why; second; retry. Report: "
@@ -61,7 +53,7 @@ class ResultFileTest {
   @Test
   void failsAPassedRunThatIsWorseThanItsBaseline() throws IOException {
     ResultFile result = new ResultFile(folder);
-    write("new", "PASSED", true);
+    write("new", "PASSED");
     assertThat(result.failure(99)).get().asString().contains("worse than its baseline");
   }
 
@@ -71,20 +63,20 @@ class ResultFileTest {
     Files.writeString(
         folder.resolve("result.json"),
         """
-        {"info": {"runId": "new"}, "verdict": "PASSED", "complete": true,
+        {"info": {"runId": "new"}, "verdict": "PASSED",
          "deliveries": {"failures": ["es is missing data: 9 of 10"]}}
         """);
     assertThat(result.failure(5)).get().asString().contains("es is missing data: 9 of 10");
   }
 
-  private void write(String runId, String verdict, boolean complete) throws IOException {
+  private void write(String runId, String verdict) throws IOException {
     Files.writeString(
         folder.resolve("result.json"),
         """
-        {"info": {"runId": "%s"}, "verdict": "%s", "complete": %s,
+        {"info": {"runId": "%s"}, "verdict": "%s",
          "reasons": [{"text": "first", "explanation": "why", "advice": null},
                      {"text": "second", "explanation": "", "advice": "retry"}]}
         """
-            .formatted(runId, verdict, complete));
+            .formatted(runId, verdict));
   }
 }

@@ -25,7 +25,8 @@ public record SwarmResult(int exitCode, JsonNode json) {
   }
 
   boolean isComplete() {
-    return json.path("complete").asBoolean();
+    return !json.path("drones").isEmpty()
+        && !json.path("faults").findValuesAsText("kind").contains("DataMissing");
   }
 
   String reasons() {
@@ -33,7 +34,7 @@ public record SwarmResult(int exitCode, JsonNode json) {
   }
 
   String warnings() {
-    return json.path("warnings").toString();
+    return json.path("reasons").toString() + json.path("notes");
   }
 
   JsonNode totals() {

@@ -1,13 +1,13 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.core.Run;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
+import java.util.function.Consumer;
 
 /**
  * Shows a run live in a browser on this machine. Anyone with the page's address can stop the run.
@@ -40,11 +40,12 @@ public final class LivePage implements OutcomeSink {
   }
 
   /**
-   * Lets the page's buttons {@linkplain Run#stop stop} and {@linkplain Run#abort abort} a run.
-   * Until then they are refused.
+   * Connects the page's buttons to a run, as in {@code attach(run::stop, run::abort)}. Until then
+   * they are refused. Both actions are given a reason that names the live page, and may be called
+   * concurrently on the threads of its server.
    */
-  public void attach(Run run) {
-    server.attach(run);
+  public void attach(Consumer<String> stop, Consumer<String> abort) {
+    server.attach(stop, abort);
   }
 
   @Override

@@ -4,7 +4,6 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.api.internal.Waits;
-import io.orcastrike.core.Run;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -35,7 +34,9 @@ final class LiveServer implements AutoCloseable {
   private final Semaphore pages = new Semaphore(MAX_PAGES);
   private final LiveState state;
   private final LiveAccess access;
-  private volatile Optional<Run> run = Optional.empty();
+  private volatile Optional<Buttons> buttons = Optional.empty();
+
+  private record Buttons(Consumer<String> stop, Consumer<String> abort) {}
 
   LiveServer(int port, LiveState state) throws IOException {
     this.state = state;
@@ -54,8 +55,8 @@ final class LiveServer implements AutoCloseable {
     return "http://127.0.0.1:%s/#%s".formatted(server.getAddress().getPort(), access.token());
   }
 
-  void attach(Run started) {
-    run = Optional.of(started);
+  void attach(Consumer<String> stop, Consumer<String> abort) {
+    buttons = Optional.of(new Buttons(stop, abort));
   }
 
   private void serve(HttpExchange exchange) throws IOException {
@@ -136,24 +137,24 @@ final class LiveServer implements AutoCloseable {
   private void stop(HttpExchange exchange) throws IOException {
     end(
         exchange,
-        started -> started.stop("stopped from the live page"),
+        attached -> attached.stop().accept("stopped from the live page"),
         "stopping: waiting for running iterations");
   }
 
   private void abort(HttpExchange exchange) throws IOException {
     end(
         exchange,
-        started -> started.abort("aborted from the live page"),
+        attached -> attached.abort().accept("aborted from the live page"),
         "aborting: interrupting running iterations");
   }
 
-  private void end(HttpExchange exchange, Consumer<Run> ending, String text) throws IOException {
-    Optional<Run> started = run;
-    if (started.isEmpty()) {
+  private void end(HttpExchange exchange, Consumer<Buttons> press, String text) throws IOException {
+    Optional<Buttons> attached = buttons;
+    if (attached.isEmpty()) {
       answer(exchange, 409, "the run has not started yet");
       return;
     }
-    ending.accept(started.get());
+    press.accept(attached.get());
     answer(exchange, 202, text);
   }
 

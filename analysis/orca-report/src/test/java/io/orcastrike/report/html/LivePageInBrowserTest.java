@@ -29,7 +29,7 @@ class LivePageInBrowserTest {
   @BeforeEach
   void open() throws Exception {
     page = LivePage.open(0);
-    page.attach(run);
+    page.attach(run::stop, run::abort);
     browser.openAddress(page.address());
     browser.await("document.querySelector('h1')");
     page.started(REPORT.info());

@@ -35,7 +35,7 @@ class LivePageTest {
   @BeforeEach
   void open() throws Exception {
     page = LivePage.open(0);
-    page.attach(run);
+    page.attach(run::stop, run::abort);
     address = URI.create(page.address());
   }
 

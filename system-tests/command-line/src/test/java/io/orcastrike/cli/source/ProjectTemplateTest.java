@@ -176,7 +176,7 @@ class ProjectTemplateTest {
     int exitCode = console.run(command.toArray(String[]::new));
     assertThat(exitCode).as(console.err() + console.out()).isZero();
     JsonNode result = SwarmResult.parse(console.out());
-    assertThat(result.path("complete").asBoolean()).isTrue();
+    assertThat(result.path("faults").findValuesAsText("kind")).doesNotContain("DataMissing");
     assertThat(result.at("/info/plan").asText())
         .isEqualTo("shop-load on its built-in example server");
     assertThat(result.at("/info/test").asText()).matches("com.example:shop-load:1.0-[0-9.]+-1");

@@ -117,7 +117,7 @@ final class Runner {
       }
       Run run = start(builder, test);
       guard.guard(run);
-      view.ifPresent(page -> page.attach(run));
+      view.ifPresent(page -> page.attach(run::stop, run::abort));
       live.ifPresent(terminal -> terminal.attach(run));
       try (SignalHandler signals = SignalHandler.end(run, console.screen())) {
         RunReport report = run.await();
