@@ -224,7 +224,8 @@ public final class Threshold {
 
   /**
    * Also evaluates every sliding window of this length, and fails if any of them fails. For a count
-   * or a counter, the bound then applies to each window instead of the total.
+   * or a counter, the bound then applies to each window instead of the total. A window that is
+   * longer than the run, or than the threshold's period, is the whole run or period.
    *
    * @param window whole seconds
    */

@@ -39,7 +39,7 @@ final class ThresholdRules {
     }
     double bound = threshold.bound();
     mistakes.rule(Double.isFinite(bound), "limit must be finite, was " + bound);
-    threshold.over().ifPresent(this::checkWindow);
+    threshold.over().ifPresent(window -> checkSeconds("window", window, 1));
     checkPeriod();
   }
 
@@ -107,20 +107,6 @@ final class ThresholdRules {
         threshold.isOfWholeRun(),
         "%s applies to the whole run; remove from, until, over and abort"
             .formatted(threshold.metric()));
-  }
-
-  private void checkWindow(Duration time) {
-    checkSeconds("window", time, 1);
-    Duration run = plan.duration();
-    Duration end = threshold.until().filter(until -> until.compareTo(run) < 0).orElse(run);
-    Duration length = end.minus(threshold.from());
-    mistakes.rule(
-        time.compareTo(length) <= 0 || !length.isPositive(),
-        "window must not be longer than the %s (%s), was %s"
-            .formatted(
-                length.equals(run) ? "run" : "period",
-                Formats.duration(length),
-                Formats.duration(time)));
   }
 
   private void checkSeconds(String what, Duration time, long minSeconds) {

@@ -84,7 +84,7 @@ class PlanTest {
         .isThrownBy(plan::build)
         .withMessage(
             """
-            plan "shop" has 9 errors:
+            plan "shop" has 8 errors:
               - call scenario(...) before feed(...) for feeder "names"
               - rate must be >= 0 per second, was -5 (workload "shoppers", stage 1)
               - weight must be >= 0, was -1 (workload "shoppers", scenario "browse")
@@ -92,10 +92,9 @@ class PlanTest {
               - the workload has no duration; add rampTo(...) or hold(...) (workload "back office")
               - the workload has no scenarios; add one with scenario(...) (workload "back office")
               - unknown scenario "chekout"; expected one of [browse] (threshold p95(scenario chekout) < 800 ms)
-              - upper limit of a ratio must be < 1, was 5; write below(0.05) for 5% (threshold errorRate < 500% over 120 s)
-              - window must not be longer than the run (60 s), was 120 s (threshold errorRate < 500% over 120 s)\
+              - upper limit of a ratio must be < 1, was 5; write below(0.05) for 5% (threshold errorRate < 500% over 120 s)\
             """)
-        .satisfies(e -> assertThat(e.mistakes()).hasSize(9));
+        .satisfies(e -> assertThat(e.mistakes()).hasSize(8));
   }
 
   @Test

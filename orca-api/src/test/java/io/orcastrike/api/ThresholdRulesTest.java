@@ -114,12 +114,6 @@ class ThresholdRulesTest {
             p95().below(TIME).from(ofSeconds(20)).until(ofSeconds(20)),
             "until must be a whole number of seconds >= 21 s, was 20 s"),
         arguments(
-            p95().below(TIME).from(ofSeconds(50)).over(ofSeconds(11)),
-            "window must not be longer than the period (10 s), was 11 s"),
-        arguments(
-            p95().below(TIME).until(ofSeconds(90)).over(ofSeconds(61)),
-            "window must not be longer than the run (60 s), was 61 s"),
-        arguments(
             slowdown().below(2).from(ofSeconds(5)),
             "slowdown applies to the whole run; remove from, until, over and abort"),
         arguments(slowdown().below(1), "slowdown limit must be > 1, was 1"),
@@ -184,10 +178,7 @@ class ThresholdRulesTest {
             "window must be a whole number of seconds >= 1 s, was 0 s"),
         arguments(
             p95().below(TIME).over(ofMillis(1500)),
-            "window must be a whole number of seconds >= 1 s, was 1.5 s"),
-        arguments(
-            p95().below(TIME).over(ofSeconds(61)),
-            "window must not be longer than the run (60 s), was 61 s"));
+            "window must be a whole number of seconds >= 1 s, was 1.5 s"));
   }
 
   @ParameterizedTest

@@ -106,17 +106,11 @@ public interface ThresholdResult {
   List<ThresholdResult> requests();
 
   /**
-   * Returns the earliest time at which it failed: on the run up to then, on a window or, without
-   * windows, on one second. Once known, the time never changes. It is empty while the threshold
-   * passes, and for a metric without such a time, such as a slowdown.
+   * Returns when it failed; with {@code eachRequest}, when the worst request did. During a run, the
+   * period can still move. It is empty if the threshold passes, and if its metric has no such time,
+   * as a slowdown or a mean without windows.
    */
-  Optional<Duration> firstFailedAt();
-
-  /**
-   * Returns the planned load of all workloads at that time, such as {@code 120/s} or {@code 40
-   * users}; may be empty.
-   */
-  String loadAtBreach();
+  Optional<FailurePeriod> period();
 
   /**
    * Returns the faults or the remark in words, if the figures do not explain the state; may be

@@ -69,9 +69,8 @@ final class EventDocuments {
 
   private void addBreaches(List<Document> documents, List<ThresholdResult> thresholds) {
     for (ThresholdResult threshold : thresholds) {
-      if (threshold.state() == ThresholdResult.State.FAILED
-          && threshold.firstFailedAt().isPresent()) {
-        long second = threshold.firstFailedAt().orElseThrow().toSeconds();
+      if (threshold.state() == ThresholdResult.State.FAILED && threshold.period().isPresent()) {
+        long second = threshold.period().orElseThrow().from().toSeconds();
         String message = "threshold failed: %s".formatted(threshold.expression());
         DocumentBuilder body =
             begin("threshold-crossed", "warn", message, second)

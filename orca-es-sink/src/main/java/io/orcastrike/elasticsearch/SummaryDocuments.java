@@ -7,6 +7,7 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
@@ -15,7 +16,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,11 +130,14 @@ final class SummaryDocuments {
             .put(Fields.THRESHOLD_STATE, threshold.state().name().toLowerCase(Locale.ROOT))
             .put(Fields.THRESHOLD_BOUND, threshold.bound());
     threshold.observed().ifPresent(observed -> body.put(Fields.THRESHOLD_OBSERVED, observed));
-    threshold
-        .firstFailedAt()
-        .map(Duration::toSeconds)
-        .ifPresent(second -> body.put(Fields.THRESHOLD_FIRST_BREACH_S, second));
+    threshold.period().ifPresent(period -> putPeriod(body, period));
     return run.end(Dataset.SUMMARY, body, "threshold", number);
+  }
+
+  private static void putPeriod(DocumentBuilder body, FailurePeriod period) {
+    body.put(Fields.THRESHOLD_FAILED_FROM_S, period.from().toSeconds())
+        .put(Fields.THRESHOLD_RECOVERED, period.recovered());
+    period.until().ifPresent(until -> body.put(Fields.THRESHOLD_FAILED_UNTIL_S, until.toSeconds()));
   }
 
   private Document of(int rank, Finding finding) {

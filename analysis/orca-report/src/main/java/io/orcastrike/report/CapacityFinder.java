@@ -236,9 +236,7 @@ public final class CapacityFinder {
       return this;
     }
 
-    /**
-     * Sets how long each load is measured; 30 s by default. A threshold's longer window extends it.
-     */
+    /** Sets how long each load is measured; 30 s by default. */
     public Builder hold(Duration time) {
       hold = time;
       return this;

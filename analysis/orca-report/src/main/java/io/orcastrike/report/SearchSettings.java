@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 
 /** The settings of a capacity search, completed from the plan and checked against it. */
 record SearchSettings(
@@ -33,13 +32,10 @@ record SearchSettings(
 
   static SearchSettings of(CapacityFinder.Builder asked, Plan plan) {
     List<Threshold> thresholds = thresholds(asked.thresholds, plan);
-    Duration hold =
-        thresholds.stream()
-            .flatMap(threshold -> threshold.over().stream())
-            .reduce(asked.hold, BinaryOperator.maxBy(Duration::compareTo));
-    CapacitySearch search = search(asked, hold, thresholds, plan);
+
+    CapacitySearch search = search(asked, thresholds, plan);
     try {
-      SteadyLoad first = new SteadyLoad(search.from(), asked.settle, hold);
+      SteadyLoad first = new SteadyLoad(search.from(), asked.settle, asked.hold);
       return new SearchSettings(
           plan, thresholds, search, first.settle(), first.hold(), Journey.BRIEF);
     } catch (IllegalArgumentException e) {
@@ -83,7 +79,8 @@ record SearchSettings(
   }
 
   private static CapacitySearch search(
-      CapacityFinder.Builder asked, Duration hold, List<Threshold> thresholds, Plan plan) {
+      CapacityFinder.Builder asked, List<Threshold> thresholds, Plan plan) {
+    Duration hold = asked.hold;
     double planned;
     try {
       planned = SteadyLoad.highest(plan);

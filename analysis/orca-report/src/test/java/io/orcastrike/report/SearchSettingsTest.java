@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 
 class SearchSettingsTest {
   @Test
-  void holdsEachLoadForAtLeastTheLongestWindow() {
+  void holdsEachLoadAsLongAsAskedWhateverTheWindows() {
     assertThat(hold(ofSeconds(10))).hasSeconds(30);
-    assertThat(hold(ofSeconds(90))).hasSeconds(90);
+    assertThat(hold(ofSeconds(90))).hasSeconds(30);
   }
 
   private static Duration hold(Duration window) {

@@ -8,6 +8,7 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
@@ -32,6 +33,7 @@ import io.orcastrike.result.internal.DroneLossData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.FailurePeriodData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.LoadPeriod;
@@ -302,13 +304,15 @@ public final class SampleReports {
 
     private List<ThresholdResult> thresholds(Verdict verdict) {
       State state = verdict == Verdict.FAILED ? State.FAILED : State.PASSED;
-      OptionalLong breach = state == State.FAILED ? OptionalLong.of(3) : OptionalLong.empty();
+      FailurePeriod period =
+          new FailurePeriodData(
+              Duration.ofSeconds(3), Optional.of(Duration.ofSeconds(5)), 0, 0, false);
       Duration limit = Duration.ofMillis(state == State.FAILED ? 5 : 10);
       long p95 = scenario(0).step(name).timesMicros().percentile(95).orElseThrow();
       return List.of(
           ThresholdResultData.builder(Metric.p95().step(name).below(limit), Origin.PLAN, state)
               .observed(OptionalDouble.of(p95 / 1e3))
-              .firstBreach(breach)
+              .period(state == State.FAILED ? Optional.of(period) : Optional.empty())
               .build(),
           ThresholdResultData.builder(Metric.counter(name).below(0.01), Origin.PLAN, State.PASSED)
               .expression(name)

@@ -16,6 +16,7 @@ public final class ResultRecords {
           DroneStatusData.class,
           ErrorGroupData.class,
           CostResultData.class,
+          FailurePeriodData.class,
           FindingData.class,
           IntervalData.class,
           LedgerResultData.class,

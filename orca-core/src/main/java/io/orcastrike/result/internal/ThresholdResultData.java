@@ -7,6 +7,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
@@ -17,14 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 
 /**
  * The implementation of {@link ThresholdResult}.
  *
  * @param words the metric and its period for people, such as: p95 of "pay"
  * @param successTimes the figure that it limits, if that is one of the times of successes
- * @param firstBreach the earliest second of the run at which it failed
  */
 @RecordBuilder
 @RecordBuilder.Options(
@@ -52,8 +51,7 @@ public record ThresholdResultData(
     Optional<Duration> windowStart,
     Optional<Duration> windowEnd,
     OptionalDouble bestCase,
-    OptionalLong firstBreach,
-    String loadAtBreach,
+    Optional<FailurePeriod> period,
     Optional<Remark> remark,
     List<Fault> faults,
     List<ThresholdResult> requests)
@@ -104,8 +102,7 @@ public record ThresholdResultData(
         .comparison(threshold.comparison())
         .bound(threshold.bound())
         .unit(metric.kind().unit())
-        .state(state)
-        .loadAtBreach("");
+        .state(state);
   }
 
   /** Returns a builder for a final check, as a threshold on its violations. */
@@ -121,19 +118,13 @@ public record ThresholdResultData(
         .origin(Origin.PLAN)
         .comparison(Threshold.Comparison.AT_MOST)
         .unit(Threshold.Unit.NONE)
-        .state(state)
-        .loadAtBreach("");
+        .state(state);
   }
 
   @Override
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public String explanation() {
     return ThresholdWording.explanation(this);
-  }
-
-  @Override
-  public Optional<Duration> firstFailedAt() {
-    return firstBreach.stream().mapToObj(Duration::ofSeconds).findAny();
   }
 
   @Override

@@ -219,7 +219,11 @@ public final class Fields {
 
   public static final String THRESHOLD_BOUND = "orca.threshold.bound";
 
-  public static final String THRESHOLD_FIRST_BREACH_S = "orca.threshold.first_breach_s";
+  public static final String THRESHOLD_FAILED_FROM_S = "orca.threshold.failed_from_s";
+
+  public static final String THRESHOLD_FAILED_UNTIL_S = "orca.threshold.failed_until_s";
+
+  public static final String THRESHOLD_RECOVERED = "orca.threshold.recovered";
 
   /** The protocol of sockets or streams, such as websocket, sse or grpc. */
   public static final String CONNECTIONS_PROTOCOL = "orca.connections.protocol";

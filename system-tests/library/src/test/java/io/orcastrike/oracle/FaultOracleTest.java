@@ -7,11 +7,13 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.oracle.Oracle.Range;
 import io.orcastrike.oracle.Oracle.Row;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class FaultOracleTest {
   private static final int WINDOW = 3;
+  private static final int MAX_SECONDS_AFTER_LOAD = 10;
   private static final Predicate<Row> SLOW =
       row -> row.succeeded() && Long.parseLong(row.cells().get("elapsed")) > 501;
   private static final List<Rule> RULES =
@@ -60,6 +64,13 @@ class FaultOracleTest {
       Threshold threshold, Function<Oracle, Optional<Range>> figure, Predicate<Row> isBad) {
     Stream<Double> extremes(Oracle log) {
       return figure.apply(log).stream().flatMap(range -> Stream.of(range.low(), range.high()));
+    }
+
+    /** Returns by how much the bad requests of a log exceed those that the threshold allows. */
+    Range excess(Oracle log) {
+      return threshold.metric().statistic().orElse(null) instanceof Statistic.Percentile(double p)
+          ? log.count(isBad).minus(log.count(Row::succeeded).dividedBy(100 / (100 - p)))
+          : log.count(isBad).minus(log.count().dividedBy(1 / threshold.bound()));
     }
 
     boolean fails(double value) {
@@ -109,7 +120,7 @@ class FaultOracleTest {
               .orElseThrow();
       Oracle its = result.scenario().map(name -> log.where("scenario", name)).orElse(log);
       checkObserved(rule, result, its, notices);
-      checkFirstFailure(rule, result, its, drawn);
+      checkPeriod(rule, result, its, drawn);
     }
   }
 
@@ -150,40 +161,71 @@ class FaultOracleTest {
     }
   }
 
-  /**
-   * The rule may have failed at that time, and did not surely fail before. The seconds of a freeze
-   * are reported together, so no period begins or ends within one.
-   */
-  private static void checkFirstFailure(
+  private static void checkPeriod(
       Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn) {
-    Oracle.Load load = drawn.loads.get(result.scenario().orElse("steady"));
     boolean isMinimum = result.comparison().isMinimum();
-    int length = rule.threshold.over().isPresent() ? WINDOW : 1;
-    if (result.observed().stream().noneMatch(rule::fails) || (isMinimum && length == 1)) {
-      assertThat(result.firstFailedAt()).as(result.expression()).isEmpty();
+    if (result.observed().stream().noneMatch(rule::fails)
+        || (isMinimum && rule.threshold.over().isEmpty())) {
+      assertThat(result.period()).as(result.expression()).isEmpty();
       return;
     }
-    assertThat(result.firstFailedAt()).as(result.expression()).isPresent();
-    int first = (int) result.firstFailedAt().orElseThrow().toSeconds();
-    assertThat(
-            Stream.of(isMinimum ? first - length : 0, first - length)
-                .flatMap(from -> rule.extremes(log.period(from, first))))
-        .as("%s at %s s", result.expression(), first)
+    assertThat(result.period()).as(result.expression()).isPresent();
+    if (isMinimum) {
+      checkFirstFailingWindow(rule, result, log, drawn);
+    } else {
+      checkWorstStretch(rule, result, log, drawn);
+    }
+  }
+
+  /**
+   * The window may have failed, and no earlier one surely did. The seconds of a freeze are reported
+   * together, so no period begins or ends within one.
+   */
+  private static void checkFirstFailingWindow(
+      Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn) {
+    Oracle.Load load = drawn.loads.get(result.scenario().orElseThrow());
+    int first = (int) result.period().orElseThrow().from().toSeconds();
+    assertThat(rule.extremes(log.period(first, first + WINDOW)))
+        .as("%s from %s s", result.expression(), first)
         .anyMatch(rule::fails);
-    for (int end = 1; end < first; end++) {
-      Oracle soFar = log.period(0, end);
-      Oracle window = log.period(end - length, end);
+    for (int from = 0; from < first; from++) {
       boolean isJudged =
-          (end - length) * 1e3 >= load.warmUpEnd()
-              && !drawn.isFrozenAt((end - length) * 1e3)
-              && (isMinimum || window.count(rule.isBad).low() >= 3);
-      boolean failed =
-          (isJudged && rule.extremes(window).allMatch(rule::fails))
-              || (soFar.count(rule.isBad).low() >= (length == 1 ? 1 : 3)
-                  && rule.extremes(soFar).allMatch(rule::fails));
-      assertThat(failed && !drawn.isFrozenAt(end * 1e3))
-          .as("%s failed at %s s, before %s s", result.expression(), end, first)
+          from * 1e3 >= load.warmUpEnd()
+              && !drawn.isFrozenAt(from * 1e3)
+              && !drawn.isFrozenAt((from + WINDOW) * 1e3);
+      assertThat(isJudged && rule.extremes(log.period(from, from + WINDOW)).allMatch(rule::fails))
+          .as("%s failed from %s s, before %s s", result.expression(), from, first)
           .isFalse();
+    }
+  }
+
+  /** No other stretch surely has more bad requests beyond their allowance than the period. */
+  private static void checkWorstStretch(
+      Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn) {
+    int end =
+        (int)
+            (drawn.loads.values().stream().mapToDouble(Oracle.Load::end).max().orElseThrow() / 1e3);
+    int last = end + MAX_SECONDS_AFTER_LOAD;
+    FailurePeriod period = result.period().orElseThrow();
+    int first = (int) period.from().toSeconds();
+    double most =
+        period
+            .until()
+            .map(until -> IntStream.of((int) until.toSeconds()))
+            .orElseGet(() -> IntStream.rangeClosed(end, last))
+            .mapToDouble(until -> rule.excess(log.period(first, until)).high())
+            .max()
+            .orElseThrow();
+    int[] edges =
+        IntStream.rangeClosed(0, last).filter(it -> !drawn.isFrozenAt(it * 1e3)).toArray();
+    for (int from = 0; from < edges.length; from++) {
+      for (int until = from + 1; until < edges.length; until++) {
+        assertThat(rule.excess(log.period(edges[from], edges[until])).low())
+            .as(
+                "%s from %s s to %s s, against %s",
+                result.expression(), edges[from], edges[until], period)
+            .isLessThanOrEqualTo(most + 1e-6);
+      }
     }
   }
 }

@@ -28,6 +28,7 @@ import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.FailurePeriodData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.ProgressData;
@@ -74,7 +75,9 @@ public final class Examples {
               .build(),
           ThresholdResultData.builder(Threshold.parse("p99.9 < 200 ms"), Origin.PLAN, State.FAILED)
               .observed(OptionalDouble.of(212))
-              .firstBreach(OptionalLong.of(41))
+              .period(
+                  Optional.of(
+                      new FailurePeriodData(Duration.ofSeconds(41), Optional.empty(), 0, 0, false)))
               .build(),
           ThresholdResultData.builder(
                   Threshold.parse("errorRate < 1% over 30 s or abort"), Origin.PLAN, State.NO_DATA)

@@ -51,8 +51,7 @@ final class ThresholdSection {
     html.end();
     bar(html, judged);
     html.element("p", new ThresholdWords(judged.result()).fullLimit(), "class", "quiet");
-    if (threshold.state() == ThresholdResult.State.FAILED
-        && threshold.firstFailedAt().isPresent()) {
+    if (threshold.state() == ThresholdResult.State.FAILED && threshold.period().isPresent()) {
       html.element("p", judged.breachText());
     }
     if (!threshold.explanation().isEmpty()) {

@@ -64,7 +64,7 @@ class DefaultMappersTest {
     assertThat(Instant.parse(json.at("/info/startedAt").asText()))
         .isEqualTo(report.info().startedAt());
     assertThat(json.at("/thresholds/0/observed").asDouble()).isEqualTo(9);
-    assertThat(json.at("/thresholds/0/firstBreach").asLong()).isEqualTo(3);
+    assertThat(Duration.parse(json.at("/thresholds/0/period/from").asText())).hasSeconds(3);
     assertThat(json.at("/thresholds/2/observed").isNull()).isTrue();
   }
 

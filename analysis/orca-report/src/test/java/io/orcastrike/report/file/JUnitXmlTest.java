@@ -33,9 +33,10 @@ class JUnitXmlTest {
   }
 
   @Test
-  void reportsObservedValueAndFirstFailure() throws Exception {
+  void reportsObservedValueAndPeriod() throws Exception {
     Element failure = (Element) document().getElementsByTagName("failure").item(0);
-    assertThat(failure.getAttribute("message")).isEqualTo("observed 9 ms, first failed at 00:03");
+    assertThat(failure.getAttribute("message"))
+        .isEqualTo("observed 9 ms, failed from 00:03 (120/s) to 00:05; recovered");
   }
 
   @Test

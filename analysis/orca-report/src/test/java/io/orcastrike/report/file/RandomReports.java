@@ -29,6 +29,7 @@ import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneLossData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.FailurePeriodData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
@@ -264,8 +265,15 @@ final class RandomReports {
         .state(any(ThresholdResult.State.values()))
         .observed(
             random.nextBoolean() ? OptionalDouble.of(random.nextDouble()) : OptionalDouble.empty())
-        .firstBreach(random.nextBoolean() ? OptionalLong.of(whole()) : OptionalLong.empty())
-        .loadAtBreach(text())
+        .period(
+            maybe(
+                () ->
+                    new FailurePeriodData(
+                        time(),
+                        maybe(this::time),
+                        random.nextDouble(),
+                        whole(),
+                        random.nextBoolean())))
         .remark(maybe(() -> any(Remark.class)))
         .scenario(maybe(this::text))
         .step(depth == 0 ? Optional.of(text()) : maybe(this::text))

@@ -8,6 +8,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LedgerResult;
@@ -20,6 +21,7 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.FailurePeriodData;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import io.orcastrike.result.internal.RatesData;
@@ -64,7 +66,9 @@ final class Reports {
             Threshold.parse("p95(scenario pay) < 5 ms"),
             State.FAILED,
             OptionalDouble.of(9),
-            OptionalLong.of(3));
+            Optional.of(
+                new FailurePeriodData(
+                    Duration.ofSeconds(3), Optional.of(Duration.ofSeconds(5)), 120, 0, true)));
     return RunReportData.toBuilder(SampleReports.failed())
         .faults(
             List.of(
@@ -81,17 +85,17 @@ final class Reports {
                     Threshold.parse("errorRate < 1%"),
                     State.PASSED,
                     OptionalDouble.of(0),
-                    OptionalLong.empty()),
+                    Optional.empty()),
                 threshold(
                     Metric.counter(HOSTILE).below(5),
                     State.NO_DATA,
                     OptionalDouble.empty(),
-                    OptionalLong.empty()),
+                    Optional.empty()),
                 threshold(
                     Threshold.parse("mean < 9 ms"),
                     State.INCONCLUSIVE,
                     OptionalDouble.of(Double.NaN),
-                    OptionalLong.empty())))
+                    Optional.empty())))
         .errors(
             List.of(
                 new ErrorGroupData(
@@ -154,10 +158,10 @@ final class Reports {
   }
 
   private static ThresholdResult threshold(
-      Threshold rule, State state, OptionalDouble observed, OptionalLong breach) {
+      Threshold rule, State state, OptionalDouble observed, Optional<FailurePeriod> period) {
     return ThresholdResultData.builder(rule, Origin.PLAN, state)
         .observed(observed)
-        .firstBreach(breach)
+        .period(period)
         .build();
   }
 

@@ -81,7 +81,7 @@ class ResultJsonTest {
     ObjectNode earlier = document().without(List.of("targetSeries", "checks", "counters"));
     earlier
         .get("thresholds")
-        .forEach(each -> ((ObjectNode) each).remove(List.of("observed", "firstBreach")));
+        .forEach(each -> ((ObjectNode) each).remove(List.of("observed", "period")));
 
     RunReport report = read(earlier.toString());
 
@@ -91,7 +91,7 @@ class ResultJsonTest {
     assertThat(report.counters()).isEmpty();
     assertThat(report.thresholds())
         .isNotEmpty()
-        .allMatch(each -> each.observed().isEmpty() && each.firstFailedAt().isEmpty());
+        .allMatch(each -> each.observed().isEmpty() && each.period().isEmpty());
   }
 
   @Test

@@ -53,7 +53,7 @@ class SummaryMarkdownTest {
             """)
         .containsSubsequence(
             "- **Result:** 1 request, 1 failed (100%)",
-            "| ❌ | p95 of scenario \"pay\" | 9 ms | 5 ms | 00:03 |",
+            "| ❌ | p95 of scenario \"pay\" | 9 ms | 5 ms | 00:03 (120/s) to 00:05; recovered |",
             "- **Also:** &lt;script>",
             "- **Next:** ",
             "- nothing to worry about",

@@ -14,10 +14,12 @@ import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.internal.FailurePeriodData;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +64,10 @@ class LedgerReportTest {
         ThresholdResultData.builder(
                 Threshold.parse("lost(orders) <= 0"), Origin.PLAN, ThresholdResult.State.FAILED)
             .observed(OptionalDouble.of(4))
-            .firstBreach(OptionalLong.of(3))
+            .period(
+                Optional.of(
+                    new FailurePeriodData(
+                        Duration.ofSeconds(2), Optional.of(Duration.ofSeconds(3)), 0, 0, false)))
             .build();
     return RunReportData.toBuilder(SampleReports.passed())
         .thresholds(List.of(lost))
@@ -106,7 +111,7 @@ class LedgerReportTest {
   }
 
   @Test
-  void marksPeriodsInsteadOfTheFirstBreach() throws Exception {
+  void marksThePeriodsOfWritesInsteadOfTheThreshold() throws Exception {
     RunReport report =
         report(
             List.of(
@@ -153,7 +158,7 @@ class LedgerReportTest {
                 unread("a|b").build()));
 
     assertThat(SummaryMarkdown.text(report))
-        .contains("| lost writes of \"orders\" | 4 | 0 | 00:03 |")
+        .contains("| lost writes of \"orders\" | 4 | 0 | 00:02 to 00:03 |")
         .contains(
             """
             | ledger | attempted | acknowledged | lost | duplicated | unexpected | recovered |

@@ -21,6 +21,7 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.FailurePeriodData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
@@ -35,8 +36,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -209,7 +210,9 @@ public final class MadeUpRun {
         ThresholdResultData.builder(
                 Metric.p99().scenario(any).below(Duration.ofMillis(100)), Origin.PLAN, State.FAILED)
             .observed(OptionalDouble.of(1_870))
-            .firstBreach(OptionalLong.of(30))
+            .period(
+                Optional.of(
+                    new FailurePeriodData(Duration.ofSeconds(30), Optional.empty(), 0, 0, false)))
             .remark(new Remark.Quoted(any))
             .build(),
         ThresholdResultData.builder(Threshold.parse("errorRate < 5%"), Origin.PLAN, State.PASSED)

@@ -6,12 +6,15 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.internal.FailurePeriodData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -59,7 +62,10 @@ final class ProbedRun {
         .thresholds(
             List.of(
                 ThresholdResultData.toBuilder(run.thresholds().getFirst())
-                    .loadAtBreach("120/s")
+                    .period(
+                        Optional.of(
+                            new FailurePeriodData(
+                                Duration.ofSeconds(30), Optional.empty(), 120, 0, false)))
                     .build()))
         .targetSeries(target)
         .findings(List.of(finding))

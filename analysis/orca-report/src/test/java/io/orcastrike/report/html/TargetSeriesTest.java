@@ -90,14 +90,16 @@ class TargetSeriesTest {
   @Test
   void namesFindingsAndTheLoadAtABreach() {
     assertThat(SummaryMarkdown.text(REPORT))
-        .containsSubsequence("| 00:30, at 120/s |", "**Cause:**", "a connection from &lt;main>");
+        .containsSubsequence(
+            "| 00:30 (120/s) to the end |", "**Cause:**", "a connection from &lt;main>");
     assertThat(ReportPage.of(REPORT).html())
         .satisfies(
             inOrder(
                 "from &lt;main&gt; <a href=\"#chart-lane-4\">",
-                "first failed at 00:30 (120/s)",
+                "failed from 00:30 (120/s) on",
                 "<figure id=\"chart-lane-4\">"));
     assertThat(TextSummary.of(REPORT).text())
-        .containsSubsequence("first failed", "00:30, at 120/s", "Cause    " + ProbedRun.FINDING);
+        .containsSubsequence(
+            "limit  failed", "00:30 (120/s) to the end", "Cause    " + ProbedRun.FINDING);
   }
 }

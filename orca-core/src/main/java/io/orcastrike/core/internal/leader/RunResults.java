@@ -295,7 +295,6 @@ public final class RunResults {
         aggregation.whole(),
         aggregation.drones(),
         names,
-        aggregation::usersIn,
         target,
         costs.results(probed));
   }

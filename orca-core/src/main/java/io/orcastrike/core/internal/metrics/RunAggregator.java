@@ -214,11 +214,6 @@ public final class RunAggregator {
     return timeline.intervals();
   }
 
-  /** Returns how many users ran in a second. */
-  public long usersIn(long second) {
-    return timeline.usersIn(second);
-  }
-
   /** Returns the points of every series over time. */
   public Map<SeriesKey, List<Stats.Point>> points() {
     return timeSeries.with(seconds.tailMap(covered));

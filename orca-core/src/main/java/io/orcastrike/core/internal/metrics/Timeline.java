@@ -47,15 +47,6 @@ final class Timeline {
     return intervals.stream().map(IntervalData::packed).toList();
   }
 
-  /** Returns the higher of the numbers of users at the start and the end of a second's interval. */
-  long usersIn(long second) {
-    return intervals.stream()
-        .filter(each -> each.fromSecond() <= second && each.toSecond() + grain > second)
-        .mapToLong(Interval::users)
-        .max()
-        .orElse(0);
-  }
-
   /** Returns the seconds of the last minute, which are never merged. */
   List<Interval> recent() {
     return List.copyOf(recent);

@@ -18,7 +18,7 @@ import java.util.OptionalDouble;
 record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
 
   @Override
-  public ThresholdResult result(Measurements run, long missing) {
+  public ThresholdResult result(Measurements run, long missing, FailurePeriods periods) {
     String name = threshold.metric().subject().orElseThrow();
     List<CostResult> costs = run.costs().stream().filter(cost -> cost.name().equals(name)).toList();
     Remark absence = costs.isEmpty() ? new Remark.NotMeasured() : new Remark.CostUnknown();

@@ -195,10 +195,10 @@ final class DefaultThresholds {
    *
    * @param missing iterations that may have ended without being reported
    */
-  List<Breach> breaches(Measurements run, long missing) {
+  List<Breach> breaches(Measurements run, long missing, FailurePeriods periods) {
     List<Breach> all = new ArrayList<>();
     for (Rule rule : rules) {
-      ThresholdResult result = rule.evaluator.result(run, missing);
+      ThresholdResult result = rule.evaluator.result(run, missing, periods);
       if (result.state() == State.PASSED || result.state() == State.NO_DATA) {
         continue;
       }
@@ -215,6 +215,14 @@ final class DefaultThresholds {
       }
     }
     return distinct;
+  }
+
+  /** Tells whether the defaults that can fail the run held in the {@link LastSeconds}. */
+  boolean heldAtEnd(Measurements run) {
+    return rules.stream()
+        .allMatch(
+            rule ->
+                rule.evaluator.heldAtEnd(run) || isSoftened(rule.scenarios, rule.softenedBy, run));
   }
 
   /**

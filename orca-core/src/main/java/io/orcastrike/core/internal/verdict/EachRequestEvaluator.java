@@ -68,9 +68,12 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
   }
 
   @Override
-  public ThresholdResult result(Measurements run, long missing) {
+  public ThresholdResult result(Measurements run, long missing, FailurePeriods periods) {
     List<ThresholdResult> requests =
-        trackers.values().stream().map(each -> each.result(run, missing)).sorted(ORDER).toList();
+        trackers.values().stream()
+            .map(each -> each.result(run, missing, periods))
+            .sorted(ORDER)
+            .toList();
     if (requests.isEmpty()) {
       return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
           .remark(new Remark.NoNamedRequest())
@@ -87,10 +90,11 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
             .distinct()
             .toList());
     worst.words(Optional.of(MetricWords.of(threshold, Inspection.selector(threshold.metric()))));
-    if (state != State.PASSED) {
-      worst.firstBreach(
-          trackers.values().stream().flatMapToLong(each -> each.firstFailed().stream()).min());
-    }
     return worst.build();
+  }
+
+  @Override
+  public boolean heldAtEnd(Measurements run) {
+    return trackers.values().stream().allMatch(each -> each.heldAtEnd(run));
   }
 }

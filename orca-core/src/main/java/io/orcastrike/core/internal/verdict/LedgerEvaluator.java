@@ -14,17 +14,16 @@ import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 
 /** Evaluates a threshold on the anomalies of a ledger, once the ledger has been read. */
 record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metric) {
 
   /** Returns the result; none until the ledger has been read. */
-  List<ThresholdResult> results(Verified verified) {
+  List<ThresholdResult> results(Verified verified, FailurePeriods periods) {
     return verified.ledgers().stream()
         .filter(
             found -> found.name().equals(metric.subject().orElseThrow()) && !repeatsFailure(found))
-        .map(this::result)
+        .map(found -> result(found, periods))
         .toList();
   }
 
@@ -38,7 +37,7 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
         && !found.failure().isEmpty();
   }
 
-  private ThresholdResult result(LedgerResult found) {
+  private ThresholdResult result(LedgerResult found, FailurePeriods periods) {
     Anomaly anomaly = metric.anomaly();
     if (anomaly == Anomaly.LOST && found.acknowledged() == 0 && found.gap().isEmpty()) {
       Remark why =
@@ -69,22 +68,23 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
         ThresholdResultData.builder(threshold, origin, State.PASSED)
             .observed(OptionalDouble.of(count));
     if (!threshold.comparison().passes(count, threshold.bound())) {
-      return result.state(State.FAILED).firstBreach(firstBreach(writes)).remark(remark).build();
+      result.period(firstFailed(writes).map(it -> periods.of(it, false)));
+      return result.state(State.FAILED).remark(remark).build();
     }
     return found.gap().isEmpty()
         ? result.remark(remark).build()
         : result.state(State.INCONCLUSIVE).remark(new Remark.Quoted(found.gap())).build();
   }
 
-  /** Returns the end of the first second of the period in which the count passed the bound. */
-  private OptionalLong firstBreach(AffectedWrites writes) {
+  /** Returns the period of the writes with which the count passed the bound. */
+  private Optional<Stretch> firstFailed(AffectedWrites writes) {
     double sum = 0;
     for (AffectedWrites.Period period : writes.periods()) {
       sum += (double) period.count();
       if (!threshold.comparison().passes(sum, threshold.bound())) {
-        return OptionalLong.of(period.fromSecond() + 1L);
+        return Optional.of(new Stretch(period.fromSecond(), period.toSecond()));
       }
     }
-    return OptionalLong.empty();
+    return Optional.empty();
   }
 }

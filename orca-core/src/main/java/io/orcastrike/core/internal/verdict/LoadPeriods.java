@@ -94,6 +94,17 @@ public record LoadPeriods(RunPlan plan, ToDoubleFunction<String> stopped) {
     return workload.starts() ? workload.warmUpEnd() / 1e9 : Double.POSITIVE_INFINITY;
   }
 
+  /** Returns the end of all load, rounded to a whole second; while it runs, the present second. */
+  int end() {
+    return (int)
+        Math.round(
+            plan.schedules().stream()
+                .filter(Schedule::starts)
+                .mapToDouble(this::end)
+                .max()
+                .orElse(0));
+  }
+
   /** Returns the end of a workload's load. */
   double end(Schedule workload) {
     return Math.min(workload.end() / 1e9, stopped.applyAsDouble(workload.workload().name()));

@@ -5,7 +5,6 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
@@ -19,11 +18,9 @@ import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
-import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 
 /**
@@ -33,7 +30,6 @@ import java.util.function.Predicate;
  * @param whole the sum of all drones, warm-up included
  * @param drones what each drone has sent
  * @param names the drones' names, in the same order
- * @param users how many users ran in a second
  * @param target what the probes have measured
  * @param costs what an iteration has cost the target
  */
@@ -43,7 +39,6 @@ public record Measurements(
     MetricsAggregator whole,
     List<DroneAggregator> drones,
     List<String> names,
-    LongUnaryOperator users,
     TargetHistory target,
     List<CostResult> costs) {
   /**
@@ -94,37 +89,6 @@ public record Measurements(
     // each user, and allow for a ramp-up, in which only half of the users run on average.
     long rampUp = workload.profile() instanceof Iterations fixed ? fixed.rampUp().toNanos() : 0;
     return Math.max(due, paced - workload.users() * (1 + rampUp / 2.0 / workload.pacing()));
-  }
-
-  /**
-   * Describes the load of all workloads in the second that ends at a time, such as {@code 120/s} or
-   * {@code 40 users}. After the load, it is that of its last second.
-   */
-  String loadAt(long second) {
-    double last = plan().schedules().stream().mapToDouble(periods::end).max().orElse(0);
-    double at = Math.max(0, Math.min((double) second, last) - 0.5);
-    List<Schedule> running =
-        plan().schedules().stream()
-            .filter(each -> each.start() / 1e9 <= at && at < periods.end(each))
-            .toList();
-    double rate =
-        running.stream().filter(Schedule::hasArrivals).mapToDouble(each -> each.targetAt(at)).sum();
-    // The measured number of users includes running arrivals. If there are arrivals, use the
-    // planned number of users instead.
-    double planned =
-        running.stream()
-            .filter(each -> !each.hasArrivals())
-            .mapToDouble(each -> each.targetAt(at))
-            .sum();
-    long ran = rate > 0 || planned == 0 ? Math.round(planned) : users.applyAsLong((long) at);
-    List<String> parts = new ArrayList<>();
-    if (rate > 0) {
-      parts.add(Formats.number(rate, 2) + "/s");
-    }
-    if (ran > 0) {
-      parts.add(Formats.plural(ran, "user"));
-    }
-    return String.join(" and ", parts);
   }
 
   /**

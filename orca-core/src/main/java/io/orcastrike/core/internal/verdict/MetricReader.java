@@ -1,9 +1,11 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Remark;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * Reads the metric of one threshold. {@link ThresholdTracker} takes a sample of each second, adds
@@ -26,6 +28,14 @@ sealed interface MetricReader permits ShareReader, StatisticReader, TotalReader 
    * @param missing iterations that may have ended without being reported
    */
   Optional<MetricReading> read(Sample sample, long missing);
+
+  /**
+   * Returns by how much the bad cases of a sample exceed the share of them that a threshold allows.
+   * It is above 0 if the sample fails, and empty for a metric without such an allowance.
+   */
+  default OptionalDouble excess(Sample sample, Threshold threshold) {
+    return OptionalDouble.empty();
+  }
 
   /** Returns what a reader of the result should know about the value of the whole run. */
   default Optional<Remark> remark(Sample whole, Measurements run, boolean passed) {

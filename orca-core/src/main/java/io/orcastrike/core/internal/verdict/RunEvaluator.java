@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.verdict.ThresholdEvaluators.Planned;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,9 @@ public final class RunEvaluator {
   private final DefaultThresholds defaults;
   private final List<LedgerEvaluator> ledgers;
 
+  /** The end of the last second of the load in which a request succeeded. */
+  private int lastSuccess;
+
   /**
    * Creates the evaluator for a plan.
    *
@@ -53,6 +57,10 @@ public final class RunEvaluator {
     defaults.add(periods, lag);
     inflated.add(lag);
     planned.forEach(each -> each.evaluator().add(periods, lag));
+
+    if (second.end() <= periods.end() && second.measured().succeeded() > 0) {
+      lastSuccess = second.end();
+    }
   }
 
   /** Returns the first threshold that demands the run to end now. */
@@ -62,7 +70,8 @@ public final class RunEvaluator {
 
   /** Returns the results of the thresholds while the load runs. */
   public List<ThresholdResult> thresholds(Measurements run) {
-    return judge(run, 0, defaults.breaches(run, 0), Verified.NOTHING).results;
+    FailurePeriods periods = FailurePeriods.withoutRecovery(run.periods());
+    return judge(run, 0, periods, defaults.breaches(run, 0, periods), Verified.NOTHING).results;
   }
 
   /** Returns the results of the thresholds of ledgers and final checks only. */
@@ -86,12 +95,17 @@ public final class RunEvaluator {
     }
   }
 
-  private Judged judge(Measurements run, long missing, List<Breach> breaches, Verified verified) {
+  private Judged judge(
+      Measurements run,
+      long missing,
+      FailurePeriods periods,
+      List<Breach> breaches,
+      Verified verified) {
     Judged judged = new Judged();
     PlanPart part = run.plan().part();
     part.omittedThresholds().forEach(each -> judged.omitted.add(each.toString()));
     for (Planned each : planned) {
-      ThresholdResult result = each.evaluator().result(run, missing);
+      ThresholdResult result = each.evaluator().result(run, missing, periods);
       judged.add(
           result, has(result, Remark.UnknownName.class) && part.mayLack(each.threshold().metric()));
     }
@@ -105,7 +119,8 @@ public final class RunEvaluator {
   private Judged afterLoad(Judged judged, Measurements run, Verified verified) {
     boolean isPart = run.plan().part().omitsLoad();
     ledgers.stream()
-        .flatMap(each -> each.results(verified).stream())
+        .flatMap(
+            each -> each.results(verified, FailurePeriods.withoutRecovery(run.periods())).stream())
         .forEach(each -> judged.add(each, isPart && has(each, Remark.NothingWritten.class)));
     verified.finalChecks().forEach(each -> judged.results.add(each.result()));
     return judged;
@@ -130,8 +145,9 @@ public final class RunEvaluator {
    * @param namesOverflowed whether step names above the limit were put under "other"
    */
   public Evaluation evaluate(Measurements run, RunEnd end, boolean namesOverflowed) {
-    List<Breach> breaches = defaults.breaches(run, end.missing());
-    Judged judged = judge(run, end.missing(), breaches, end.verified());
+    FailurePeriods periods = new FailurePeriods(run.periods(), endedWell(run, end));
+    List<Breach> breaches = defaults.breaches(run, end.missing(), periods);
+    Judged judged = judge(run, end.missing(), periods, breaches, end.verified());
     ValidityCheck check = new ValidityCheck(run, maxLag);
     VerdictRules rules = new VerdictRules(check, end, judged.results);
     Warnings warnings = new Warnings(run);
@@ -183,5 +199,15 @@ public final class RunEvaluator {
         rules.validity(!shortfalls.isEmpty(), !lag.isEmpty()),
         faults,
         judged.results);
+  }
+
+  /** Tells whether, in the {@link LastSeconds}, requests succeeded and every limit held. */
+  private boolean endedWell(Measurements run, RunEnd end) {
+    return end.complete()
+        && lastSuccess > LastSeconds.start(run.periods())
+        && planned.stream().allMatch(each -> each.evaluator().heldAtEnd(run))
+        && defaults.heldAtEnd(run)
+        && finalThresholds(run, end.verified()).stream()
+            .noneMatch(each -> each.state() == State.FAILED);
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.DistributionBuilder;
 
 /**
@@ -8,6 +9,9 @@ import io.orcastrike.result.DistributionBuilder;
  * <p>Used by one thread at a time.
  */
 final class Sample {
+  /** More than the rounding error of a share, and less than one case in any sample. */
+  private static final double SLIGHTLY = 1e-12;
+
   /** The values of a time or a custom distribution. A long {@link Window} holds a few too many. */
   final DistributionBuilder values = new DistributionBuilder();
 
@@ -70,6 +74,24 @@ final class Sample {
   /** Returns a copy without the amount, the total and the bad cases of another sample. */
   Sample minus(Sample other) {
     return of(-other.amount, -other.total, -other.badCases).add(this);
+  }
+
+  /**
+   * Returns by how much a part exceeds a share of the total.
+   *
+   * @param failsAtShare whether the result is also above 0 for a part of exactly that share
+   */
+  double excess(double part, double share, boolean failsAtShare) {
+    return part - (share + (failsAtShare ? -SLIGHTLY : SLIGHTLY)) * total;
+  }
+
+  /** Returns the excess of its bad part, for a threshold on the amount as a share of the total. */
+  double excessOfShare(Threshold threshold) {
+    double bound = threshold.bound();
+    boolean failsAtBound = !threshold.comparison().passes(bound, bound);
+    return threshold.comparison().isMinimum()
+        ? excess(total - amount, 1 - bound, failsAtBound)
+        : excess(amount, bound, failsAtBound);
   }
 
   /** Returns the share of iterations whose outcome is known. It is above 0. */

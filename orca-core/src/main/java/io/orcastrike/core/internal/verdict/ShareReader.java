@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,6 +40,11 @@ sealed interface ShareReader extends MetricReader {
     double share = Math.max(0, sample.amount / total);
     double known = known(sample, missing);
     return Optional.of(new MetricReading(share, share * known, share * known + (1 - known)));
+  }
+
+  @Override
+  default OptionalDouble excess(Sample sample, Threshold threshold) {
+    return OptionalDouble.of(sample.excessOfShare(threshold));
   }
 
   /** Assumes that each missing iteration had one event. */

@@ -61,7 +61,7 @@ final class Slowdowns {
 
   /** Returns the evaluator of a threshold on the slowdown. */
   ThresholdEvaluator evaluator(Threshold threshold, Origin origin) {
-    return (run, missing) ->
+    return (run, missing, periods) ->
         worst(Inspection.selector(threshold.metric()))
             .map(
                 worst ->

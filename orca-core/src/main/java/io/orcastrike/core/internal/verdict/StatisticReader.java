@@ -14,6 +14,7 @@ import io.orcastrike.result.internal.StatsData;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /** Reads a percentile, mean or maximum of times, or of a custom distribution or share. */
 final class StatisticReader implements MetricReader {
@@ -97,6 +98,25 @@ final class StatisticReader implements MetricReader {
           case Statistic.Max max -> percentile(sample, 1, 1, missing);
           case Statistic.Mean mean -> mean(sample, missing);
         });
+  }
+
+  @Override
+  public OptionalDouble excess(Sample sample, Threshold threshold) {
+    return switch (statistic) {
+      case Statistic.Percentile(double percent) -> excess(sample, percent / 100);
+      case Statistic.Max max -> excess(sample, 1);
+      case Statistic.Mean mean ->
+          threshold.metric().kind() == Threshold.Kind.SHARE
+              ? OptionalDouble.of(sample.excessOfShare(threshold))
+              : OptionalDouble.empty();
+    };
+  }
+
+  /** Up to 5% of the values may be too high for a p95, and fewer than 95% too low. */
+  private OptionalDouble excess(Sample sample, double rank) {
+    boolean isMinimum = threshold.comparison().isMinimum();
+    return OptionalDouble.of(
+        sample.excess(sample.badCases, isMinimum ? rank : 1 - rank, isMinimum));
   }
 
   private static MetricReading mean(Sample sample, long missing) {

@@ -12,8 +12,9 @@ import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.LongStream;
+import java.util.function.Predicate;
 
 /**
  * Evaluates a threshold on a metric of the system under test. The worst matching series counts,
@@ -27,10 +28,9 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
   private static final int EDGES = 2;
 
   @Override
-  public ThresholdResult result(Measurements run, long missing) {
+  public ThresholdResult result(Measurements run, long missing, FailurePeriods periods) {
     int from = run.plan().measuredFrom();
-    List<TargetSeries> all =
-        run.target().measured(threshold.metric().subject().orElseThrow(), from);
+    List<TargetSeries> all = measured(run, from);
     if (all.isEmpty()) {
       return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
           .remark(new Remark.NotMeasured())
@@ -45,7 +45,8 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
         ThresholdResultData.builder(threshold, Origin.PLAN, State.PASSED)
             .observed(OptionalDouble.of(value(worst)));
     if (!passes(value(worst))) {
-      result.state(State.FAILED).firstBreach(all.stream().flatMapToLong(this::breaches).min());
+      boolean hasDataAtEnd = !atEnd(run).isEmpty();
+      result.state(State.FAILED).period(firstFailed(worst).map(it -> periods.of(it, hasDataAtEnd)));
       if (all.size() > 1) {
         result.remark(new Remark.WorstSeries(worst.metric().name(), worst.metric().source()));
       }
@@ -62,6 +63,19 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
     return result.build();
   }
 
+  @Override
+  public boolean heldAtEnd(Measurements run) {
+    return atEnd(run).stream().allMatch(each -> passes(value(each)));
+  }
+
+  private List<TargetSeries> atEnd(Measurements run) {
+    return measured(run, Math.max(run.plan().measuredFrom(), LastSeconds.start(run.periods())));
+  }
+
+  private List<TargetSeries> measured(Measurements run, int from) {
+    return run.target().measured(threshold.metric().subject().orElseThrow(), from);
+  }
+
   private double value(TargetSeries series) {
     List<Point> points = series.points();
     if (isMax()) {
@@ -70,10 +84,14 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
     return points.stream().mapToDouble(each -> each.mean() * seconds(each)).sum() / seconds(series);
   }
 
-  private LongStream breaches(TargetSeries series) {
+  /** Returns the first points in a row that were beyond the limit. */
+  private Optional<Stretch> firstFailed(TargetSeries series) {
+    Predicate<Point> fails = each -> !passes(isMax() ? each.max() : each.mean());
     return series.points().stream()
-        .filter(each -> !passes(isMax() ? each.max() : each.mean()))
-        .mapToLong(Point::toSecond);
+        .dropWhile(fails.negate())
+        .takeWhile(fails)
+        .map(each -> new Stretch(each.fromSecond(), each.toSecond()))
+        .reduce((first, next) -> new Stretch(first.from(), next.until()));
   }
 
   private boolean isMax() {

@@ -25,7 +25,16 @@ interface ThresholdEvaluator {
    *
    * @param missing iterations that may have ended without being reported
    */
-  ThresholdResult result(Measurements run, long missing);
+  ThresholdResult result(Measurements run, long missing, FailurePeriods periods);
+
+  /**
+   * Tells whether the limit held in the {@link LastSeconds}, as one without data does. A limit that
+   * cannot be judged on so short a time must have held in the whole run.
+   */
+  default boolean heldAtEnd(Measurements run) {
+    State state = result(run, 0, FailurePeriods.withoutRecovery(run.periods())).state();
+    return state == State.PASSED || state == State.NO_DATA;
+  }
 
   /** Returns the state of a threshold from its measured figure and its best case. */
   static State state(boolean fails, boolean failsAtBest) {

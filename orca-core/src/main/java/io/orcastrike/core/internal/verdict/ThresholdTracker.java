@@ -20,11 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,8 +52,14 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   private final Track measured;
   private final Track bestCase;
+
+  /** The best case without the lag that the run ignores. It is the same track if there is none. */
+  private Track excused;
+
+  private final WorstStretch worstStretch = new WorstStretch();
+  private final LastSeconds lastSeconds = new LastSeconds();
   private List<Schedule> makers = List.of();
-  private OptionalLong firstFailed = OptionalLong.empty();
+
   private int next;
 
   /** A judged value: that of the seconds between two times or, if both are 0, of the whole run. */
@@ -66,10 +71,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
   /** The run as one of the two figures sees it. */
   private final class Track {
     final Sample sum = new Sample();
-    final Optional<Window> window =
-        threshold
-            .over()
-            .map(over -> new Window(Math.clamp(over.toSeconds(), 1, Integer.MAX_VALUE)));
+    final Optional<Window> window = windowSeconds().map(Window::new);
     final ToDoubleFunction<MetricReading> side;
 
     /** By the workload that must turn out to make the requests for those windows to count. */
@@ -165,56 +167,66 @@ final class ThresholdTracker implements ThresholdEvaluator {
         reader instanceof TotalReader total && !total.isRate() && threshold.over().isPresent();
     this.measured = new Track(MetricReading::value);
     this.bestCase = new Track(reading -> reading.best(threshold));
+    this.excused = bestCase;
   }
 
   @Override
   public void add(LoadPeriods periods, GeneratorLag lag) {
     Second second = lag.second();
+    if (excused == bestCase && lag.maxLag().isPositive()) {
+      excused = new Track(bestCase.side);
+    }
     makers = Selection.makers(periods.plan(), of, second.whole());
     while (next < second.number() && threshold.over().isPresent()) {
-      add(periods, new Sample(), new Sample(), true); // before the first request of this name
+      add(
+          periods,
+          new Sample(),
+          track -> new Sample(),
+          true); // before the first request of this name
     }
     next = second.number();
+    Sample sample = reader.sample(periods.plan(), second);
+    lastSeconds.add(periods, next, sample);
     if (!isInPeriod(next)) {
-      add(periods, new Sample(), new Sample(), second.endsExactly());
+      add(periods, new Sample(), track -> new Sample(), second.endsExactly());
       return;
     }
-    Sample sample = reader.sample(periods.plan(), second);
-    Sample best = lag.bestCase(reader, of, makers, sample);
-    Sample load = lag.load(makers);
-    add(periods, sample.add(load), best.add(load), second.endsExactly());
-    if (firstFailed.isEmpty()) {
-      IntStream windows =
-          measured.windows().stream().filter(it -> it.worst.fails).mapToInt(Windows::firstFailed);
-      firstFailed =
-          second.endsExactly() && failsWith(sample)
-              ? OptionalLong.of(next)
-              : windows.asLongStream().min();
-    }
+
+    Function<Track, Sample> best =
+        track -> {
+          GeneratorLag its = track == bestCase ? lag.ignoring(Duration.ZERO) : lag;
+          return its.bestCase(reader, of, makers, sample).add(its.load(makers));
+        };
+    add(periods, lag.load(makers).add(sample), best, second.endsExactly());
   }
 
-  private void add(LoadPeriods periods, Sample sample, Sample best, boolean isExact) {
+  private void add(
+      LoadPeriods periods, Sample sample, Function<Track, Sample> bestCases, boolean isExact) {
     int second = next++;
     sample.seconds =
         isInPeriod(second)
             ? periods.seconds(Selection.workloads(periods.plan(), of), second, next)
             : 0;
-    best.seconds = sample.seconds;
-    best.idleSeconds = periods.seconds(makers, second, next) > 0 ? best.idleSeconds : 0;
     measured.add(sample, isExact, periods);
-    bestCase.add(best, isExact, periods);
+    for (Track track : excused == bestCase ? List.of(bestCase) : List.of(bestCase, excused)) {
+      Sample best = bestCases.apply(track);
+      best.seconds = sample.seconds;
+      best.idleSeconds = periods.seconds(makers, second, next) > 0 ? best.idleSeconds : 0;
+      track.add(best, isExact, periods);
+    }
+    reader.excess(sample, threshold).ifPresent(it -> worstStretch.add(second, it, isExact));
   }
 
-  /** Tells whether the run so far fails or, without windows, its latest second alone. */
-  private boolean failsWith(Sample second) {
-    // Connections are opened in one second, and lost in another.
-    boolean judgesSeconds =
-        threshold.over().isEmpty() && !(reader instanceof ShareReader.LostConnections);
-    long minCases = origin == Origin.DEFAULT || threshold.over().isPresent() ? MIN_CASES : 1;
-    return !isMinimumTotal
-        && !isCountPerWindow
-        && (measured.fails(measured.sum, minCases)
-            || (judgesSeconds && measured.fails(second, MIN_CASES)));
+  /** Returns the length of the windows. One that is longer than the period is the whole period. */
+  private Optional<Integer> windowSeconds() {
+    long period =
+        threshold
+            .until()
+            .map(until -> until.minus(threshold.from()).toSeconds())
+            .orElse(Long.MAX_VALUE);
+    return threshold
+        .over()
+        .map(over -> Math.clamp(Math.min(over.toSeconds(), period), 1, Integer.MAX_VALUE));
   }
 
   /**
@@ -243,22 +255,68 @@ final class ThresholdTracker implements ThresholdEvaluator {
         && threshold.until().map(until -> second < until.toSeconds()).orElse(true);
   }
 
-  /** Returns the earliest time at which it failed, even if it has recovered since. */
-  OptionalLong firstFailed() {
-    return firstFailed;
+  /** Returns the worst stretch or, for a metric without an allowance, the first failing window. */
+  private Optional<Stretch> failedSeconds() {
+    return worstStretch
+        .stretch()
+        .or(
+            () ->
+                windowSeconds()
+                    .flatMap(
+                        length ->
+                            measured
+                                .windows()
+                                .filter(it -> it.worst.fails)
+                                .map(it -> new Stretch(it.firstFailed - length, it.firstFailed))));
+  }
+
+  @Override
+  public boolean heldAtEnd(Measurements run) {
+    if (needsWholeRun()) {
+      return ThresholdEvaluator.super.heldAtEnd(run);
+    }
+    int start = LastSeconds.start(run.periods());
+    boolean applies = threshold.until().map(until -> until.toSeconds() > start).orElse(true);
+    return !applies || !failsOn(atEnd(run));
+  }
+
+  /** Tells whether the last seconds had data that meets the limit, even if its period was over. */
+  private boolean metAtEnd(Measurements run) {
+    Sample last = atEnd(run);
+    return (last.total > 0 || last.amount > 0) && !needsWholeRun() && !failsOn(last);
+  }
+
+  /** The bound of a count is not meant for a few seconds, and interruptions have no seconds. */
+  private boolean needsWholeRun() {
+    return reader instanceof ShareReader.Interrupted
+        || (reader instanceof TotalReader total && !total.isRate());
+  }
+
+  private Sample atEnd(Measurements run) {
+    Sample last = lastSeconds.sum();
+    last.seconds =
+        run.periods().seconds(makers, LastSeconds.start(run.periods()), Double.POSITIVE_INFINITY);
+    return last;
+  }
+
+  /** Judges a sample that has only counts, from which no percentile can be read. */
+  private boolean failsOn(Sample counts) {
+    OptionalDouble excess = reader.excess(counts, threshold);
+    return measured.hasCases(counts, origin == Origin.DEFAULT ? MIN_CASES : 0)
+        && (excess.isPresent() ? excess.getAsDouble() > 0 : measured.fails(counts, 0));
   }
 
   @Override
   public Optional<Threshold> abortDemanded() {
     boolean aborts =
         threshold.aborts()
-            && Stream.of(measured, bestCase)
+            && Stream.of(measured, excused)
                 .allMatch(each -> each.windows().filter(it -> it.worst.fails).isPresent());
     return aborts ? Optional.of(threshold) : Optional.empty();
   }
 
   @Override
-  public ThresholdResult result(Measurements run, long missing) {
+  public ThresholdResult result(Measurements run, long missing, FailurePeriods periods) {
     Optional<Sample> totals = Selection.hasPeriod(threshold) ? Optional.empty() : reader.whole(run);
     Sample whole = whole(measured, totals, run);
     boolean isDefault = origin == Origin.DEFAULT;
@@ -292,10 +350,9 @@ final class ThresholdTracker implements ThresholdEvaluator {
     LongFunction<Figure> best =
         unknown ->
             figure.fails
-                ? bestCase.deciding(whole(bestCase, totals, run), minCases, unknown)
+                ? excused.deciding(whole(excused, totals, run), minCases, unknown)
                 : figure;
-    Figure bestKnown = best.apply(0);
-    State state = state(figure, whole, bestKnown, 0);
+    State state = state(figure, whole, best.apply(0), 0);
     result
         .state(state)
         .observed(
@@ -307,15 +364,17 @@ final class ThresholdTracker implements ThresholdEvaluator {
       result.windowEnd(Optional.of(Duration.ofSeconds(figure.until)));
     }
     if (figure.fails) {
-      result.firstBreach(firstFailed);
+      result.period(failedSeconds().map(it -> periods.of(it, metAtEnd(run))));
     }
     if (missing > 0 && state != state(figure, whole, best.apply(missing), missing)) {
       return result.state(State.INCONCLUSIVE).remark(new Remark.DataMissing()).build();
     }
     if (state == State.FAILED) {
       result.faults(new Causes(run).of(threshold, reader, figure.value));
-    } else if (figure.fails && !bestCase.hasOutliers) {
-      result.bestCase(shown(bestKnown.value, whole));
+    }
+    if (figure.fails && !bestCase.hasOutliers) {
+      result.bestCase(
+          shown(bestCase.deciding(whole(bestCase, totals, run), minCases, 0).value, whole));
     }
     boolean isOnRamp =
         isMinimumTotal && figure.until > 0 && state != State.PASSED && run.hasRamps();
@@ -326,7 +385,10 @@ final class ThresholdTracker implements ThresholdEvaluator {
     return result.remark(unknownName.or(() -> remark)).build();
   }
 
-  /** Returns the figure of a best case. If it can, it stays above the fastest call measured. */
+  /**
+   * Returns the figure of a best case that passes. If it can, it stays above the fastest call
+   * measured.
+   */
   private OptionalDouble shown(double best, Sample whole) {
     if (threshold.metric().kind() != Threshold.Kind.LATENCY) {
       return DoubleStream.of(best).filter(it -> Double.isFinite(it) && passes(it)).findAny();
@@ -352,8 +414,9 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   /** A pass is undecided too if the iterations with an unknown outcome could have failed it. */
   private State state(Figure figure, Sample whole, Figure best, long missing) {
+    boolean judgesWhole = !isCountPerWindow || measured.windows().isEmpty();
     boolean couldFail =
-        !isCountPerWindow && !passes(reader.read(whole, missing).orElseThrow().worst(threshold));
+        judgesWhole && !passes(reader.read(whole, missing).orElseThrow().worst(threshold));
     return ThresholdEvaluator.state(figure.fails || couldFail, best.fails);
   }
 

@@ -114,7 +114,7 @@ class LateThroughputTest {
     paid.seconds(4, first(10)).seconds(6, s -> first(10).apply(s).requests("pay", 99, 0, 5));
 
     assertThat(paid.state()).isEqualTo(State.FAILED);
-    assertThat(paid.result().firstFailedAt()).hasValue(ofSeconds(3));
+    assertThat(paid.period().from()).hasSeconds(0);
   }
 
   @Test

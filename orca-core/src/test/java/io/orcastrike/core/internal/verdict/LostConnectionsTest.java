@@ -45,7 +45,7 @@ class LostConnectionsTest {
         .containsExactly(
             "scenario \"a\" lost 8 of 10 connections, 7 of them with: reset; threshold failed:"
                 + " lostConnections(scenario a) was 80% (default limit 5%)");
-    assertThat(run.result().firstFailedAt()).hasValue(ofSeconds(4));
+    assertThat(run.period().from()).hasSeconds(3);
   }
 
   @Test

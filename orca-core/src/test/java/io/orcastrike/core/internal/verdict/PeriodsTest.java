@@ -81,7 +81,7 @@ class PeriodsTest {
   @Test
   void saysWhenItFailedInSecondsOfTheRun() {
     ScriptedRun run = slow(5, 15, during(10, 20, P95));
-    assertThat(run.result().firstFailedAt()).hasValue(ofSeconds(11));
+    assertThat(run.period().from()).hasSeconds(10);
     assertThat(run.reasons())
         .containsExactly(
             "responses were too slow; threshold"
@@ -136,8 +136,8 @@ class PeriodsTest {
     Threshold windowed = during(10, 28, p50().below(ofMillis(100))).over(ofSeconds(5));
     assertThat(slow(0, 12, windowed).state()).as("two of five seconds").isEqualTo(State.PASSED);
     assertThat(slow(26, 30, windowed).state()).isEqualTo(State.PASSED);
-    assertThat(slow(0, 13, windowed).result().firstFailedAt()).hasValue(ofSeconds(11));
-    assertThat(slow(25, 30, windowed).result().firstFailedAt()).hasValue(ofSeconds(28));
+    assertThat(slow(0, 13, windowed).period().from()).hasSeconds(10);
+    assertThat(slow(25, 30, windowed).period().from()).hasSeconds(25);
   }
 
   @Test

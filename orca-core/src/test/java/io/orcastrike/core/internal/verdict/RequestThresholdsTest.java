@@ -72,7 +72,7 @@ class RequestThresholdsTest {
             .second(s -> s.requests("pay", 10, 0, 900));
 
     assertThat(run.aborts()).isTrue();
-    assertThat(run.result().firstFailedAt()).hasValue(ofSeconds(6));
+    assertThat(run.period().from()).hasSeconds(5);
   }
 
   @Test

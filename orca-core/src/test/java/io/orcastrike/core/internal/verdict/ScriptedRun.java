@@ -17,6 +17,7 @@ import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
@@ -160,6 +161,11 @@ final class ScriptedRun {
         .filter(each -> each.expression().startsWith(start))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** Returns the period of the plan's first threshold. */
+  FailurePeriod period() {
+    return result().period().orElseThrow();
   }
 
   State state() {

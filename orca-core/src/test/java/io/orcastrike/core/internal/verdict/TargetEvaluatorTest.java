@@ -8,10 +8,12 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.probe.ProbeBatch;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +49,19 @@ class TargetEvaluatorTest {
     ThresholdResult result = result(CPU, 0.1, 0.9, 0.1);
 
     assertThat(result.state()).isEqualTo(State.FAILED);
-    assertThat(result.firstFailedAt()).hasValue(ofSeconds(2));
+    assertThat(result.period().orElseThrow())
+        .returns(ofSeconds(1), FailurePeriod::from)
+        .returns(Optional.of(ofSeconds(2)), FailurePeriod::until)
+        .returns(false, FailurePeriod::recovered);
+  }
+
+  @Test
+  void recoversIfTheLastSecondsAreWithinTheLimit() {
+    assertThat(result(CPU, 0.9, 0.9, 0.1, 0.1, 0.1, 0.1, 0.1).period().orElseThrow())
+        .returns(Optional.of(ofSeconds(2)), FailurePeriod::until)
+        .returns(true, FailurePeriod::recovered);
+    assertThat(result(CPU, 0.9, 0.9, 0.1, 0.1, 0.1, 0.1, 0.9).period().orElseThrow().recovered())
+        .isFalse();
   }
 
   @Test

@@ -5,7 +5,6 @@ import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.LoadProfile;
@@ -13,10 +12,9 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Notice;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -64,7 +62,7 @@ class ThresholdsTest {
 
     assertThat(run.state()).isEqualTo(State.FAILED);
     assertThat(run.result().observed().orElseThrow()).isCloseTo(170, within(0.2));
-    assertThat(run.result().firstFailedAt()).hasValue(ofSeconds(11));
+    assertThat(run.period().from()).hasSeconds(10);
     assertThat(run.aborts()).isFalse();
   }
 
@@ -114,8 +112,10 @@ class ThresholdsTest {
                         .value("v", 99, 99, 99));
 
     assertThat(run.report().thresholds().subList(0, thresholds.length))
-        .extracting(ThresholdResult::state, ThresholdResult::firstFailedAt)
-        .containsOnly(tuple(State.FAILED, Optional.of(ofSeconds(4))));
+        .allMatch(each -> each.state() == State.FAILED)
+        .map(each -> each.period().orElseThrow().from().toSeconds())
+        .as("the counter has its first failing window")
+        .containsExactly(3L, 3L, 3L, 3L, 1L, 3L, 3L);
   }
 
   @Test
@@ -139,6 +139,24 @@ class ThresholdsTest {
   }
 
   @Test
+  void doesNotAbortForASpikeIfTheWindowIsLongerThanTheRun() {
+    Threshold patient = Metric.errorRate().below(0.2).over(Duration.ofHours(1)).abort();
+    ScriptedRun run = ScriptedRun.of(patient).second(DOWN).seconds(9, GOOD);
+
+    assertThat(run.aborts()).isFalse();
+    assertThat(run.state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void abortsAtTheEndOfAPeriodThatIsShorterThanTheWindow() {
+    Threshold early = P95.from(ofSeconds(2)).until(ofSeconds(6)).over(Duration.ofHours(1)).abort();
+    ScriptedRun run = ScriptedRun.of(early).seconds(5, SLOW);
+
+    assertThat(run.aborts()).isFalse();
+    assertThat(run.second(SLOW).aborts()).isTrue();
+  }
+
+  @Test
   void skipsWindowsThatContainOnlyPartOfALongSnapshot() {
     ScriptedRun partly =
         ScriptedRun.of(WINDOWED)
@@ -148,8 +166,8 @@ class ThresholdsTest {
     ScriptedRun wholly = ScriptedRun.of(WINDOWED).add(0, Slices.of(0, 3).succeeded(1_000, 900));
 
     assertThat(partly.result().windowEnd()).hasValue(ofSeconds(5));
-    assertThat(partly.result().firstFailedAt()).hasValue(ofSeconds(4));
-    assertThat(wholly.result().firstFailedAt()).hasValue(ofSeconds(3));
+    assertThat(partly.period().from()).hasSeconds(2);
+    assertThat(wholly.period().from()).hasSeconds(0);
   }
 
   @Test
@@ -209,7 +227,7 @@ class ThresholdsTest {
         .isEqualTo(State.PASSED);
     assertThat(standing.state()).isEqualTo(State.FAILED);
     assertThat(standing.result().observed()).hasValue(0);
-    assertThat(standing.result().firstFailedAt()).hasValue(ofSeconds(7));
+    assertThat(standing.period().from()).hasSeconds(5);
   }
 
   @Test

@@ -101,7 +101,6 @@ class VerdictRulesTest {
         sums.whole(),
         sums.drones(),
         List.of("north"),
-        sums::usersIn,
         new TargetHistory(Set.of(), 0),
         List.of());
   }

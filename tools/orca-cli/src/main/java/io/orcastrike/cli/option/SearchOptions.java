@@ -49,7 +49,7 @@ public final class SearchOptions {
   @Option(
       names = "--hold",
       paramLabel = "TIME",
-      description = "Time to measure each load, at least the longest window; 30s by default.")
+      description = "Time to measure each load; 30s by default.")
   Duration hold = Duration.ofSeconds(30);
 
   @Option(

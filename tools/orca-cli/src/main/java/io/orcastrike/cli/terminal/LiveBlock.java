@@ -10,6 +10,7 @@ import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.ThresholdMark;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.ThresholdResult;
@@ -204,11 +205,17 @@ public final class LiveBlock {
   }
 
   private static String text(ThresholdResult result) {
-    String first =
-        result.state() == State.FAILED && result.firstFailedAt().isPresent()
-            ? " first at " + Formats.clock(result.firstFailedAt().orElseThrow().toSeconds())
-            : "";
-    return "%s (%s)%s".formatted(result.expression(), result.observedText(), first);
+    String when =
+        result.state() == State.FAILED ? result.period().map(LiveBlock::text).orElse("") : "";
+    return "%s (%s)%s".formatted(result.expression(), result.observedText(), when);
+  }
+
+  private static String text(FailurePeriod period) {
+    String from = Formats.clock(period.from().toSeconds());
+    return period
+        .until()
+        .map(until -> " from %s to %s".formatted(from, Formats.clock(until.toSeconds())))
+        .orElse(" since " + from);
   }
 
   private String slowest() {

@@ -108,7 +108,7 @@ class LiveBlockTest {
         ProgressData.toBuilder(failing).thresholds(failing.thresholds().subList(0, 1)).build();
 
     assertThat(LiveBlock.lines(Examples.INFO, failing, UNICODE, 80))
-        .contains("threshold ✗ p99.9 < 200 ms (212 ms) first at 00:41")
+        .contains("threshold ✗ p99.9 < 200 ms (212 ms) since 00:41")
         .noneMatch(line -> line.contains("✓"));
     assertThat(LiveBlock.lines(Examples.INFO, passing, UNICODE, 80))
         .contains("threshold ✓ p99 < 250 ms (96 ms)");

@@ -6,6 +6,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Rates;
@@ -108,14 +109,12 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
       if (threshold.kind() == Threshold.Kind.LEDGER) {
         continue; // marked by the periods of its writes instead
       }
-      String load = threshold.loadAtBreach().isEmpty() ? "" : " at " + threshold.loadAtBreach();
-      String text = "first failed%s: %s".formatted(load, threshold.expression());
-      String label = "failed at " + new ThresholdRow(threshold).breach();
-      threshold
-          .firstFailedAt()
-          .filter(any -> threshold.state() == ThresholdResult.State.FAILED)
-          .map(Duration::toSeconds)
-          .ifPresent(second -> marks.add(new Mark(second, ChartColor.ORANGE, text, label)));
+      if (threshold.state() == ThresholdResult.State.FAILED && threshold.period().isPresent()) {
+        FailurePeriod period = threshold.period().orElseThrow();
+        String text = threshold.expression() + " " + new ThresholdRow(threshold).breachText();
+        String label = "failed from " + ThresholdRow.start(period);
+        marks.add(new Mark(period.from().toSeconds(), ChartColor.ORANGE, text, label));
+      }
     }
     return marks;
   }

@@ -2,34 +2,60 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.ThresholdResult;
+import java.util.Optional;
+import java.util.StringJoiner;
 
-/** The state of a threshold and when it first failed, as every output shows them. */
+/** The state of a threshold and when it failed, as every output shows them. */
 public record ThresholdRow(ThresholdResult result) {
 
-  /** Returns when it first failed, such as {@code 00:41 (120/s)}; empty if that is not known. */
-  public String breach() {
-    if (result.firstFailedAt().isEmpty()) {
-      return "";
-    }
-    String time = Formats.clock(result.firstFailedAt().orElseThrow().toSeconds());
-    return result.loadAtBreach().isEmpty()
-        ? time
-        : "%s (%s)".formatted(time, result.loadAtBreach());
+  /**
+   * Returns when it failed, such as {@code 00:41 (120/s) to the end} or {@code 00:10 (20 users) to
+   * 00:14; recovered}; empty if that is not known.
+   */
+  public String period() {
+    return result.period().map(it -> start(it) + end(it).orElse(" to the end")).orElse("");
   }
 
-  /** Returns {@link #breach} as a phrase or, for an undecided threshold, its best case. */
+  /** Returns the beginning of a period with its load, such as {@code 00:41 (120/s)}. */
+  public static String start(FailurePeriod period) {
+    StringJoiner load = new StringJoiner(" and ", " (", ")").setEmptyValue("");
+    if (period.arrivalRate() > 0) {
+      load.add(Formats.number(period.arrivalRate(), 2) + "/s");
+    }
+    if (period.users() > 0) {
+      load.add(Formats.plural(period.users(), "user"));
+    }
+    return Formats.clock(period.from().toSeconds()) + load;
+  }
+
+  private static Optional<String> end(FailurePeriod period) {
+    String recovery = period.recovered() ? "; recovered" : "";
+    return period.until().map(until -> " to " + Formats.clock(until.toSeconds()) + recovery);
+  }
+
+  /**
+   * Returns the period as a phrase that also fits a run in progress or, for an undecided threshold,
+   * its best case.
+   */
   public String breachText() {
     if (result.state() == ThresholdResult.State.UNDECIDED) {
-      String best =
-          result.bestCase().isEmpty()
-              ? "pass"
-              : "be " + result.text(result.bestCase().getAsDouble());
-      return result.comparison().passes(result.observed().orElse(0), result.bound())
-          ? ""
-          : "might " + best + " without Orca's own delays";
+      return bestCase();
     }
-    return breach().isEmpty() ? "" : "first failed at " + breach();
+    return result.period().map(it -> "failed from " + start(it) + end(it).orElse(" on")).orElse("");
+  }
+
+  /** Says what lag could explain of a failure; empty if it explains none. */
+  String bestCase() {
+    boolean isUndecided =
+        result.state() == ThresholdResult.State.UNDECIDED
+            && !result.comparison().passes(result.observed().orElse(0), result.bound());
+    if (result.bestCase().isPresent()) {
+      return "might be %s without Orca's own delays"
+          .formatted(result.text(result.bestCase().getAsDouble()));
+    }
+    return isUndecided ? "might pass without Orca's own delays" : "";
   }
 
   public StatusStyle tone() {

@@ -92,11 +92,10 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
                     new Cell.Figure(
                         new ThresholdWords(each).limitCell(limitsInSeconds), each.bound()));
     boolean hasTimes =
-        shown.stream()
-            .anyMatch(each -> each.state() == State.FAILED && each.firstFailedAt().isPresent());
+        shown.stream().anyMatch(each -> each.state() == State.FAILED && each.period().isPresent());
     return shown.stream().allMatch(each -> when(each).isEmpty())
         ? table
-        : table.text(hasTimes ? "first failed" : "", ThresholdTable::when);
+        : table.text(hasTimes ? "failed" : "", ThresholdTable::when);
   }
 
   /** A column keeps one unit, which its longest time chooses. */
@@ -139,10 +138,9 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
   }
 
   private static String when(ThresholdResult result) {
-    if (result.state() != State.FAILED) {
-      return result.state() == State.UNDECIDED ? new ThresholdRow(result).breachText() : "";
-    }
-    String load = result.loadAtBreach().isEmpty() ? "" : ", at " + result.loadAtBreach();
-    return result.firstFailedAt().map(time -> Formats.clock(time.toSeconds()) + load).orElse("");
+    ThresholdRow row = new ThresholdRow(result);
+    return Stream.of(result.state() == State.FAILED ? row.period() : "", row.bestCase())
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining("; "));
   }
 }

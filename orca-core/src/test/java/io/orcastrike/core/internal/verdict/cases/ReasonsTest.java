@@ -20,8 +20,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The names and figures beside a verdict are true. */
@@ -88,16 +86,8 @@ class ReasonsTest extends Cases {
   }
 
   @Case
-  void keepsTheEarliestTimeOfAFailure(int drones) throws Exception {
-    List<Long> live = new ArrayList<>();
-    run.watch(
-        progress ->
-            progress
-                .thresholds()
-                .getFirst()
-                .firstFailedAt()
-                .map(Duration::toSeconds)
-                .ifPresent(live::add));
+  void givesThePeriodOfTheRequestThatItShows(int drones) throws Exception {
+
     plan.load("people", users(10).hold(ofSeconds(10)))
         .scenario(
             "visit",
@@ -109,9 +99,12 @@ class ReasonsTest extends Cases {
             })
         .threshold(p95().eachRequest().below(ofMillis(500)));
 
-    assertThat(failed(assertFails(drones, Kind.LATENCY)).getFirst().firstFailedAt())
-        .hasValue(ofSeconds(1));
-    assertThat(live).containsOnly(1L);
+    ThresholdResult result = failed(assertFails(drones, Kind.LATENCY)).getFirst();
+    assertThat(result.step()).hasValue("export");
+    assertThat(result.requests())
+        .map(each -> each.period().orElseThrow().from().toSeconds())
+        .containsExactly(12L, 0L);
+    assertThat(result.period()).isEqualTo(result.requests().getFirst().period());
   }
 
   @Case

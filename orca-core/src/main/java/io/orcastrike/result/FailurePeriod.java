@@ -1,0 +1,40 @@
+package io.orcastrike.result;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * When a threshold failed. A period describes a failure, and never decides one.
+ *
+ * <p>A limit on a percentile or a share allows some bad cases, such as 5% for a p95. Its period is
+ * the stretch of seconds in which the bad cases exceeded that allowance by the most. For any other
+ * limit, it is the first window that failed. A request counts in the second in which it ended.
+ *
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
+ */
+public interface FailurePeriod {
+  /** Returns when it began, in whole seconds since the start of the run. */
+  Duration from();
+
+  /**
+   * Returns when it ended, in whole seconds since the start of the run. It is empty if the failure
+   * lasted to the end of the load or, during a run, until now.
+   */
+  Optional<Duration> until();
+
+  /**
+   * Returns the planned arrivals a second of all workloads in its first second, or in the last
+   * second of the load if it began later. It is 0 if only users ran.
+   */
+  double arrivalRate();
+
+  /** Returns the planned users of all workloads in that second; 0 if there were only arrivals. */
+  long users();
+
+  /**
+   * Tells whether the service recovered: the period ended at least 5 s before the load did, and in
+   * those last 5 s requests succeeded and every limit held. It is false if the run does not show
+   * that, and always while the run is in progress.
+   */
+  boolean recovered();
+}
