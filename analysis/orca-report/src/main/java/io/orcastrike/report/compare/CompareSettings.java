@@ -11,8 +11,8 @@ import java.time.Duration;
  */
 @Experimental
 public final class CompareSettings {
-  /** 20% and 1 ms. */
-  public static final CompareSettings DEFAULT = new CompareSettings(0.2, Duration.ofMillis(1));
+  /** 20% and 5 ms. */
+  public static final CompareSettings DEFAULT = new CompareSettings(0.2, Duration.ofMillis(5));
 
   private final double minChange;
   private final Duration minDifference;

@@ -17,7 +17,7 @@ public final class CompareOptions {
   @Option(
       names = "--min-difference",
       paramLabel = "TIME",
-      description = "Minimum latency change to report; 1ms by default.")
+      description = "Minimum latency change to report; 5ms by default.")
   Duration minDifference = CompareSettings.DEFAULT.minDifference();
 
   public CompareSettings settings() throws CliException {
