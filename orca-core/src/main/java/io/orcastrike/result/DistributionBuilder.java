@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Experimental
 public final class DistributionBuilder {
+  /** Up to this many values take eight bytes each. More are kept in a histogram. */
+  public static final int MAX_LISTED = Distribution.FEW;
+
   /** Values are kept to three digits. */
   static final int DIGITS = 3;
 

@@ -311,9 +311,26 @@ public sealed interface Fault {
     }
   }
 
-  /** There were too many step names to keep apart. */
+  /**
+   * There were too many names to keep apart, so some were merged into "(other)".
+   *
+   * @param examples a few of those names
+   * @param requests how many requests were merged
+   * @param failedRequests how many of them failed
+   * @param failedChecks how many merged checks failed
+   */
   @Experimental
-  record TooManyNames() implements Fault {}
+  record TooManyNames(List<String> examples, long requests, long failedRequests, long failedChecks)
+      implements Fault {
+    /** Copies the list. */
+    public TooManyNames {
+      examples = List.copyOf(examples);
+    }
+  }
+
+  /** One of the names that were merged might have failed the run, had it been judged by itself. */
+  @Experimental
+  record FailuresHidden(TooManyNames names) implements Decisive {}
 
   // Orca itself
 

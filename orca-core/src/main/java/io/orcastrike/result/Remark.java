@@ -28,6 +28,10 @@ public sealed interface Remark {
   @Experimental
   record NoNamedRequest() implements Remark {}
 
+  /** One of the names that were merged into "(other)" could have failed the threshold. */
+  @Experimental
+  record NamesMerged() implements Remark {}
+
   /** The counter was never incremented. */
   @Experimental
   record NeverCounted() implements Remark {}

@@ -252,13 +252,29 @@ public record StatsData(
 
   @Override
   public Stats step(String wanted) {
-    List<Stats> found =
-        nodes(this)
-            .filter(parent -> !isStep(parent, wanted))
-            .flatMap(parent -> parent.children().stream())
-            .filter(each -> isStep(each, wanted))
-            .toList();
-    return join(found.isEmpty() ? Kind.REQUEST : found.getFirst().kind(), wanted, found);
+    return joinSteps(wanted, outerSteps(this).filter(each -> each.name().equals(wanted)).toList());
+  }
+
+  /** Returns {@link #step} of every name at once. */
+  public static Map<String, Stats> steps(Stats within) {
+    Map<String, Stats> steps = new HashMap<>();
+    outerSteps(within)
+        .collect(Collectors.groupingBy(Stats::name))
+        .forEach((name, found) -> steps.put(name, joinSteps(name, found)));
+    return steps;
+  }
+
+  /** Returns the steps below a node, except those directly inside a step of the same name. */
+  private static Stream<Stats> outerSteps(Stats within) {
+    return nodes(within)
+        .flatMap(
+            parent ->
+                parent.children().stream()
+                    .filter(each -> isStep(each, each.name()) && !isStep(parent, each.name())));
+  }
+
+  private static Stats joinSteps(String name, List<Stats> found) {
+    return join(found.isEmpty() ? Kind.REQUEST : found.getFirst().kind(), name, found);
   }
 
   private static boolean isStep(Stats node, String name) {

@@ -119,8 +119,9 @@ class BadInputTest {
     RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan));
 
     List<Stats> steps = report.measured().requests();
-    assertThat(report).passed().isBalanced().hasNoErrors().hasWarning("step names");
-    assertThat(steps).hasSizeLessThanOrEqualTo(201);
+    assertThat(report).passed().isBalanced().hasNoErrors().hasWarning("too many names");
+    // A team keeps a third more than one drone does, and "other".
+    assertThat(steps).hasSizeLessThanOrEqualTo(1_334 + 1);
     assertThat(steps.stream().mapToLong(Stats::count).sum()).isEqualTo(1_000_000);
     assertThat(report).step(Stats.OTHER).count().isGreaterThan(900_000);
   }

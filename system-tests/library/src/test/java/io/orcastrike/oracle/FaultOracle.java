@@ -279,10 +279,12 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
     assertThat(scenario(it.place().scenario()).rows())
         .as("%s", fault)
         .noneMatch(row -> row.surelyEnded(since, until));
+    // A stall ends with the load, even if its request goes on waiting.
+    boolean isAtEnd = until + 1_000 > drawn.loads.get(it.workload()).end();
+    double latest = isAtEnd ? Double.POSITIVE_INFINITY : until + 1_000;
     assertThat(step.rows())
         .as("%s", fault)
-        .anyMatch(
-            row -> row.begin().low() < since + 1_500 && row.mayHaveEnded(until, until + 1_000));
+        .anyMatch(row -> row.begin().low() < since + 1_500 && row.mayHaveEnded(until, latest));
     return List.of(clock(since) + " to " + clock(until));
   }
 

@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -77,7 +78,10 @@ record StatsIndex(
   }
 
   private static Map<String, Figures> stepsOf(Stats within) {
+    Map<String, Stats> steps = StatsData.steps(within);
     return Subjects.stepNames(within)
-        .collect(Collectors.toMap(name -> name, name -> Figures.of(within.step(name))));
+        .collect(
+            Collectors.toMap(
+                name -> name, name -> Figures.of(steps.getOrDefault(name, StatsData.NONE))));
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.ledger.Writes;
+import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -249,6 +250,8 @@ final class MessageLimits {
     longest("delay", generator.wakeUpLag());
     micros("oldestMicros", generator.oldestMicros());
     count("iterations in flight", generator.inFlight(), generator.users());
+    part("merged names", generator.mergedNames().size(), MetricLimits.MAX_EXAMPLES);
+    generator.mergedNames().forEach(name -> text("merged name", name, MAX_NAME_LENGTH));
     generator.userErrors().forEach(this::check);
     generator.stoppedMicros().keySet().forEach(names::requireWorkload);
     generator.stoppedMicros().values().forEach(stopped -> micros("stoppedMicros", stopped));

@@ -246,7 +246,7 @@ final class ReportAssembler {
             .workloads(workloads)
             .endless(endless(lasts.values()))
             .isTrial(settings.overrides().steady().isPresent())
-            .isAltered(settings.overrides().pauseScale() != 1)
+            .hasScaledPauses(settings.overrides().pauseScale() != 1)
             .verified(verified)
             .losses(load.lost())
             .loadTime(

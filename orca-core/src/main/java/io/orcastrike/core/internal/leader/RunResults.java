@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
+import io.orcastrike.core.internal.metrics.IndexedStats;
 import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -212,11 +213,7 @@ public final class RunResults {
     costs.end();
     StatsTree tree = new StatsTree(order().series(aggregation.series()), aggregation.points());
     Measurements run = measurements(tree);
-    boolean namesOverflowed =
-        aggregation.namesOverflowed()
-            || aggregation.drones().stream().anyMatch(DroneAggregator::namesOverflowed);
-    Evaluation evaluation = evaluator.evaluate(run, end, namesOverflowed);
-
+    Evaluation evaluation = evaluator.evaluate(run, end, aggregation.mergedNames());
     Diagnosis diagnosis =
         Diagnosis.of(
             target.load(run.plan().measuredFrom()),
@@ -291,7 +288,7 @@ public final class RunResults {
     LoadPeriods periods = periods();
     return new Measurements(
         periods,
-        tree.measured(periods::measured),
+        new IndexedStats(tree.measured(periods::measured)),
         aggregation.whole(),
         aggregation.drones(),
         names,

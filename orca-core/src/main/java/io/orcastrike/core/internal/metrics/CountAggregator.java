@@ -22,10 +22,14 @@ import java.util.function.Predicate;
  * <p>Used by one thread at a time.
  */
 public final class CountAggregator {
-  /** More than any hand-written test has. Further series go under "other". */
-  private static final int MAX_SERIES = 10_000;
+  /**
+   * Enough for each name with its phases, in and after the warm-up. Further series go under
+   * "other".
+   */
+  private static final int MAX_SERIES = 20 * MetricLimits.MAX_NAMES;
 
   private final Map<SeriesKey, SeriesCount> series = new HashMap<>();
+  private final Map<SeriesKey, Long> iterations = new HashMap<>();
   private final Map<LoadKey, MetricsSnapshot.WorkloadCounts> loads = new HashMap<>();
 
   private record LoadKey(String workload, boolean warmUp) {}
@@ -150,12 +154,16 @@ public final class CountAggregator {
   }
 
   private long ended(Predicate<String> workload, IterationOutcome outcome, boolean withWarmUp) {
-    return count(
-        key ->
-            key.isIteration()
-                && key.outcome() == outcome
-                && workload.test(key.workload())
-                && (withWarmUp || !key.warmUp()));
+    long count = 0;
+    for (Map.Entry<SeriesKey, Long> each : iterations.entrySet()) {
+      SeriesKey key = each.getKey();
+      if (key.outcome() == outcome
+          && workload.test(key.workload())
+          && (withWarmUp || !key.warmUp())) {
+        count += each.getValue();
+      }
+    }
+    return count;
   }
 
   private static SeriesCount count(SeriesStats part) {
@@ -164,6 +172,9 @@ public final class CountAggregator {
   }
 
   private void add(SeriesCount part) {
+    if (part.key().isIteration()) {
+      iterations.merge(part.key(), part.count(), Long::sum);
+    }
     boolean isKept =
         series.size() < MAX_SERIES || !part.key().isNamed() || series.containsKey(part.key());
     series.merge(

@@ -21,7 +21,6 @@ public final class DroneAggregator {
   private final DistributionBuilder wakeUpLag = new DistributionBuilder();
   private DroneHealth worst = DroneHealthData.UNKNOWN;
   private MetricsSnapshot.DroneStats last = MetricsSnapshot.DroneStats.UNKNOWN;
-  private boolean namesOverflowed;
   private int covered;
   private boolean finished;
 
@@ -39,7 +38,6 @@ public final class DroneAggregator {
       lag.add(last.lag());
       wakeUpLag.add(last.wakeUpLag());
       worst = worst.worst(last.health());
-      namesOverflowed |= last.namesOverflowed();
     }
   }
 
@@ -117,10 +115,5 @@ public final class DroneAggregator {
   /** Returns the latest statistics. */
   public MetricsSnapshot.DroneStats last() {
     return last;
-  }
-
-  /** Tells whether the drone counted step names under "other". */
-  public boolean namesOverflowed() {
-    return namesOverflowed;
   }
 }

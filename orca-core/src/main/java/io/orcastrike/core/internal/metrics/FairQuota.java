@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /**
  * A first-come, first-served quota that none of several contributors can use up alone.
@@ -17,6 +19,7 @@ final class FairQuota<T> {
   private final Map<T, Long> held = new ConcurrentHashMap<>();
   private final Map<Integer, Long> brought = new HashMap<>();
   private final Set<Integer> refused = ConcurrentHashMap.newKeySet();
+  private final Set<T> examples = new CopyOnWriteArraySet<>();
   private final ReentrantLock adding = new ReentrantLock();
   private long taken;
 
@@ -30,6 +33,11 @@ final class FairQuota<T> {
     this.share = sharers == 1 ? size : size * 3 / 4;
   }
 
+  /** Returns the size of a quota of which any one contributor can use the given amount. */
+  static int sizeFor(int share, int sharers) {
+    return sharers == 1 ? share : Math.ceilDiv(share * 4, 3);
+  }
+
   /** Tells whether an item is already admitted with at least this size. */
   boolean holds(T item, long large) {
     return held.getOrDefault(item, 0L) >= large;
@@ -38,8 +46,13 @@ final class FairQuota<T> {
   /** Admits an item with at least this size if possible, and tells whether it is admitted. */
   boolean admits(int from, T item, long large) {
     // Check again after a refusal: another contributor may just have added it.
-    return holds(item, large)
-        || (refused.contains(from) ? holds(item, large) : add(from, item, large));
+    boolean isAdmitted =
+        holds(item, large)
+            || (refused.contains(from) ? holds(item, large) : add(from, item, large));
+    if (!isAdmitted && examples.size() < MetricLimits.MAX_EXAMPLES) {
+      examples.add(item);
+    }
+    return isAdmitted;
   }
 
   private boolean add(int from, T item, long large) {
@@ -62,8 +75,8 @@ final class FairQuota<T> {
     }
   }
 
-  /** Tells whether something was ever refused. */
-  boolean isFull() {
-    return !refused.isEmpty();
+  /** Returns the first few items that were refused. */
+  Stream<T> firstRefused() {
+    return examples.stream().limit(MetricLimits.MAX_EXAMPLES);
   }
 }

@@ -32,6 +32,7 @@ import java.util.function.Predicate;
  */
 public final class MetricsAggregator {
   private final Map<SeriesKey, SeriesAggregator> series = new HashMap<>();
+  private final Map<String, List<SeriesKey>> keysByStep = new HashMap<>();
   private final CountAggregator sums = new CountAggregator();
   private final Map<CheckKey, CheckResult> checks = new HashMap<>();
   private final Map<String, Long> counters = new TreeMap<>();
@@ -189,6 +190,18 @@ public final class MetricsAggregator {
     return sums.count(selected);
   }
 
+  /**
+   * Counts like {@link #count(Predicate)}, but looks only at the series of one step.
+   *
+   * @param step empty for iterations and unnamed requests
+   */
+  public long count(String step, Predicate<SeriesKey> selected) {
+    return keysByStep.getOrDefault(step, List.of()).stream()
+        .filter(selected)
+        .mapToLong(key -> sum(key).times().count())
+        .sum();
+  }
+
   /** Returns the totals of the selected workloads, without unreached iterations. */
   public IterationTotals totals(Predicate<String> workload, boolean withWarmUp) {
     return sums.totals(workload, withWarmUp);
@@ -274,7 +287,12 @@ public final class MetricsAggregator {
   }
 
   private SeriesAggregator sum(SeriesKey key) {
-    return series.computeIfAbsent(key, SeriesAggregator::new);
+    return series.computeIfAbsent(
+        key,
+        first -> {
+          keysByStep.computeIfAbsent(key.step(), step -> new ArrayList<>()).add(key);
+          return new SeriesAggregator(key);
+        });
   }
 
   private void add(MetricsSnapshot.CustomDistribution part) {

@@ -151,7 +151,7 @@ public record MetricsSnapshot(
    * @param pauses by workload, up to then
    * @param stoppedMicros when each workload that has stopped starting iterations did so
    * @param userErrors by workload, only in the last snapshot
-   * @param namesOverflowed whether names above the limit were put under "other"
+   * @param mergedNames a few of the names that the drone could not keep apart so far
    */
   @RecordBuilder
   public record DroneStats(
@@ -165,16 +165,17 @@ public record MetricsSnapshot(
       Map<String, PauseSums> pauses,
       Map<String, Long> stoppedMicros,
       Map<String, UserErrors> userErrors,
-      boolean namesOverflowed) {
+      List<String> mergedNames) {
     /** Nothing known. */
     public static final DroneStats UNKNOWN = inFlight(0);
 
-    /** Copies the maps. */
+    /** Copies the collections. */
     public DroneStats {
       shortages = Map.copyOf(shortages);
       pauses = Map.copyOf(pauses);
       stoppedMicros = Map.copyOf(stoppedMicros);
       userErrors = Map.copyOf(userErrors);
+      mergedNames = List.copyOf(mergedNames);
     }
 
     /** Returns stats with only the in-flight count. */

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.metrics;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Stats;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Limits the number of distinct names. The first names and the reserved ones are kept; the rest go
@@ -12,7 +13,7 @@ import java.util.Set;
  */
 public final class NameLimit {
   /** The same limit as for names in a plan. */
-  private static final int MAX_LENGTH = 200;
+  static final int MAX_LENGTH = 200;
 
   private final Set<String> reserved;
   private final FairQuota<String> room;
@@ -38,15 +39,15 @@ public final class NameLimit {
    * @param from the sender's index
    */
   String admit(int from, String given) {
-    if (room.holds(given, 1) || reserved.contains(given)) {
+    if (room.holds(given, 1) || reserved.contains(given) || given.equals(Stats.OTHER)) {
       return given;
     }
     String name = TextClipper.text(given, MAX_LENGTH);
     return room.admits(from, name, 1) ? name : Stats.OTHER;
   }
 
-  /** Tells whether any name was put under "other". */
-  boolean overflowed() {
-    return room.isFull();
+  /** Returns the first few names that were put under "other". */
+  public Stream<String> merged() {
+    return room.firstRefused();
   }
 }

@@ -124,7 +124,7 @@ public final class RunAggregator {
           new Second(
               covered,
               counts,
-              new StatsTree(counts.series(key -> true)).second(),
+              new IndexedStats(new StatsTree(counts.series(key -> true)).second()),
               whole,
               delays,
               losses,
@@ -219,9 +219,9 @@ public final class RunAggregator {
     return timeSeries.with(seconds.tailMap(covered));
   }
 
-  /** Tells whether step names above the limit were put under "other". */
-  public boolean namesOverflowed() {
-    return names.overflowed();
+  /** Returns a few of the names that could not be kept apart; empty if all were. */
+  public List<String> mergedNames() {
+    return names.merged();
   }
 
   /** Returns the seconds of the last minute. */

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Stats;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Map;
  *
  * @param number from 0
  * @param counts what ended in it
- * @param measured the figures of that, without the warm-up; a throughput is that of this second
+ * @param figures of that, without the warm-up; a throughput is that of this second
  * @param whole the run so far
  * @param delays how late the drones were, up to and including this second
  * @param losses of each drone that lost connections in it
@@ -20,7 +21,7 @@ import java.util.Map;
 public record Second(
     int number,
     MetricsAggregator counts,
-    Stats measured,
+    IndexedStats figures,
     MetricsAggregator whole,
     DelayHistory delays,
     List<Losses> losses,
@@ -32,6 +33,16 @@ public record Second(
    * @param frozenMicros the longest freeze of that drone that can still show
    */
   public record Losses(List<ConnectionResult> connections, long frozenMicros) {}
+
+  /** Returns the figures of all that was measured. */
+  public Stats measured() {
+    return figures.run();
+  }
+
+  /** Returns the figures that a metric looks at. */
+  public Stats select(Selector of) {
+    return figures.select(of);
+  }
 
   /** Returns the time at which it ends, in seconds of the run. */
   public int end() {

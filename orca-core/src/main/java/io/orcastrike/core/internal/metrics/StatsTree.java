@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -125,7 +124,9 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
       workloads.forEach(
           (workload, its) -> shared.put(workload, StatsData.withoutPoints(scenario(name, its))));
     }
-    return StatsData.toBuilder(StatsData.scenario(name, parts(places))).byWorkload(shared).build();
+    return StatsData.toBuilder(StatsData.scenario(name, new Nesting(places).parts()))
+        .byWorkload(shared)
+        .build();
   }
 
   private StatsDataBuilder figures(SeriesStats part) {
@@ -147,45 +148,67 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
     };
   }
 
-  /**
-   * Returns the parts of a scenario, and empties the map. A step whose parent has not ended gets an
-   * empty one.
-   */
-  private static List<Stats> parts(Map<Place, List<Stats>> left) {
-    List<Stats> parts = take(left, place -> place.parent.isEmpty());
-    while (!left.isEmpty()) {
-      Place first = outermost(left.keySet());
-      Place parent =
-          new Place(first.kind == Kind.PHASE ? Kind.REQUEST : Kind.GROUP, "", first.parent);
-      parts.add(node(parent, List.of(), left));
+  /** Puts each place of a scenario below its parent. */
+  private static final class Nesting {
+    /** Deeper groups begin anew at the top, since the readers of a tree are recursive. */
+    private static final int MAX_DEPTH = 100;
+
+    private final Map<Place, List<Stats>> left;
+    private final Map<String, List<Place>> byParent;
+
+    /** Takes the figures of each place. The map is emptied. */
+    Nesting(Map<Place, List<Stats>> places) {
+      left = places;
+      byParent = places.keySet().stream().collect(Collectors.groupingBy(Place::parent));
     }
-    return parts;
-  }
 
-  /** Returns a place whose parent is not among them, or any if they form a circle. */
-  private static Place outermost(Set<Place> places) {
-    return places.stream()
-        .filter(place -> places.stream().noneMatch(place::isIn))
-        .findFirst()
-        .orElseGet(() -> places.iterator().next());
-  }
+    /** Returns the parts of the scenario. A step whose parent has not ended gets an empty one. */
+    List<Stats> parts() {
+      List<Stats> parts = take("", place -> true, 0);
+      while (!left.isEmpty()) {
+        for (Place orphan : outermost()) {
+          if (left.containsKey(orphan)) {
+            Kind kind = orphan.kind == Kind.PHASE ? Kind.REQUEST : Kind.GROUP;
+            parts.add(node(new Place(kind, "", orphan.parent), List.of(), 0));
+          }
+        }
+      }
+      return parts;
+    }
 
-  /** A series names only its parent, so a group that is used in two places has its steps once. */
-  private static List<Stats> take(Map<Place, List<Stats>> left, Predicate<Place> selected) {
-    Map<Place, List<Stats>> taken = new LinkedHashMap<>();
-    left.keySet().stream()
-        .filter(selected)
-        .toList()
-        .forEach(place -> taken.put(place, left.remove(place)));
-    List<Stats> nodes = new ArrayList<>();
-    taken.forEach((place, leaves) -> nodes.add(node(place, leaves, left)));
-    return nodes;
-  }
+    /** Returns the places whose parent is not among those left, or any if they form a circle. */
+    private List<Place> outermost() {
+      Map<String, List<Place>> byName =
+          left.keySet().stream().collect(Collectors.groupingBy(Place::name));
+      List<Place> outermost =
+          left.keySet().stream()
+              .filter(
+                  place ->
+                      byName.getOrDefault(place.parent, List.of()).stream().noneMatch(place::isIn))
+              .toList();
+      return outermost.isEmpty() ? List.of(left.keySet().iterator().next()) : outermost;
+    }
 
-  private static Stats node(Place place, List<Stats> leaves, Map<Place, List<Stats>> left) {
-    // Steps first, so that a request gets its phases before a group of the same name does.
-    List<Stats> children = take(left, other -> other.kind != Kind.PHASE && other.isIn(place));
-    children.addAll(take(left, other -> other.isIn(place)));
-    return StatsData.sum(place.kind, place.name, leaves).children(children).build();
+    /** A series names only its parent, so a group that is used in two places has its steps once. */
+    private List<Stats> take(String parent, Predicate<Place> selected, int depth) {
+      Map<Place, List<Stats>> taken = new LinkedHashMap<>();
+      for (Place place : byParent.getOrDefault(parent, List.of())) {
+        if (left.containsKey(place) && selected.test(place)) {
+          taken.put(place, left.remove(place));
+        }
+      }
+      List<Stats> nodes = new ArrayList<>();
+      taken.forEach((place, leaves) -> nodes.add(node(place, leaves, depth)));
+      return nodes;
+    }
+
+    private Stats node(Place place, List<Stats> leaves, int depth) {
+      Predicate<Place> isChild = other -> depth < MAX_DEPTH && other.isIn(place);
+      // Steps first, so that a request gets its phases before a group of the same name does.
+      List<Stats> children =
+          take(place.name, isChild.and(other -> other.kind != Kind.PHASE), depth + 1);
+      children.addAll(take(place.name, isChild, depth + 1));
+      return StatsData.sum(place.kind, place.name, leaves).children(children).build();
+    }
   }
 }

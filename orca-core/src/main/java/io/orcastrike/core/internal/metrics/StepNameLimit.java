@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.core.internal.metrics.StepOrder.Place;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Limits the number of distinct step names. Phases have a separate, small limit, since a client
@@ -50,8 +51,9 @@ public final class StepNameLimit {
             : SeriesKey.nameOfPhase(parent, phases.admit(from, phase)));
   }
 
-  /** Tells whether any name was put under "other", or a step outside of its group. */
-  public boolean overflowed() {
-    return steps.overflowed() || phases.overflowed() || nested.isFull();
+  /** Returns a few names that were put under "other", or outside of their group. */
+  public Stream<String> merged() {
+    return Stream.of(steps.merged(), phases.merged(), nested.firstRefused().map(Place::step))
+        .flatMap(names -> names);
   }
 }

@@ -1,13 +1,16 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Stats;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Limits the distinct names across a team; the rest go under "other". No drone can use up the limit
@@ -16,7 +19,6 @@ import java.util.Set;
  * <p>Used by one thread at a time.
  */
 final class TeamNameLimit {
-  private static final int MAX_STEPS = 200;
 
   /** Named distributions may use 1/SHARE of the memory in each aggregator. */
   private static final int SHARE = 16;
@@ -29,7 +31,15 @@ final class TeamNameLimit {
   private final NameLimit statuses;
   private final ConnectionLimit connections;
   private final FairQuota<ErrorKey> errors;
-  private final FairQuota<Object> distributions;
+  private final DistributionQuota<Sum> distributions;
+
+  /** Phases get half of that memory at most, since the verdict needs the steps and not them. */
+  private final DistributionQuota<Sum> phases;
+
+  private final Set<String> mergedByDrones = new LinkedHashSet<>();
+
+  /** Identifies the sum of a series or of a custom distribution. */
+  private record Sum(Object key, String name) {}
 
   /**
    * Creates the limits for a run.
@@ -39,18 +49,26 @@ final class TeamNameLimit {
    */
   TeamNameLimit(Set<String> reserved, int team, long memory) {
     this.reserved = reserved;
-    steps = new StepNameLimit(MAX_STEPS, team, reserved);
-    checks = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
-    counters = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
-    values = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
+    // One drone may be the first to report every name.
+    int names = FairQuota.sizeFor(MetricLimits.MAX_NAMES, team);
+    steps = new StepNameLimit(names, team, reserved);
+    checks = new NameLimit(names, team, reserved);
+    counters = new NameLimit(names, team, reserved);
+    values = new NameLimit(names, team, reserved);
     statuses = new NameLimit(SeriesStats.MAX_STATUSES, team, Set.of());
     connections = new ConnectionLimit(team);
     errors = new FairQuota<>(MetricLimits.MAX_ERROR_GROUPS, team);
-    distributions = new FairQuota<>(memory / SHARE, team);
+    distributions = new DistributionQuota<>(memory / SHARE, team);
+    phases = new DistributionQuota<>(memory / SHARE / 2, team);
   }
 
   /** Returns what a drone sent, with names within the limits. */
   MetricsSnapshot limited(int drone, MetricsSnapshot snapshot) {
+    for (String name : snapshot.drone().mergedNames()) {
+      if (mergedByDrones.size() < MetricLimits.MAX_EXAMPLES) {
+        mergedByDrones.add(TextClipper.text(name, NameLimit.MAX_LENGTH));
+      }
+    }
     return MetricsSnapshotBuilder.builder()
         .from(snapshot.from())
         .to(snapshot.to())
@@ -97,26 +115,37 @@ final class TeamNameLimit {
   }
 
   private SeriesKey limited(int drone, SeriesKey key, Distribution times) {
-    StepOrder.Place place =
-        key.kind() == SeriesKey.Kind.PHASE
-            ? steps.phase(drone, key.parent(), key.label())
-            : steps.step(drone, key.parent(), key.step());
+    if (key.kind() == SeriesKey.Kind.PHASE) {
+      return limitedPhase(drone, key, times);
+    }
+    StepOrder.Place place = steps.step(drone, key.parent(), key.step());
     SeriesKey kept = key.withStep(place.parent(), place.step());
-    return isKept(drone, kept, kept.step(), times) ? kept : key.withStep("", Stats.OTHER);
+    return fits(distributions, drone, new Sum(kept, kept.step()), times)
+        ? kept
+        : key.withStep("", Stats.OTHER);
+  }
+
+  private SeriesKey limitedPhase(int drone, SeriesKey key, Distribution times) {
+    StepOrder.Place place = steps.phase(drone, key.parent(), key.label());
+    SeriesKey kept = key.withStep(place.parent(), place.step());
+    Sum sum = new Sum(kept, kept.step());
+    return fits(phases, drone, sum, times) && fits(distributions, drone, sum, times)
+        ? kept
+        : key.withStep(Stats.OTHER, SeriesKey.nameOfPhase(Stats.OTHER, kept.label()));
   }
 
   private MetricsSnapshot.CustomDistribution limited(
       int drone, MetricsSnapshot.CustomDistribution part) {
     String name = values.admit(drone, part.name());
-    String kept = isKept(drone, name, name, part.distribution()) ? name : Stats.OTHER;
+    String kept =
+        fits(distributions, drone, new Sum(name, name), part.distribution()) ? name : Stats.OTHER;
     return new MetricsSnapshot.CustomDistribution(
         kept, part.isShare() && !kept.equals(Stats.OTHER), part.distribution());
   }
 
   /** Tells whether a distribution fits in memory. Those with reserved names are always kept. */
-  private boolean isKept(int drone, Object key, String name, Distribution distribution) {
-    return reserved.contains(name)
-        || distributions.admits(drone, key, distribution.unpackedBytes());
+  private boolean fits(DistributionQuota<Sum> quota, int drone, Sum sum, Distribution part) {
+    return reserved.contains(sum.name) || quota.admits(drone, sum, part);
   }
 
   private List<MetricsSnapshot.Failures> limited(
@@ -130,8 +159,20 @@ final class TeamNameLimit {
         .toList();
   }
 
-  /** Tells whether the step of a series was ever put under "other". */
-  boolean overflowed() {
-    return steps.overflowed() || distributions.isFull();
+  /** Returns a few of the names that the drones or the leader could not keep apart. */
+  List<String> merged() {
+    return Stream.of(
+            mergedByDrones.stream(),
+            steps.merged(),
+            distributions.firstRefused().map(Sum::name),
+            checks.merged(),
+            counters.merged(),
+            values.merged(),
+            phases.firstRefused().map(Sum::name))
+        .flatMap(names -> names)
+        .filter(name -> !name.equals(Stats.OTHER))
+        .distinct()
+        .limit(MetricLimits.MAX_EXAMPLES)
+        .toList();
   }
 }

@@ -21,6 +21,11 @@ final class TimeSeriesAggregator {
   /** The maximum number of points of a series. */
   static final int MAX_POINTS = 120;
 
+  /** Many series get fewer points each, since a point takes some 200 bytes of the result file. */
+  private static final int MAX_POINTS_OF_RUN = 100_000;
+
+  private static final int MIN_POINTS = 10;
+
   private static final List<Integer> GRAINS = List.of(1, 5, 10, 30, 60, 300, 900, 3_600);
 
   private final Map<SeriesKey, List<Point>> closed = new HashMap<>();
@@ -31,7 +36,9 @@ final class TimeSeriesAggregator {
 
   /** Adds a second's data. Seconds must come in order, but may repeat. */
   void add(int second, MetricsAggregator ended) {
-    while (second / grain >= MAX_POINTS) {
+    int maxPoints =
+        Math.clamp(MAX_POINTS_OF_RUN / Math.max(1, closed.size()), MIN_POINTS, MAX_POINTS);
+    while (second / grain >= maxPoints) {
       close();
       coarsen();
     }

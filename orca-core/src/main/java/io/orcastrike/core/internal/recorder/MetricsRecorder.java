@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -238,7 +239,7 @@ public final class MetricsRecorder {
                     .pauses(pauses())
                     .stoppedMicros(stoppedMicros)
                     .userErrors(all ? userErrors() : Map.of())
-                    .namesOverflowed(stepNames.overflowed())
+                    .mergedNames(mergedNames())
                     .build())
             .build();
     from = to;
@@ -247,6 +248,14 @@ public final class MetricsRecorder {
 
   private <T> List<T> cut(Function<ScenarioRecorder, List<T>> part) {
     return scenarios.values().stream().flatMap(each -> part.apply(each).stream()).toList();
+  }
+
+  private List<String> mergedNames() {
+    return Stream.of(
+            stepNames.merged(), checkNames.merged(), counterNames.merged(), valueNames.merged())
+        .flatMap(names -> names)
+        .limit(MetricLimits.MAX_EXAMPLES)
+        .toList();
   }
 
   private Map<String, PauseSums> pauses() {

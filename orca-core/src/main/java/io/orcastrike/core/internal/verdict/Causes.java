@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -184,11 +185,18 @@ record Causes(Measurements run) {
     long until = threshold.until().map(Duration::toSeconds).orElse(Long.MAX_VALUE);
     Predicate<ErrorGroup> inPeriod =
         it -> it.lastAt().toSeconds() >= from && it.firstAt().toSeconds() < until;
+    Stream<Fault> explained =
+        byStep.values().stream()
+            .flatMap(all -> all.stream().filter(inPeriod).limit(1).map(most -> ofStep(most, all)));
+    boolean lacksGroups =
+        run.whole().errors().stream()
+            .filter(inPeriod)
+            .anyMatch(it -> it.key().equals(ErrorKey.OTHER));
     List<Fault> faults =
         sorted(
-            byStep.values().stream()
-                .flatMap(
-                    all -> all.stream().filter(inPeriod).limit(1).map(most -> ofStep(most, all))));
+            lacksGroups && of.step().isEmpty()
+                ? Stream.concat(explained, withoutGroup(of, byStep.keySet()))
+                : explained);
     // Errors beyond the limit on groups have no known cause.
     Fault.Place place = run.place(of.scenario().orElse(""), of.step().orElse(""));
     Fault unexplained =
@@ -198,6 +206,28 @@ record Causes(Measurements run) {
             : new Fault.StepFailed(
                 place, selected.failed(), selected.count(), Optional.empty(), Optional.empty());
     return faults.isEmpty() ? Stream.of(unexplained) : faults.stream();
+  }
+
+  /**
+   * Returns a fault for each selected request whose errors were all beyond the limit on groups.
+   *
+   * @param grouped the scenarios and steps that have a group
+   */
+  private Stream<Fault> withoutGroup(Selector of, Set<List<String>> grouped) {
+    return run.measured().children().stream()
+        .filter(scenario -> of.covers(scenario.name()))
+        .flatMap(
+            scenario ->
+                scenario.requests().stream()
+                    .filter(each -> !grouped.contains(List.of(scenario.name(), each.name())))
+                    .map(
+                        each ->
+                            new Fault.StepFailed(
+                                run.place(scenario.name(), each.name()),
+                                each.failed(),
+                                each.count(),
+                                Optional.empty(),
+                                Optional.empty())));
   }
 
   /** Takes the errors of one step, and the one to name. Their counts include the warm-up. */

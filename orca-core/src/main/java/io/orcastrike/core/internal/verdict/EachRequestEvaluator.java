@@ -64,14 +64,25 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
 
   @Override
   public Optional<Threshold> abortDemanded() {
-    return trackers.values().stream().flatMap(each -> each.abortDemanded().stream()).findFirst();
+    return isSpoiled()
+        ? Optional.empty()
+        : trackers.values().stream().flatMap(each -> each.abortDemanded().stream()).findFirst();
+  }
+
+  private boolean isSpoiled() {
+    return trackers.containsKey(Stats.OTHER) && MergedNames.spoil(threshold);
   }
 
   @Override
   public ThresholdResult result(Measurements run, long missing, FailurePeriods periods) {
+    if (isSpoiled()) {
+      return ThresholdResultData.builder(threshold, Origin.PLAN, State.INCONCLUSIVE)
+          .remark(new Remark.NamesMerged())
+          .build();
+    }
     List<ThresholdResult> requests =
         trackers.values().stream()
-            .map(each -> each.result(run, missing, periods))
+            .map(each -> withMergedNames(each.result(run, missing, periods), run))
             .sorted(ORDER)
             .toList();
     if (requests.isEmpty()) {
@@ -96,5 +107,19 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
   @Override
   public boolean heldAtEnd(Measurements run) {
     return trackers.values().stream().allMatch(each -> each.heldAtEnd(run));
+  }
+
+  /** The merged requests pass only if each of their names surely does. */
+  private ThresholdResult withMergedNames(ThresholdResult result, Measurements run) {
+    boolean isUnknown =
+        result.state() == State.PASSED
+            && result.step().equals(Optional.of(Stats.OTHER))
+            && new MergedNames(run).couldFail(threshold, scenario());
+    return isUnknown
+        ? ThresholdResultData.toBuilder(result)
+            .state(State.INCONCLUSIVE)
+            .remark(new Remark.NamesMerged())
+            .build()
+        : result;
   }
 }

@@ -14,11 +14,11 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Estimates what one second might have been like if the drones had not been late, for example
@@ -27,9 +27,9 @@ import java.util.Map;
  * <p>The estimates are generous upper bounds. They can turn a failed threshold into an undecided
  * one, but never into a passed one.
  *
- * @param maxLag delays up to this are ignored
+ * <p>Used by one thread at a time.
  */
-record GeneratorLag(Second second, Duration maxLag) {
+final class GeneratorLag {
   /** A timeout that is shorter than this is never attributed to the drones. */
   private static final long MIN_TIMEOUT_MICROS = 100_000;
 
@@ -48,9 +48,32 @@ record GeneratorLag(Second second, Duration maxLag) {
    */
   private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
-  /** Returns the same estimate, but with another length up to which delays are ignored. */
-  GeneratorLag ignoring(Duration lag) {
-    return new GeneratorLag(second, lag);
+  private final Second second;
+  private final Duration maxLag;
+  private final GeneratorLag all;
+
+  // These take a look at all series, and a rule on each request asks for them once for each name.
+  private final Map<Optional<String>, Long> timeoutsByScenario = new HashMap<>();
+  private final Map<String, Long> requestsByWorkload = new HashMap<>();
+
+  /**
+   * Creates the estimates for a second.
+   *
+   * @param maxLag delays up to this are ignored
+   */
+  GeneratorLag(Second second, Duration maxLag) {
+    this.second = second;
+    this.maxLag = maxLag;
+    this.all = maxLag.isZero() ? this : new GeneratorLag(second, Duration.ZERO);
+  }
+
+  /** Returns the estimates for the same second that ignore no delay. */
+  GeneratorLag all() {
+    return all;
+  }
+
+  Second second() {
+    return second;
   }
 
   /**
@@ -69,9 +92,9 @@ record GeneratorLag(Second second, Duration maxLag) {
       }
       case ShareReader.LostConnections lost -> measured.minus(Sample.of(lostAfterFreeze(of), 0));
       case ShareReader.FailedTime time -> {
-        long all =
+        long ofAll =
             second.counts().series(time::isFailure).stream().mapToLong(SeriesStats::timeouts).sum();
-        double own = (double) timeouts(of, all);
+        double own = (double) timeouts(of, ofAll);
         yield measured.minus(
             Sample.of(measured.amount * own / Math.max(1, measured.badCases), 0, own));
       }
@@ -109,7 +132,7 @@ record GeneratorLag(Second second, Duration maxLag) {
    * the target closed while a drone was frozen.
    */
   private long failures(Selector of) {
-    return timeouts(of, StatsData.select(second.measured(), of).timeouts()) + lostAfterFreeze(of);
+    return timeouts(of, second.select(of).timeouts()) + lostAfterFreeze(of);
   }
 
   /** Returns the iterations that the drones dropped for reasons of their own. */
@@ -128,7 +151,7 @@ record GeneratorLag(Second second, Duration maxLag) {
             .filter(
                 each -> !each.hasArrivals() && each.starts() && each.start() / 1e9 < second.end())
             .toList();
-    long requests = second.whole().count(key -> Selection.matches(of, key));
+    long requests = Selection.count(of, any -> true, second.whole());
     double paused = 0;
     for (Schedule workload : workloads) {
       double late =
@@ -167,15 +190,18 @@ record GeneratorLag(Second second, Duration maxLag) {
     for (Schedule workload : workloads) {
       double seconds = second.end() - workload.start() / 1e9;
 
-      long requests = Selection.count(Selector.ALL, workload, second.whole());
+      long requests =
+          requestsByWorkload.computeIfAbsent(
+              workload.workload().name(),
+              name -> Selection.count(Selector.ALL, workload, second.whole()));
       mostPerUser = Math.max(mostPerUser, requests / seconds / users(workload));
     }
     return wakeUps(delay, mostPerUser);
   }
 
-  /** Returns for how many microseconds the drones stalled while something of this length ran. */
-  long stalledDuring(long micros) {
-    return during(micros).stalled();
+  /** Returns the longest single freeze of a drone while something of this length ran. */
+  long longestFreezeMicros(long micros) {
+    return during(micros).wakeUp();
   }
 
   /**
@@ -237,16 +263,23 @@ record GeneratorLag(Second second, Duration maxLag) {
     if (timeouts == 0) {
       return 0;
     }
+    return Math.clamp(
+        timeoutsByScenario.computeIfAbsent(of.scenario(), any -> explainedFailures(of)),
+        0,
+        timeouts);
+  }
+
+  /** Returns how many failures of the selected scenarios were short enough to be due to lag. */
+  private long explainedFailures(Selector of) {
     // A group or an iteration times out with a request inside it.
-    Distribution failures =
-        second.counts().series(key -> of.covers(key.scenario()) && !key.isIteration()).stream()
-            .filter(series -> series.timeouts() > 0)
-            .map(SeriesStats::times)
-            .reduce(Distribution.EMPTY, Distribution::plus);
+    DistributionBuilder sum = new DistributionBuilder();
+    second.counts().series(key -> of.covers(key.scenario()) && !key.isIteration()).stream()
+        .filter(series -> series.timeouts() > 0)
+        .forEach(series -> sum.add(series.times()));
+    Distribution failures = sum.build();
     DelayHistory.Delay delay = during(failures.max().orElse(0));
     long explained = 2 * delay.wakeUp() + delay.start();
-    return Math.clamp(
-        failures.countFrom(MIN_TIMEOUT_MICROS) - failures.countFrom(explained), 0, timeouts);
+    return failures.countFrom(MIN_TIMEOUT_MICROS) - failures.countFrom(explained);
   }
 
   /**

@@ -6,7 +6,6 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +28,7 @@ final class InflatedTimes {
       Selector of = new Selector(Optional.of(scenario.name()), Optional.empty());
       bestCases
           .computeIfAbsent(scenario.name(), first -> new DistributionBuilder())
-          .add(lag.ignoring(Duration.ZERO).shortened(of, scenario.timesMicros()));
+          .add(lag.all().shortened(of, scenario.timesMicros()));
     }
   }
 

@@ -8,6 +8,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
+import io.orcastrike.core.internal.metrics.IndexedStats;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -16,7 +17,6 @@ import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 /**
  * What is known of a run, at its end or while it is in progress.
  *
- * @param measured the figures that the report shows
+ * @param figures those that the report shows
  * @param whole the sum of all drones, warm-up included
  * @param drones what each drone has sent
  * @param names the drones' names, in the same order
@@ -35,7 +35,7 @@ import java.util.function.Predicate;
  */
 public record Measurements(
     LoadPeriods periods,
-    Stats measured,
+    IndexedStats figures,
     MetricsAggregator whole,
     List<DroneAggregator> drones,
     List<String> names,
@@ -52,9 +52,14 @@ public record Measurements(
     return periods.plan();
   }
 
+  /** Returns the figures that the report shows. */
+  public Stats measured() {
+    return figures.run();
+  }
+
   /** Returns the figures that a metric looks at. */
   Stats select(Selector of) {
-    return StatsData.select(measured, of);
+    return figures.select(of);
   }
 
   /** Returns the iterations of a workload after its warm-up. */
@@ -123,7 +128,7 @@ public record Measurements(
           case CHECK_RATE -> key -> whole.check(key.scenario(), subject).isPresent();
           default -> key -> Inspection.selector(metric).covers(key.scenario());
         };
-    long iterations = whole.count(key -> key.isIteration() && covered.test(key));
+    long iterations = whole.count("", key -> key.isIteration() && covered.test(key));
     List<String> workloads =
         Selection.names(Selection.workloads(plan(), Inspection.selector(metric)));
     IterationTotals all = whole.totals(workloads::contains, true);
@@ -134,9 +139,12 @@ public record Measurements(
 
   /** Returns a place in the test. A name that is empty stands for all. */
   Fault.Place place(String scenario, String step) {
-    long scenarios =
-        measured.children().stream().filter(each -> each.step(step).count() > 0).count();
-    return new Fault.Place(scenario, step, !step.isEmpty() && scenarios > 1);
+    List<Stats> scenarios = measured().children();
+    boolean isShared =
+        !step.isEmpty()
+            && scenarios.size() > 1
+            && scenarios.stream().filter(each -> each.step(step).count() > 0).count() > 1;
+    return new Fault.Place(scenario, step, isShared);
   }
 
   /** Tells whether a workload made requests or ended iterations in its warm-up. */

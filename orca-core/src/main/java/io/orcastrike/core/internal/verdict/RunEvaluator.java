@@ -53,7 +53,7 @@ public final class RunEvaluator {
   public void add(LoadPeriods periods, Second second) {
     GeneratorLag lag = new GeneratorLag(second, maxLag);
     slowdowns.add(lag);
-    stalls.add(periods.plan(), lag);
+    stalls.add(periods, lag);
     defaults.add(periods, lag);
     inflated.add(lag);
     planned.forEach(each -> each.evaluator().add(periods, lag));
@@ -142,9 +142,9 @@ public final class RunEvaluator {
   /**
    * Returns the verdict of a run that has ended.
    *
-   * @param namesOverflowed whether step names above the limit were put under "other"
+   * @param mergedNames a few of the names that could not be kept apart
    */
-  public Evaluation evaluate(Measurements run, RunEnd end, boolean namesOverflowed) {
+  public Evaluation evaluate(Measurements run, RunEnd end, List<String> mergedNames) {
     FailurePeriods periods = new FailurePeriods(run.periods(), endedWell(run, end));
     List<Breach> breaches = defaults.breaches(run, end.missing(), periods);
     Judged judged = judge(run, end.missing(), periods, breaches, end.verified());
@@ -183,9 +183,10 @@ public final class RunEvaluator {
     faults.addAll(warnings.endedHolds());
     warnings.duplicateReplies().ifPresent(faults::add);
     warnings.oneDroneFails().ifPresent(faults::add);
-    if (namesOverflowed) {
-      faults.add(new Fault.TooManyNames());
-    }
+    new MergedNames(run)
+        .fault(mergedNames)
+        .map(names -> rules.namesHideFailures() ? new Fault.FailuresHidden(names) : names)
+        .ifPresent(faults::add);
     List<Fault.Lag> lag =
         Stream.concat(
                 check.allLag().stream()

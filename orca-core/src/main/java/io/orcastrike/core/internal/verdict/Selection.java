@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Finds the series and workloads that a metric's selector refers to. */
 final class Selection {
@@ -31,7 +32,13 @@ final class Selection {
 
   /** Returns how many of the selected series a workload has recorded. */
   static long count(Selector of, Schedule workload, MetricsAggregator run) {
-    return run.count(key -> key.workload().equals(workload.workload().name()) && matches(of, key));
+    return count(of, workload.workload().name()::equals, run);
+  }
+
+  /** Returns how many of the selected series some workloads have recorded. */
+  static long count(Selector of, Predicate<String> workloads, MetricsAggregator run) {
+    Predicate<SeriesKey> selected = key -> workloads.test(key.workload()) && matches(of, key);
+    return of.step().map(step -> run.count(step, selected)).orElseGet(() -> run.count(selected));
   }
 
   /** Returns the names of some workloads. */

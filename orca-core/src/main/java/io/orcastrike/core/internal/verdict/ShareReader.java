@@ -14,7 +14,6 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.internal.StatsData;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +60,7 @@ sealed interface ShareReader extends MetricReader {
   record Errors(Selector of, boolean needsSuccess) implements ShareReader {
     @Override
     public Sample sample(RunPlan plan, Second second) {
-      return sample(StatsData.select(second.measured(), of));
+      return sample(second.select(of));
     }
 
     private Sample sample(Stats calls) {

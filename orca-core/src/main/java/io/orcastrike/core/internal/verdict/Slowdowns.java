@@ -54,7 +54,7 @@ final class Slowdowns {
                     : List.of(
                         new Distribution.Bucket((long) times.mean().orElse(0), series.count())),
                 isSlow ? lag.delay(of, series.maxMicros()) : 0,
-                isSlow ? lag.ignoring(Duration.ZERO).delay(of, series.maxMicros()) : 0);
+                isSlow ? lag.all().delay(of, series.maxMicros()) : 0);
       }
     }
   }

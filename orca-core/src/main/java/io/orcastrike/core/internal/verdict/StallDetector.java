@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -17,7 +17,8 @@ import java.util.function.BinaryOperator;
 
 /**
  * Finds times in which a workload's requests were waiting and none finished. Waiting users send no
- * new requests, so a stall adds only a few slow calls and percentiles hardly show it.
+ * new requests, so a stall adds only a few slow calls and percentiles hardly show it. Only the time
+ * of the load counts: after it, the last requests wait alone even if all others would succeed.
  *
  * <p>Used by one thread at a time.
  */
@@ -60,7 +61,7 @@ final class StallDetector {
     }
   }
 
-  void add(RunPlan plan, GeneratorLag lag) {
+  void add(LoadPeriods periods, GeneratorLag lag) {
     Second second = lag.second();
     List<SeriesCount> finished =
         second.counts().counts().stream()
@@ -68,14 +69,25 @@ final class StallDetector {
             .toList();
     for (SeriesCount series : finished) {
       SeriesKey key = series.key();
-      long micros = series.maxMicros();
-      int from = Math.max(lastFinished.getOrDefault(key.workload(), 0), second.start(micros));
-      double measuredFrom = Math.max(from, LoadPeriods.start(plan.schedule(key.workload())));
-      if (second.number() - measuredFrom >= MIN_SECONDS && lag.stalledDuring(micros) < micros / 2) {
-        longest.merge(key, new Stall(key, from, second.number() - from), Stall.LONGER);
+      Schedule workload = periods.plan().schedule(key.workload());
+      int from =
+          Math.max(lastFinished.getOrDefault(key.workload(), 0), second.start(series.maxMicros()));
+      int until = (int) Math.min(second.number(), Math.rint(periods.end(workload)));
+      if (until - Math.max(from, LoadPeriods.start(workload)) >= MIN_SECONDS
+          && !wasFrozen(lag, from)) {
+        longest.merge(key, new Stall(key, from, until - from), Stall.LONGER);
       }
     }
     finished.forEach(series -> lastFinished.put(series.key().workload(), second.end()));
+  }
+
+  /**
+   * Tells whether one freeze of a drone explains half of the silence since a second. Short delays
+   * do not add up, since a drone reads its responses between them.
+   */
+  private static boolean wasFrozen(GeneratorLag lag, int from) {
+    long silentMicros = (lag.second().number() - from) * 1_000_000L;
+    return lag.longestFreezeMicros(silentMicros) >= silentMicros / 2;
   }
 
   /** Returns the longest stall of each workload that was unusual for its request. */

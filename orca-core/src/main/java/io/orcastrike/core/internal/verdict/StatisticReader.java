@@ -10,7 +10,6 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
-import io.orcastrike.result.internal.StatsData;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +61,7 @@ final class StatisticReader implements MetricReader {
   @Override
   public Sample sample(RunPlan plan, Second second) {
     if (threshold.metric() instanceof Metric.Latency latency) {
-      Stats calls = StatsData.select(second.measured(), of);
+      Stats calls = second.select(of);
       return sample((latency.includesFailures() ? calls.includingFailures() : calls).timesMicros());
     }
     return sample(second.counts().distribution(threshold.metric().subject().orElseThrow()));

@@ -173,7 +173,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
   @Override
   public void add(LoadPeriods periods, GeneratorLag lag) {
     Second second = lag.second();
-    if (excused == bestCase && lag.maxLag().isPositive()) {
+    if (excused == bestCase && lag != lag.all()) {
       excused = new Track(bestCase.side);
     }
     makers = Selection.makers(periods.plan(), of, second.whole());
@@ -194,7 +194,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
     Function<Track, Sample> best =
         track -> {
-          GeneratorLag its = track == bestCase ? lag.ignoring(Duration.ZERO) : lag;
+          GeneratorLag its = track == bestCase ? lag.all() : lag;
           return its.bestCase(reader, of, makers, sample).add(its.load(makers));
         };
     add(periods, lag.load(makers).add(sample), best, second.endsExactly());

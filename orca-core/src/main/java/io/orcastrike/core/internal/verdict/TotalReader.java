@@ -8,14 +8,13 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.internal.StatsData;
 import java.util.Optional;
 
 /** Reads a throughput, a count or a custom counter. If nothing happened, a count is 0. */
 record TotalReader(Metric metric, Selector of, boolean hasPeriod) implements MetricReader {
   @Override
   public Sample sample(RunPlan plan, Second second) {
-    return sample(StatsData.select(second.measured(), of), second.counts());
+    return sample(second.select(of), second.counts());
   }
 
   private Sample sample(Stats calls, MetricsAggregator counts) {

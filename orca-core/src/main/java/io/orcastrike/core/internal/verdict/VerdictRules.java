@@ -8,6 +8,7 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
@@ -106,7 +107,9 @@ final class VerdictRules {
     if (!limited.isEmpty() || any(State.UNDECIDED)) {
       return Verdict.INVALID;
     }
-    return any(State.INCONCLUSIVE) || !end.lost().isEmpty() ? Verdict.INCONCLUSIVE : Verdict.PASSED;
+    return any(State.INCONCLUSIVE) || !end.lost().isEmpty() || namesHideFailures()
+        ? Verdict.INCONCLUSIVE
+        : Verdict.PASSED;
   }
 
   /** Tells whether no request succeeded, warm-up included, and lag cannot explain the errors. */
@@ -118,6 +121,13 @@ final class VerdictRules {
 
   Verdict verdict() {
     return verdict;
+  }
+
+  /** Tells whether the names that were merged could have failed a default or a threshold. */
+  boolean namesHideFailures() {
+    return new MergedNames(run).hideFailures()
+        || thresholds.stream()
+            .anyMatch(each -> each.remark().orElse(null) instanceof Remark.NamesMerged);
   }
 
   /** Tells whether the drones generated the load. */
@@ -138,13 +148,13 @@ final class VerdictRules {
     if (!end.isRegular() || !notCompleted.isEmpty()) {
       return Validity.PARTIAL;
     }
-    if (isValid() && !end.complete()) {
+    if (isValid() && (!end.complete() || namesHideFailures())) {
       return Validity.INCOMPLETE;
     }
     if (!isValid()
         || fellShort
         || !end.lost().isEmpty()
-        || end.isAltered()
+        || end.hasScaledPauses()
         || end.totals().dropped().total() > 0) {
       return Validity.NOT_AS_PLANNED;
     }

@@ -260,11 +260,8 @@ public record FaultWording(int drones) {
                   .map(
                       step -> step.isEmpty() ? "a call without a step name" : "step " + quote(step))
                   .collect(Collectors.joining(", ")));
-      case Fault.TooManyNames it ->
-          say(
-                  Kind.TEST,
-                  "there were more than 200 step names, so the rest are grouped under \"(other)\"")
-              .advising("keep ids and other changing values out of the names");
+      case Fault.TooManyNames it -> tooManyNames(it);
+      case Fault.FailuresHidden it -> tooManyNames(it.names());
       case Fault.DronesLate it ->
           tooBusy(
               "%s iterations never started%s"
@@ -388,6 +385,24 @@ public record FaultWording(int drones) {
                     "set maxInFlight(...) or add drones, to go beyond a drone's default limit of %s arrivals in flight, or %s with those that pause"
                         .formatted(count(limit.working()), count(limit.all())))
             .orElse("if the response times are acceptable, raise maxInFlight(...)"));
+  }
+
+  private static Words tooManyNames(Fault.TooManyNames fault) {
+    List<String> names = fault.examples().stream().map(FaultWording::quote).toList();
+    String text = "there were too many names to keep apart, so some are merged into \"(other)\"";
+    if (!names.isEmpty()) {
+      text += ", such as " + list(names, ", ", MAX_NAMED);
+    }
+    if (fault.failedRequests() > 0) {
+      text += "; %s merged requests failed".formatted(of(fault.failedRequests(), fault.requests()));
+    }
+    if (fault.failedChecks() > 0) {
+      text += "; %s failed".formatted(plural(fault.failedChecks(), "merged check"));
+    }
+    return say(Kind.TEST, "%s", text)
+        .advising(
+            "keep ids out of names: write get(\"/items/{id}\", id). If no name has an id, give Orca"
+                + " a larger heap or use fewer names");
   }
 
   private static Words shortage(Fault.DroneShortage fault) {

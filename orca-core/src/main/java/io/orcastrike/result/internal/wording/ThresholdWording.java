@@ -14,6 +14,7 @@ import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -114,7 +115,7 @@ public final class ThresholdWording {
       text.append(" was ").append(result.observedText());
       if (result.windowEnd().isPresent()) {
         text.append(" in the window from ")
-            .append(Formats.clock(result.windowStart().orElseThrow().toSeconds()));
+            .append(Formats.clock(result.windowStart().orElse(Duration.ZERO).toSeconds()));
         text.append(" to ").append(Formats.clock(result.windowEnd().get().toSeconds()));
       } else if (result.kind() == Kind.FAILED_TIME) {
         text.append(" of the users' time");
@@ -189,6 +190,7 @@ public final class ThresholdWording {
             default -> "nothing was measured for this metric";
           };
       case Remark.NoNamedRequest it -> "no named request was measured";
+      case Remark.NamesMerged it -> "one of the names that were merged could have failed it";
       case Remark.NeverCounted it -> "never counted";
       case Remark.DataMissing it ->
           kind == Kind.COST

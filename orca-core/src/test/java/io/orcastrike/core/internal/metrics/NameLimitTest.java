@@ -21,10 +21,18 @@ class NameLimitTest {
 
     assertThat(limit.admit("a")).isEqualTo("a");
     assertThat(limit.admit("b")).isEqualTo("b");
-    assertThat(limit.overflowed()).isFalse();
+    assertThat(limit.merged()).isEmpty();
     assertThat(limit.admit("c")).isEqualTo(Stats.OTHER);
     assertThat(limit.admit("a")).isEqualTo("a");
-    assertThat(limit.overflowed()).isTrue();
+    assertThat(limit.merged()).containsExactly("c");
+  }
+
+  @Test
+  void remembersOnlyTheFirstMergedNames() {
+    NameLimit limit = new NameLimit(1, Set.of());
+    List.of("a", "b", "b", "x".repeat(999), "d", "e").forEach(limit::admit);
+
+    assertThat(limit.merged()).containsExactly("b", "x".repeat(199) + "…", "d");
   }
 
   @Test

@@ -134,7 +134,7 @@ class RunAggregatorTest {
   @Test
   void preventsOneDroneFromExhaustingNameLimit() {
     RunAggregator aggregation = aggregator(2);
-    for (int i = 0; i < 1_000; i++) {
+    for (int i = 0; i < 2_000; i++) {
       aggregation.add(0, Slices.second(0).series(step("hostile " + i), 1, 1).build(), false);
     }
     for (int i = 0; i < 50; i++) {
@@ -143,8 +143,22 @@ class RunAggregatorTest {
     assertThat(aggregation.series())
         .filteredOn(part -> part.key().step().startsWith("honest"))
         .hasSize(50);
-    assertThat(aggregation.series()).hasSize(201);
-    assertThat(aggregation.namesOverflowed()).isTrue();
+    assertThat(aggregation.series()).hasSize(1_000 + 50 + 1);
+    assertThat(aggregation.mergedNames()).contains("hostile 1000");
+  }
+
+  @Test
+  void keepsFewerPointsOfEachSeriesIfThereAreMany() {
+    RunAggregator aggregation = aggregator(1);
+    for (int second = 0; second < 110; second++) {
+      Slices snapshot = Slices.second(second);
+      IntStream.range(0, 1_000).forEach(i -> snapshot.series(step("step " + i), 1, 1));
+      aggregation.add(0, snapshot.build(), true);
+    }
+
+    assertThat(aggregation.points().get(step("step 7")))
+        .hasSize(110 / 5)
+        .allMatch(point -> point.succeeded() == 5);
   }
 
   @Test
@@ -252,19 +266,19 @@ class RunAggregatorTest {
   }
 
   @Test
-  void keepsTwoHundredNamesPlusThresholdNames() {
+  void keepsAThousandNamesPlusThresholdNames() {
     Plan plan = Slices.plan(Metric.p95().scenario("a").step("judged").below(Duration.ofMillis(10)));
     RunAggregator aggregation =
         new RunAggregator(1, Plans.runPlan(plan).thresholdNames(), (second, interval) -> {});
     Slices snapshots = Slices.second(0);
-    for (int i = 0; i < 500; i++) {
+    for (int i = 0; i < 1_300; i++) {
       snapshots.series(Slices.key("a", "step " + i, IterationOutcome.SUCCEEDED), 1, 1);
     }
     snapshots.series(Slices.key("a", "judged", IterationOutcome.SUCCEEDED), 1, 1).succeeded(1, 1);
     aggregation.add(0, snapshots.build(), true);
 
-    assertThat(aggregation.namesOverflowed()).isTrue();
-    assertThat(aggregation.series()).hasSize(200 + 3);
+    assertThat(aggregation.mergedNames()).contains("step 1000");
+    assertThat(aggregation.series()).hasSize(1_000 + 3);
     assertThat(aggregation.series())
         .filteredOn(part -> part.key().step().equals(Stats.OTHER))
         .extracting(SeriesStats::count)

@@ -297,7 +297,7 @@ public final class Slices {
             .inFlight(7)
             .users(7)
             .oldestMicros(5_000)
-            .namesOverflowed(overflowed)
+            .mergedNames(overflowed ? List.of("GET /items/7") : List.of())
             .build();
     return this;
   }

@@ -72,7 +72,7 @@ class StatsTreeTest {
   }
 
   @Test
-  void nestsAsDeeplyAsThereAreNames() {
+  void keepsStepsThatAreNestedAsDeeplyAsThereAreNames() {
     IntStream.range(0, MetricLimits.MAX_NAMES).forEach(i -> add(GROUP, "" + i, "" + (i + 1), 1));
     add(REQUEST, "" + MetricLimits.MAX_NAMES, "pay", 3);
 

@@ -15,11 +15,11 @@ class StepNameLimitTest {
     assertThat(names.phase(0, "a", "first byte")).isEqualTo(new Place("a", "a > first byte"));
     assertThat(names.step(0, "", "a").step()).isEqualTo("a");
     assertThat(names.step(0, "a", "b")).isEqualTo(new Place("a", "b"));
-    assertThat(names.overflowed()).isFalse();
+    assertThat(names.merged()).isEmpty();
 
     assertThat(names.step(0, "", "c").step()).isEqualTo("(other)");
     assertThat(names.phase(0, "c", "first byte").step()).isEqualTo("(other) > first byte");
-    assertThat(names.overflowed()).isTrue();
+    assertThat(names.merged()).containsExactly("c");
   }
 
   @Test
@@ -30,7 +30,7 @@ class StepNameLimitTest {
     }
 
     assertThat(names.phase(0, "a", "32").step()).isEqualTo("a > (other)");
-    assertThat(names.overflowed()).isTrue();
+    assertThat(names.merged()).containsExactly("32");
   }
 
   @Test

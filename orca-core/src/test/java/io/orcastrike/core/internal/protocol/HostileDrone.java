@@ -175,7 +175,7 @@ final class HostileDrone {
                         new UserErrors(any(9), some(() -> new UserErrors.Count(any(1), any(9))))))
                 .oldestMicros(any(1))
                 .shortages(Map.of(Shortage.NAME, any(0)))
-                .namesOverflowed(lies())
+                .mergedNames(lies() ? List.of("GET /items/7") : List.of())
                 .build())
         .build();
   }

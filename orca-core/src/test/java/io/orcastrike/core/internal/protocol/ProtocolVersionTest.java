@@ -29,7 +29,7 @@ class ProtocolVersionTest {
           entry(14, "c523d21ff9bf4f46"),
           entry(15, "8fe3cc73351fc86b"),
           entry(16, "1e048fcfe1d3fdf4"),
-          entry(17, "e0f170cdb4a10b5e"));
+          entry(17, "bc311aa913b7f465"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -103,7 +103,7 @@ final class Slices {
                 .inFlight(3)
                 .users(4)
                 .oldestMicros(5)
-                .namesOverflowed(true)
+                .mergedNames(List.of("GET /items/7"))
                 .build())
         .build();
   }
@@ -169,7 +169,7 @@ final class Slices {
                 .inFlight(3)
                 .users(4)
                 .oldestMicros(5)
-                .namesOverflowed(true)
+                .mergedNames(List.of("GET /items/7"))
                 .build())
         .build();
   }

@@ -226,7 +226,21 @@ class MetricsRecorderTest {
     assertThat(snapshot.checks()).hasSize(MetricLimits.MAX_NAMES + 1);
     assertThat(snapshot.counters()).hasSize(MetricLimits.MAX_NAMES + 1);
     assertThat(snapshot.distributions()).hasSize(MetricLimits.MAX_NAMES + 1);
-    assertThat(snapshot.drone().namesOverflowed()).isTrue();
+    assertThat(snapshot.drone().mergedNames())
+        .containsExactly("step 1000", "step 1001", "step 1002");
+  }
+
+  @Test
+  void masksSecretsInMergedNames() {
+    MetricsRecorder masking =
+        new MetricsRecorder(0, Set.of(), text -> text.replace("hunter2", "***"));
+    for (int i = 0; i < MetricLimits.MAX_NAMES; i++) {
+      masking.count("counter " + i, 1);
+    }
+    masking.count("login hunter2", 1);
+
+    assertThat(masking.cutAll(1, DroneHealthData.UNKNOWN).drone().mergedNames())
+        .containsExactly("login ***");
   }
 
   @Test
@@ -236,7 +250,7 @@ class MetricsRecorderTest {
     assertThat(snapshot.drone().health().cpuShare()).isEqualTo(0.5);
     assertThat(snapshot.drone().inFlight()).isEqualTo(12);
     assertThat(snapshot.drone().oldestMicros()).isEqualTo(3_000);
-    assertThat(snapshot.drone().namesOverflowed()).isFalse();
+    assertThat(snapshot.drone().mergedNames()).isEmpty();
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Plans;
+import io.orcastrike.core.internal.metrics.IndexedStats;
 import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.Slices;
@@ -97,7 +98,7 @@ class VerdictRulesTest {
     sums.add(0, content.build(), true);
     return new Measurements(
         new LoadPeriods(Plans.runPlan(plan), workload -> 1),
-        seconds.getFirst(),
+        new IndexedStats(seconds.getFirst()),
         sums.whole(),
         sums.drones(),
         List.of("north"),

@@ -165,7 +165,7 @@ class WarningsTest {
   void ignoresShortTypicalOrGeneratorStalls() {
     assertThat(stall(100, 4, 0).warnings()).isEmpty();
     assertThat(stall(3_000, 15, 0).warnings()).isEmpty();
-    assertThat(stall(100, 20, 5_000).warnings()).isEmpty();
+    assertThat(stall(100, 20, 20_000).warnings()).isEmpty();
   }
 
   @Test

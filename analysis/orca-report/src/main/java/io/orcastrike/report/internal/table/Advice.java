@@ -46,7 +46,8 @@ record Advice(RunReport report) {
       case FAILED -> afterFailure();
       case INVALID ->
           unlessAdvised("Do not rely on these figures. Fix the cause above, and run again.");
-      case INCONCLUSIVE -> List.of("Check the machines that generate the load, and run again.");
+      case INCONCLUSIVE ->
+          unlessAdvised("Check the machines that generate the load, and run again.");
       case UNKNOWN -> List.of("Open the result with the version of Orca that wrote it.");
       default -> List.of();
     };

@@ -7,7 +7,9 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -60,14 +62,15 @@ public final class StepTable {
    */
   public static Table<StepRow> brief(Stats run, int max) {
     List<StepRow> all = StepRow.of(run).stream().filter(StepRow::isRequests).toList();
-    List<StepRow> worst =
-        all.stream()
-            .skip(1)
-            .sorted(
-                Comparator.comparingLong((StepRow row) -> -row.stats().failed())
-                    .thenComparingLong(row -> -row.stats().timesMicros().percentile(99).orElse(0)))
-            .limit(max)
-            .toList();
+    // Equal rows would be slow to find: that compares all their distributions.
+    Set<StepRow> worst = Collections.newSetFromMap(new IdentityHashMap<>());
+    all.stream()
+        .skip(1)
+        .sorted(
+            Comparator.comparingLong((StepRow row) -> -row.stats().failed())
+                .thenComparingLong(row -> -row.stats().timesMicros().percentile(99).orElse(0)))
+        .limit(max)
+        .forEach(worst::add);
     Set<String> scenarios = worst.stream().map(StepRow::scenario).collect(toSet());
     List<StepRow> shown =
         all.stream()

@@ -1,0 +1,61 @@
+package io.orcastrike.core.internal.verdict.cases;
+
+import static io.orcastrike.api.LoadProfile.users;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.result.Fault;
+import java.util.List;
+
+/** Silences of the service, and silences that are not its fault. */
+class StallsTest extends Cases {
+  @Case
+  void reportsAFreezeOfTheServiceAlthoughTheDronesAreOftenLate(int drones) throws Exception {
+    run.throttle(ofMillis(150), ofMillis(50), ofSeconds(30));
+    plan.load("shoppers", open(20, 30))
+        .scenario(
+            "buy", it -> call(it, "pay", now() > 14 && now() < 21 ? 21_000 - run.millis() : 20));
+
+    assertThat(stalls(drones))
+        .singleElement()
+        .satisfies(stall -> assertThat(stall.length()).isBetween(ofSeconds(6), ofSeconds(7)));
+  }
+
+  @Case
+  void doesNotBlameTheServiceForAFreezeOfTheDrones(int drones) throws Exception {
+    run.throttle(ofSeconds(7), ofSeconds(14), ofSeconds(20));
+    plan.load("shoppers", users(9).hold(ofSeconds(30))).scenario("buy", it -> call(it, "pay", 90));
+
+    assertThat(stalls(drones)).isEmpty();
+  }
+
+  @Case
+  void reportsNoStallAfterTheLoad(int drones) throws Exception {
+    plan.load("shoppers", users(15).hold(ofSeconds(20)))
+        .scenario("buy", it -> pay(it, it.user() < 3 && now() > 5));
+
+    assertThat(stalls(drones)).isEmpty();
+  }
+
+  @Case
+  void reportsAHangUntilTheEndOfTheLoad(int drones) throws Exception {
+    plan.load("shoppers", users(15).hold(ofSeconds(20)))
+        .scenario("buy", it -> pay(it, now() > 9.5));
+
+    assertThat(stalls(drones))
+        .singleElement()
+        .satisfies(
+            stall -> assertThat(stall.since()).isEqualTo(ofSeconds(10)),
+            stall -> assertThat(stall.length()).isEqualTo(ofSeconds(10)));
+  }
+
+  private void pay(Iteration it, boolean timesOut) throws Exception {
+    call(it, "pay", timesOut ? 30_000 : 100, timesOut);
+  }
+
+  private List<Fault.Stall> stalls(int drones) throws Exception {
+    return run.run(plan.build(), drones).faults(Fault.Stall.class);
+  }
+}
