@@ -242,7 +242,7 @@ public sealed interface Fault {
   record ArrivalsDropped(
       String workload,
       long dropped,
-      long total,
+      long planned,
       long atLimit,
       Optional<DefaultLimit> defaultLimit,
       boolean hadWarmUp)
@@ -345,7 +345,7 @@ public sealed interface Fault {
    * @param droppedByDrone how many it dropped
    */
   @Experimental
-  record DronesLate(long dropped, long total, String drone, long droppedByDrone)
+  record DronesLate(long dropped, long planned, String drone, long droppedByDrone)
       implements LoadNotGenerated {}
 
   /** A drone stood still for some time, which is a share of the run. */

@@ -141,18 +141,10 @@ public interface ThresholdResult {
   }
 
   /**
-   * Returns a value in the unit of the bound, such as {@code 17.4 ms}. It is rounded as in the
-   * tables, but has as many digits as it takes to tell it from the bound.
+   * Returns the observed value with its unit, such as {@code 17.4 ms}, or else {@code no data} or
+   * {@code unknown}.
    */
-  String text(double value);
-
-  /** Returns the observed value as text. */
-  default String observedText() {
-    if (observed().isPresent()) {
-      return text(observed().getAsDouble());
-    }
-    return state() == State.NO_DATA ? "no data" : "unknown";
-  }
+  String observedText();
 
   /**
    * Returns the distance between the observed value and the bound, as a fraction of the bound. It
@@ -165,13 +157,6 @@ public interface ThresholdResult {
     double distance = (bound() - observed().getAsDouble()) / Math.abs(bound());
     return OptionalDouble.of(comparison().isMinimum() ? -distance : distance);
   }
-
-  /**
-   * Returns the margin in words, such as {@code margin 94%}; empty where there is none. For a share
-   * it returns the limit instead, such as {@code limit 5%}.
-   */
-  @Experimental
-  String marginText();
 
   private Optional<Duration> time(OptionalDouble value) {
     return unit() == Threshold.Unit.MILLISECONDS && value.isPresent()

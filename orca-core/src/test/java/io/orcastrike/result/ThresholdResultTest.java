@@ -30,7 +30,12 @@ class ThresholdResultTest {
     "slowdown < 2, 5.964, 5.96"
   })
   void showsThreeDigitsOrEnoughToDifferFromTheBound(String rule, double value, String text) {
-    assertThat(result(rule, Origin.PLAN).text(value)).isEqualTo(text);
+    assertThat(
+            ThresholdResultData.toBuilder(result(rule, Origin.PLAN))
+                .observed(value)
+                .build()
+                .observedText())
+        .isEqualTo(text);
   }
 
   @Test

@@ -266,7 +266,7 @@ public final class SampleReports {
           .succeeded(EACH)
           .failed(failed)
           .periods(List.of(new LoadPeriod(name, 0, seconds)))
-          .throughput(OptionalDouble.of((double) EACH / seconds))
+          .served(OptionalLong.of(EACH))
           .timesMicros(times(EACH, shortest))
           .failureTimesMicros(times(failed, shortest))
           .points(

@@ -15,21 +15,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
  * The implementation of {@link Stats}, and the only place where its figures are added up.
  *
+ * @param served the successes that ended during the periods; empty if no time has passed in them
  * @param periods when the workloads that recorded these figures had load
  * @param byWorkload the part of each workload in a scenario that several share; otherwise empty
  */
 @RecordBuilder
-@JsonPropertyOrder({"kind", "name", "count", "errorRate"})
+@JsonPropertyOrder({"kind", "name", "count", "errorRate", "throughput"})
 public record StatsData(
     Stats.Kind kind,
     String name,
@@ -38,7 +39,7 @@ public record StatsData(
     long timeouts,
     long interrupted,
     long afterLoad,
-    OptionalDouble throughput,
+    OptionalLong served,
     Distribution timesMicros,
     Distribution failureTimesMicros,
     Duration paused,
@@ -103,8 +104,8 @@ public record StatsData(
             part.statuses().forEach((status, count) -> statuses.merge(status, count, Long::sum)));
     List<LoadPeriod> periods =
         parts.stream().flatMap(part -> data(part).periods.stream()).distinct().toList();
-    OptionalDouble served =
-        parts.stream().flatMapToDouble(part -> data(part).served()).reduce(Double::sum);
+    OptionalLong served =
+        parts.stream().flatMapToLong(part -> data(part).served.stream()).reduce(Long::sum);
     return builder(kind, name)
         .succeeded(total(parts, Stats::succeeded))
         .failed(total(parts, Stats::failed))
@@ -112,7 +113,7 @@ public record StatsData(
         .interrupted(total(parts, Stats::interrupted))
         .afterLoad(total(parts, Stats::afterLoad))
         .periods(periods)
-        .throughput(served.stream().map(count -> count / LoadPeriod.divisor(periods)).findAny())
+        .served(served)
         .timesMicros(merge(parts, Stats::timesMicros))
         .failureTimesMicros(merge(parts, Stats::failureTimesMicros))
         .paused(parts.stream().map(Stats::paused).reduce(Duration.ZERO, Duration::plus))
@@ -145,14 +146,6 @@ public record StatsData(
         .points(List.of())
         .children(root.children().stream().map(StatsData::withoutPoints).toList())
         .build();
-  }
-
-  /** Returns the count behind the throughput, if there is one, without the error of dividing it. */
-  private DoubleStream served() {
-    return throughput.stream()
-        .map(rate -> rate * LoadPeriod.divisor(periods))
-        .map(
-            count -> Math.abs(count - Math.rint(count)) < count * 1e-13 ? Math.rint(count) : count);
   }
 
   private static StatsData data(Stats stats) {
@@ -202,6 +195,12 @@ public record StatsData(
   @JsonProperty
   public OptionalDouble errorRate() {
     return Stats.super.errorRate();
+  }
+
+  @Override
+  @JsonProperty
+  public OptionalDouble throughput() {
+    return served.stream().mapToDouble(count -> count / LoadPeriod.divisor(periods)).findAny();
   }
 
   @Override

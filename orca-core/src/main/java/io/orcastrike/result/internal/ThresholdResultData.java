@@ -6,13 +6,13 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.wording.MetricWords;
 import io.orcastrike.result.internal.wording.ThresholdWording;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -133,36 +133,8 @@ public record ThresholdResultData(
   }
 
   @Override
-  public String text(double value) {
-    if (unit == Threshold.Unit.SHARE && !Formats.percent(value).equals(Formats.percent(bound))) {
-      return Formats.percent(value);
-    }
-    double scale = unit == Threshold.Unit.SHARE ? 100 : 1;
-    String number = Formats.apart(value * scale, bound * scale);
-    return number + (unit == Threshold.Unit.MILLISECONDS ? " " : "") + unit.symbol();
-  }
-
-  @Override
-  public String marginText() {
-    if (margin().isEmpty()) {
-      return "";
-    }
-    if (observed.getAsDouble() == bound) {
-      boolean neverSucceeded = origin == Origin.DEFAULT && state == State.FAILED;
-      return neverSucceeded ? "never succeeded" : "equal to the limit";
-    }
-    if (unit == Threshold.Unit.SHARE) { // a percentage of a percentage is easily misread
-      return "limit " + text(bound);
-    }
-    double margin = margin().getAsDouble();
-    if (margin < -1 && !comparison.isMinimum()) {
-      return Formats.number(1 - margin) + " times the limit";
-    }
-    String amount = Formats.percent(Math.abs(margin));
-    if (margin >= 0) {
-      return "margin " + amount;
-    }
-    return amount + (comparison.isMinimum() ? " below the limit" : " over the limit");
+  public String observedText() {
+    return new ThresholdWords(this).observed();
   }
 
   /** Returns a builder that begins with the values of another. */

@@ -182,11 +182,11 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
 
   private List<String> dropped(Fault.ArrivalsDropped it) {
     String workload = it.workload();
-    Range total = Range.around((double) it.total(), 0);
+    Range total = Range.around((double) it.planned(), 0);
     Range missing = total.minus(starts(workload).count());
     check("limit of " + fault, (double) it.atLimit(), missing.minus(late(workload)));
     return List.of(
-        counts(it.dropped(), missing, it.total(), drawn.planned(workload)),
+        counts(it.dropped(), missing, it.planned(), drawn.planned(workload)),
         Formats.count(it.atLimit()));
   }
 
@@ -203,7 +203,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
         counts(
             it.dropped(),
             late("steady").plus(late("short")),
-            it.total(),
+            it.planned(),
             drawn.planned("steady").plus(drawn.planned("short")).plus(starts("late").count())));
   }
 

@@ -31,6 +31,7 @@ import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.FailurePeriodData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
+import io.orcastrike.result.internal.LoadPeriod;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
@@ -140,10 +141,10 @@ public final class Examples {
         StatsData.builder(Kind.ITERATIONS, "")
             .failed(1_000)
             .failureTimesMicros(upTo(450))
-            .throughput(OptionalDouble.of(0))
+            .served(OptionalLong.of(0))
             .build();
     Stats unnamed =
-        StatsData.builder(Kind.UNNAMED, "").failed(1_000).throughput(OptionalDouble.of(0)).build();
+        StatsData.builder(Kind.UNNAMED, "").failed(1_000).served(OptionalLong.of(0)).build();
     Stats card =
         node(Kind.REQUEST, "card", 96).statuses(Map.of("201", 1_000L)).sentBytes(180_000).build();
     return StatsData.run(
@@ -156,7 +157,8 @@ public final class Examples {
   private static StatsDataBuilder node(Kind kind, String name, long millis, Stats... parts) {
     return StatsData.builder(kind, name)
         .succeeded(1_000)
-        .throughput(OptionalDouble.of(1_000 / 72.0))
+        .served(OptionalLong.of(1_000))
+        .periods(List.of(new LoadPeriod("shoppers", 0, 72)))
         .timesMicros(upTo(millis))
         .children(List.of(parts));
   }

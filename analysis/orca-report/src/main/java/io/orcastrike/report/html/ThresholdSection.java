@@ -45,8 +45,9 @@ final class ThresholdSection {
     html.element("span", threshold.description(), "title", threshold.expression()).end();
     html.begin("p", "class", "observed").element("strong", threshold.observedText());
     if (threshold.observed().isPresent()) {
-      html.text(" · threshold " + judged.state() + (threshold.marginText().isEmpty() ? "" : ", "));
-      html.text(threshold.marginText());
+      String margin = new ThresholdWords(threshold).margin();
+      html.text(" · threshold " + judged.state() + (margin.isEmpty() ? "" : ", "));
+      html.text(margin);
     }
     html.end();
     bar(html, judged);

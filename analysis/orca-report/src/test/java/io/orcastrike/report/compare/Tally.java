@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -84,7 +85,10 @@ final class Tally {
         .interrupted(interrupted)
         .afterLoad(afterLoad)
         .periods(periods)
-        .throughput(LoadPeriod.rate((double) succeededInLoad, periods))
+        .served(
+            LoadPeriod.seconds(periods) > 0
+                ? OptionalLong.of(succeededInLoad)
+                : OptionalLong.empty())
         .timesMicros(all.build())
         .failureTimesMicros(failures.build())
         .paused(Duration.ofMillis(Math.round(1e3 * pausedSeconds)))

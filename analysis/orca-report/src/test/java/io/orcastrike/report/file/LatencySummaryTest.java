@@ -17,7 +17,7 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -117,8 +117,7 @@ class LatencySummaryTest {
 
   @Test
   void explainsARateBesideACountOfZero() {
-    Stats late =
-        StatsData.builder(Stats.Kind.REQUEST, "login").throughput(OptionalDouble.of(2)).build();
+    Stats late = StatsData.builder(Stats.Kind.REQUEST, "login").served(OptionalLong.of(2)).build();
 
     assertThat(outputs(report(run(scenario("s", late, request("pay", 5))))))
         .allSatisfy(

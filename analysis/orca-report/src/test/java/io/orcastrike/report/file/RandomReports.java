@@ -236,7 +236,7 @@ final class RandomReports {
         .timeouts(whole() >> 20)
         .interrupted(whole() >> 20)
         .afterLoad(whole() >> 20)
-        .throughput(random.nextBoolean() ? OptionalDouble.of(amount()) : OptionalDouble.empty())
+        .served(random.nextBoolean() ? OptionalLong.of(whole() >> 20) : OptionalLong.empty())
         .timesMicros(distribution())
         .failureTimesMicros(distribution())
         .paused(Duration.ofNanos(micros()))

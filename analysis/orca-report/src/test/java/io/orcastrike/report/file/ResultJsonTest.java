@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -411,7 +412,7 @@ class ResultJsonTest {
         StatsData.builder(Stats.Kind.REQUEST, "pay")
             .succeeded(count)
             .periods(List.of(period))
-            .throughput(LoadPeriod.rate(count, List.of(period)))
+            .served(OptionalLong.of(count))
             .build();
     return StatsData.scenario(
         scenario,

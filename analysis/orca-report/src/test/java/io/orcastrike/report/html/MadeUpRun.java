@@ -24,6 +24,7 @@ import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.FailurePeriodData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
+import io.orcastrike.result.internal.LoadPeriod;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -169,7 +171,8 @@ public final class MadeUpRun {
     return StatsData.builder(kind, name)
         .succeeded(all.count())
         .failed(isIteration ? points.size() : 0)
-        .throughput(OptionalDouble.of((double) all.count() / seconds))
+        .served(OptionalLong.of(all.count()))
+        .periods(List.of(new LoadPeriod("load", 0, seconds)))
         .timesMicros(all.build())
         .points(points)
         .build();

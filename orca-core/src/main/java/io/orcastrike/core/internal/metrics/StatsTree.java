@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -99,7 +100,10 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
         Stats leaf =
             (key.warmUp() == warmUp ? figures(each) : StatsData.builder(Kind.REQUEST, ""))
                 .periods(period)
-                .throughput(LoadPeriod.rate((double) successes, period))
+                .served(
+                    LoadPeriod.seconds(period) > 0
+                        ? OptionalLong.of(successes)
+                        : OptionalLong.empty())
                 .build();
         scenarios
             .computeIfAbsent(key.scenario(), first -> new ArrayList<>())

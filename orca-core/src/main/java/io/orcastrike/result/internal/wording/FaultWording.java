@@ -266,7 +266,7 @@ public record FaultWording(int drones) {
           tooBusy(
               "%s iterations never started%s"
                   .formatted(
-                      of(it.dropped(), it.total()),
+                      of(it.dropped(), it.planned()),
                       drones == 1
                           ? ""
                           : ", %s of them on %s"
@@ -370,7 +370,7 @@ public record FaultWording(int drones) {
         say(
             Kind.LOAD,
             "%s arrivals of %s%s were not started, %s",
-            of(fault.dropped(), fault.total()),
+            of(fault.dropped(), fault.planned()),
             workload(fault.workload()),
             afterWarmUp(fault.hadWarmUp()),
             why);

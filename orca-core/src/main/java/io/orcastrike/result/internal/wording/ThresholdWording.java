@@ -164,16 +164,10 @@ public final class ThresholdWording {
   }
 
   private static String bestCase(ThresholdResult result) {
-    if (result.observed().stream().anyMatch(it -> result.comparison().passes(it, result.bound()))) {
-      return FaultWording.TOO_BUSY + ", and the iterations that it never started could change this";
-    }
-    String best =
-        result.bestCase().isPresent()
-            ? "be " + result.text(result.bestCase().getAsDouble())
-            : "pass";
-
-    return "it might %s without Orca's own %s"
-        .formatted(best, result.kind() == Kind.DROPPED ? "delays and limits" : "delays");
+    String best = new ThresholdWords(result).bestCase();
+    return best.isEmpty()
+        ? FaultWording.TOO_BUSY + ", and the iterations that it never started could change this"
+        : "it " + best;
   }
 
   /** Words a remark on a threshold of some kind and subject. */

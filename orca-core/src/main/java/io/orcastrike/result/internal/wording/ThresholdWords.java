@@ -44,8 +44,7 @@ public record ThresholdWords(ThresholdResult result) {
   /** Returns the measured figure with its limit. */
   public String breach() {
     double observed = result.observed().orElse(0);
-    String text =
-        result.observed().isEmpty() ? result.observedText() : value(observed, observed >= 1_000);
+    String text = result.observed().isEmpty() ? observed() : value(observed, observed >= 1_000);
     return "%s was %s, %s".formatted(figure(), text, limit());
   }
 
@@ -86,7 +85,72 @@ public record ThresholdWords(ThresholdResult result) {
   public String value(double value, boolean inSeconds) {
     return result.unit() == Threshold.Unit.MILLISECONDS && inSeconds
         ? Formats.apart(value / 1e3, result.bound() / 1e3) + " s"
-        : result.text(value);
+        : value(value);
+  }
+
+  /**
+   * Returns a value in the unit of the bound. It is rounded as in the tables, but has as many
+   * digits as it takes to tell it from the bound.
+   */
+  public String value(double value) {
+    Threshold.Unit unit = result.unit();
+    if (unit == Threshold.Unit.SHARE
+        && !Formats.percent(value).equals(Formats.percent(result.bound()))) {
+      return Formats.percent(value);
+    }
+    double scale = unit == Threshold.Unit.SHARE ? 100 : 1;
+    String number = Formats.apart(value * scale, result.bound() * scale);
+    return number + (unit == Threshold.Unit.MILLISECONDS ? " " : "") + unit.symbol();
+  }
+
+  /** Returns the observed value, or why there is none. */
+  public String observed() {
+    if (result.observed().isPresent()) {
+      return value(result.observed().getAsDouble());
+    }
+    return result.state() == State.NO_DATA ? "no data" : "unknown";
+  }
+
+  /**
+   * Says what lag could explain of a failure, as in {@code might be 418 ms without Orca's own
+   * delays}; empty if it explains none.
+   */
+  public String bestCase() {
+    boolean passes =
+        result.observed().stream().anyMatch(it -> result.comparison().passes(it, result.bound()));
+    if (passes || (result.bestCase().isEmpty() && result.state() != State.UNDECIDED)) {
+      return "";
+    }
+    return "might %s without Orca's own %s"
+        .formatted(
+            result.bestCase().isEmpty() ? "pass" : "be " + value(result.bestCase().getAsDouble()),
+            result.kind() == Threshold.Kind.DROPPED ? "delays and limits" : "delays");
+  }
+
+  /**
+   * Returns the margin, such as {@code margin 94%}, or for a share its limit; empty if there is
+   * none.
+   */
+  public String margin() {
+    if (result.margin().isEmpty()) {
+      return "";
+    }
+    if (result.observed().getAsDouble() == result.bound()) {
+      boolean neverSucceeded = isDefault() && result.state() == State.FAILED;
+      return neverSucceeded ? "never succeeded" : "equal to the limit";
+    }
+    if (result.unit() == Threshold.Unit.SHARE) { // a percentage of a percentage is easily misread
+      return "limit " + value(result.bound());
+    }
+    double margin = result.margin().getAsDouble();
+    if (margin < -1 && !result.comparison().isMinimum()) {
+      return Formats.number(1 - margin) + " times the limit";
+    }
+    String amount = Formats.percent(Math.abs(margin));
+    if (margin >= 0) {
+      return "margin " + amount;
+    }
+    return amount + (result.comparison().isMinimum() ? " below the limit" : " over the limit");
   }
 
   private String bound(boolean inSeconds) {

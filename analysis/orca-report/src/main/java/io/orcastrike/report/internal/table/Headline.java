@@ -105,7 +105,7 @@ record Headline(String text, Optional<Notice> quoted) {
               "iterations of \"%s\" did not finish in time".formatted(it.scenario());
           case Fault.ArrivalsDropped it ->
               "%s of the load of \"%s\" could not be sent"
-                  .formatted(Formats.percent((double) it.dropped() / it.total()), it.workload());
+                  .formatted(Formats.percent((double) it.dropped() / it.planned()), it.workload());
           case Fault.PaceMissed it -> "the load was lower than planned";
           case Fault.RowsUsedUp it -> "the load was lower than planned";
           default -> null;

@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -41,21 +42,9 @@ public record ThresholdRow(ThresholdResult result) {
    */
   public String breachText() {
     if (result.state() == ThresholdResult.State.UNDECIDED) {
-      return bestCase();
+      return new ThresholdWords(result).bestCase();
     }
     return result.period().map(it -> "failed from " + start(it) + end(it).orElse(" on")).orElse("");
-  }
-
-  /** Says what lag could explain of a failure; empty if it explains none. */
-  String bestCase() {
-    boolean isUndecided =
-        result.state() == ThresholdResult.State.UNDECIDED
-            && !result.comparison().passes(result.observed().orElse(0), result.bound());
-    if (result.bestCase().isPresent()) {
-      return "might be %s without Orca's own delays"
-          .formatted(result.text(result.bestCase().getAsDouble()));
-    }
-    return isUndecided ? "might pass without Orca's own delays" : "";
   }
 
   public StatusStyle tone() {

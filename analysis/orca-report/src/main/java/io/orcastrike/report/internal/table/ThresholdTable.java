@@ -138,8 +138,10 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
   }
 
   private static String when(ThresholdResult result) {
-    ThresholdRow row = new ThresholdRow(result);
-    return Stream.of(result.state() == State.FAILED ? row.period() : "", row.bestCase())
+
+    return Stream.of(
+            result.state() == State.FAILED ? new ThresholdRow(result).period() : "",
+            new ThresholdWords(result).bestCase())
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining("; "));
   }

@@ -20,6 +20,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.List;
 
 /** The names and figures beside a verdict are true. */
@@ -40,7 +41,8 @@ class ReasonsTest extends Cases {
     assertThat(near.state()).isEqualTo(ThresholdResult.State.UNDECIDED);
     assertThat(near.observedTime().orElseThrow()).isBetween(ofMillis(235), ofMillis(262));
     assertThat(near.bestCaseTime().orElseThrow()).isBetween(ofMillis(150), ofMillis(220));
-    assertThat(near.explanation()).contains(near.text(near.bestCase().orElseThrow()));
+    assertThat(near.explanation())
+        .contains(new ThresholdWords(near).value(near.bestCase().orElseThrow()));
     assertThat(report.validity()).isEqualTo(Validity.UNDECIDED);
   }
 
