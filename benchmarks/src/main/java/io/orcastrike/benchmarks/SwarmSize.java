@@ -8,7 +8,6 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.redis.RedisAddress;
 import io.orcastrike.redis.RedisTransport;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
@@ -95,9 +94,7 @@ public final class SwarmSize {
           sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2],
           sorted.length == 0 ? Double.NaN : sorted[sorted.length - 1],
           cpu * 1e6 / size.drones(),
-          report.faults(Fault.DataMissing.class).isEmpty()
-              ? "complete"
-              : "incomplete: " + report.reasons());
+          report.hasAllData() ? "complete" : "incomplete: " + report.reasons());
     }
   }
 

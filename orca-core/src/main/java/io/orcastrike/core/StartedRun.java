@@ -11,7 +11,6 @@ import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.Deliveries;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.TestBundle;
@@ -108,18 +107,13 @@ final class StartedRun implements Run {
       local.start();
       RunReport report = leader.lead();
       Deliveries deliveries = sinks.end(report, leader.termination().begin(Stage.SINKS));
-      if (isComplete(report) && !log.hasFailed() && !deliveries.failed()) {
+      if (report.hasAllData() && !log.hasFailed() && !deliveries.failed()) {
         folder.removeJournal();
       }
       return new Ended(report, deliveries);
     } finally {
       local.close(leader.termination().begin(Stage.DRONES));
     }
-  }
-
-  /** Tells whether the load began, and all its data has arrived. */
-  private static boolean isComplete(RunReport report) {
-    return !report.drones().isEmpty() && report.faults(Fault.DataMissing.class).isEmpty();
   }
 
   @Override

@@ -25,7 +25,10 @@ public sealed interface Fault {
     return getClass().getSimpleName();
   }
 
-  /** A reason why a run did not pass. Any other of a run's faults is only a warning. */
+  /**
+   * A reason why a run did not pass, or a detail of one. Any other of a run's faults is only a
+   * warning.
+   */
   @Experimental
   sealed interface Decisive extends Fault {}
 
@@ -418,7 +421,7 @@ public sealed interface Fault {
   record TargetPausedByDumps(String source, double share) implements Disturbance {}
 
   /**
-   * A drone, a probe or the test had a problem that did not change the verdict.
+   * A drone, a probe or the test reported a problem. The message alone never changes the verdict.
    *
    * @param text as it was reported
    */

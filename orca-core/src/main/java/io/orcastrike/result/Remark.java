@@ -63,11 +63,12 @@ public sealed interface Remark {
   /**
    * The threshold's subject is a name that the test did not record.
    *
-   * @param recorded the names of the same kind that it did record
+   * @param recorded up to 20 names of the same kind that it did record
+   * @param more how many others it recorded
    * @param isScenario whether a scenario has that name
    */
   @Experimental
-  record UnknownName(List<String> recorded, boolean isScenario) implements Remark {
+  record UnknownName(List<String> recorded, int more, boolean isScenario) implements Remark {
     /** Copies the list. */
     public UnknownName {
       recorded = List.copyOf(recorded);

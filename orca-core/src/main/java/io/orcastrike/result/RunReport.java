@@ -29,7 +29,8 @@ public interface RunReport {
   Validity validity();
 
   /**
-   * Returns all that went wrong: first why the run did not pass, and then what deserves a warning.
+   * Returns all that went wrong, the most important first. The {@link Fault.Decisive} faults say
+   * why the run did not pass.
    */
   @Experimental
   List<Fault> faults();
@@ -38,6 +39,11 @@ public interface RunReport {
   @Experimental
   default <F extends Fault> List<F> faults(Class<F> type) {
     return faults().stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Tells whether the run had load, and no {@link Fault.DataMissing} is among its faults. */
+  default boolean hasAllData() {
+    return validity() != Validity.NO_LOAD && faults(Fault.DataMissing.class).isEmpty();
   }
 
   /** Returns in words why the run did not pass, and the warnings that belong beside the verdict. */

@@ -17,7 +17,6 @@ import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -57,7 +56,7 @@ class LocalRunTest {
                 });
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
-    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
     assertThat(report.iterationTotals())
         .isEqualTo(
             IterationTotalsBuilder.builder()
@@ -370,7 +369,7 @@ class LocalRunTest {
           .as("seed %d: %s", seed, report.reasons())
           .isEqualTo(runs.get(seed).verdict);
       if (!runs.get(seed).isStopped()) {
-        assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+        assertThat(report.hasAllData()).isTrue();
       }
       IterationTotals drones =
           report.drones().stream()

@@ -8,7 +8,6 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.FailurePeriod;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
@@ -64,9 +63,7 @@ final class SummaryDocuments {
             .put(
                 Fields.REASONS,
                 String.join("; ", report.reasons().stream().map(Notice::toString).toList()))
-            .put(
-                Fields.COMPLETE,
-                !report.drones().isEmpty() && report.faults(Fault.DataMissing.class).isEmpty())
+            .put(Fields.COMPLETE, report.hasAllData())
             .put(Fields.DURATION_S, report.elapsed().toNanos() / 1e9)
             .put(Fields.SEED, Long.toString(report.info().seed()))
             .put(Fields.SCALE, report.info().scale())

@@ -8,7 +8,6 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Fault.DataMissing;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
@@ -49,7 +48,7 @@ class RealRunTest {
   @Test
   void deliversAllDocuments() {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.faults(DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
     Delivery delivery = run.deliveries().get(0);
     assertThat(delivery.complete()).as(delivery.text()).isTrue();
     int all =

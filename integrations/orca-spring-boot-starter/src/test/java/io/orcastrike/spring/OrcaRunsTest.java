@@ -251,8 +251,7 @@ class OrcaRunsTest {
             child.refresh();
           }
 
-          assertThat(context.getBean(OrcaRuns.class).start(once()).await().verdict())
-              .isEqualTo(Verdict.PASSED);
+          assertThat(context.getBean(OrcaRuns.class).start(once()).await().hasAllData()).isTrue();
         });
   }
 

@@ -2,7 +2,6 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Deliveries;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -137,10 +136,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /** Verifies that all data of all drones has arrived and that their totals agree. */
   public RunReportAssert isComplete() {
-    RunReport report = nonNullReport();
-    return rule(
-        !report.drones().isEmpty() && report.faults(Fault.DataMissing.class).isEmpty(),
-        "complete data from all drones");
+    return rule(nonNullReport().hasAllData(), "complete data from all drones");
   }
 
   /** Verifies the state of the threshold with this expression, such as {@code p95 < 5 ms}. */

@@ -45,7 +45,7 @@ class LocalRunEndingTest {
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.reasons()).map(Notice::toString).startsWith("Ctrl-C");
-    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
     assertThat(report.iterationTotals().started()).isGreaterThanOrEqualTo(4);
     assertThat(report.iterationTotals().succeeded()).isEqualTo(report.iterationTotals().started());
     assertThat(report.iterationTotals().balanced()).isTrue();
@@ -70,7 +70,7 @@ class LocalRunEndingTest {
     run.abort("SIGINT");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
     assertThat(report.iterationTotals().interrupted()).isEqualTo(4);
     assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofMinutes(1));
@@ -135,7 +135,7 @@ class LocalRunEndingTest {
         .startsWith("threshold")
         .endsWith("ended the run early");
     assertThat(report.reasons().getFirst().kind()).isEqualTo(Notice.Kind.ENDED_BY_THRESHOLD);
-    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
     assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofSeconds(20));
   }
@@ -162,7 +162,7 @@ class LocalRunEndingTest {
         .contains("1 iteration of workload \"load\" did not stop when interrupted");
     assertThat(report.iterationTotals().interrupted()).isEqualTo(1);
     assertThat(report.iterationTotals().balanced()).isTrue();
-    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
     Threads.assertGoneToo("orca-", folder, before);
   }
 }

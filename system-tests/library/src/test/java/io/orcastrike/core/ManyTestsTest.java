@@ -21,7 +21,6 @@ import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.Jar;
 import io.orcastrike.core.loader.JarLoader;
 import io.orcastrike.core.transport.InProcessTransport;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
@@ -132,7 +131,7 @@ class ManyTestsTest {
             .maxLag(Duration.ofHours(1))
             .start()
             .await();
-    assertThat(report.faults(Fault.DataMissing.class)).as("%s", report.reasons()).isEmpty();
+    assertThat(report.hasAllData()).as("%s", report.reasons()).isTrue();
     assertThat(report.iterationTotals().succeeded()).isEqualTo(1);
     assertThat(report.iterationTotals().failed()).isEqualTo(1);
     assertThat(report.drones().get(0).results().get("page")).contains("number=" + number);

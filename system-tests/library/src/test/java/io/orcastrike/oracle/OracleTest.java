@@ -18,7 +18,6 @@ import io.orcastrike.oracle.Oracle.Range;
 import io.orcastrike.oracle.Oracle.Row;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.testkit.OrcaAssertions;
@@ -91,7 +90,7 @@ class OracleTest {
             .await();
 
     Oracle log = Oracle.read(logs, report.info().startedAt(), skewMillis(report), drawn.loads());
-    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
     checkLog(log, drawn);
     checkTree(report.measured(), log, "", "measured");
     checkTree(report.warmUp(), log.warmUp(), "", "warm-up");

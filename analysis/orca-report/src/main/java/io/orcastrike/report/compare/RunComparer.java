@@ -263,8 +263,7 @@ public final class RunComparer {
       String why = run.reasons().isEmpty() ? "" : ": " + run.reasons().getFirst();
       return Stream.of("%s was %s%s".formatted(name, Formats.words(verdict), why));
     }
-    boolean isComplete =
-        run.validity() != Validity.UNKNOWN && run.faults(Fault.DataMissing.class).isEmpty();
+    boolean isComplete = run.validity() != Validity.UNKNOWN && run.hasAllData();
     return isComplete ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
   }
 

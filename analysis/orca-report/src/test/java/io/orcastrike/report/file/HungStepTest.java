@@ -8,7 +8,6 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.leader.NotedRecordSink;
 import io.orcastrike.result.DroneInterval;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RecordedInterval;
@@ -55,7 +54,7 @@ class HungStepTest {
   @Test
   void countsHungIterationsAsFailed() {
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
-    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
     assertThat(report.iterationTotals())
         .extracting(
             IterationTotals::started,

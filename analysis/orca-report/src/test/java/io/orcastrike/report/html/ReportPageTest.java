@@ -50,7 +50,7 @@ class ReportPageTest {
 
   @Test
   void doesNotCallLoadAsPlannedAfterDroneWasLost() throws Exception {
-    assertThat(REPORT.faults(Fault.DataMissing.class)).as("its data arrived later").isEmpty();
+    assertThat(REPORT.hasAllData()).as("its data arrived later").isTrue();
     assertThat(body(REPORT).getElementsByTagName("section").item(1).getTextContent())
         .contains("Load not generated as planned");
   }

@@ -4,7 +4,6 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
@@ -66,9 +65,8 @@ public final class CommonMetrics {
             report.warnings().stream()
                 .filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
                 .count());
-    boolean isComplete =
-        !report.drones().isEmpty() && report.faults(Fault.DataMissing.class).isEmpty();
-    out.gauge("complete", Map.of(), isComplete ? 1 : 0);
+
+    out.gauge("complete", Map.of(), report.hasAllData() ? 1 : 0);
     out.count("iterations.not.reached", ITERATION, Map.of(), report.iterationTotals().notReached());
     out.count(
         "iterations.undelivered", ITERATION, Map.of(), report.iterationTotals().undelivered());

@@ -6,6 +6,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Stats;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,14 @@ final class TeamNameLimit {
 
   private final Set<String> mergedByDrones = new LinkedHashSet<>();
 
+  /**
+   * The steps of which a series did not fit. Their other series are merged too from then on, or a
+   * step could keep its failures and lose its successes.
+   */
+  private final Set<DroneStep> overflowing = new HashSet<>();
+
+  private record DroneStep(int drone, String step) {}
+
   /** Identifies the sum of a series or of a custom distribution. */
   private record Sum(Object key, String name) {}
 
@@ -69,11 +78,13 @@ final class TeamNameLimit {
         mergedByDrones.add(TextClipper.text(name, NameLimit.MAX_LENGTH));
       }
     }
+    List<SeriesStats> series =
+        snapshot.series().stream().map(part -> limited(drone, part)).toList();
     return MetricsSnapshotBuilder.builder()
         .from(snapshot.from())
         .to(snapshot.to())
         .workloads(snapshot.workloads())
-        .series(snapshot.series().stream().map(part -> limited(drone, part)).toList())
+        .series(series.stream().map(part -> mergedIfOverflowing(drone, part)).toList())
         .longest(snapshot.longest())
         .unfinished(snapshot.unfinished())
         .checks(
@@ -120,9 +131,23 @@ final class TeamNameLimit {
     }
     StepOrder.Place place = steps.step(drone, key.parent(), key.step());
     SeriesKey kept = key.withStep(place.parent(), place.step());
-    return fits(distributions, drone, new Sum(kept, kept.step()), times)
-        ? kept
-        : key.withStep("", Stats.OTHER);
+    DroneStep step = new DroneStep(drone, kept.step());
+    if (!overflowing.contains(step)
+        && !fits(distributions, drone, new Sum(kept, kept.step()), times)) {
+      overflowing.add(step);
+    }
+    return kept;
+  }
+
+  private SeriesStats mergedIfOverflowing(int drone, SeriesStats part) {
+    SeriesKey key = part.key();
+    boolean isMerged =
+        key.isNamed()
+            && key.kind() != SeriesKey.Kind.PHASE
+            && overflowing.contains(new DroneStep(drone, key.step()));
+    return isMerged
+        ? SeriesStatsBuilder.builder(part).key(key.withStep("", Stats.OTHER)).build()
+        : part;
   }
 
   private SeriesKey limitedPhase(int drone, SeriesKey key, Distribution times) {

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The verdict of a run, with what it rests on.
  *
- * @param faults why it did not pass, and then what deserves a warning
+ * @param faults all that went wrong, the most important first
  */
 public record Evaluation(
     Verdict verdict, Validity validity, List<Fault> faults, List<ThresholdResult> thresholds) {}

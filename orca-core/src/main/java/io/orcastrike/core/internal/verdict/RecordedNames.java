@@ -24,6 +24,7 @@ import java.util.Set;
  * <p>Used by one thread at a time.
  */
 public final class RecordedNames {
+  private static final int MAX_SHOWN = 20;
 
   private final Map<String, Set<String>> stepsByScenario = new HashMap<>();
   private final Set<String> phases = new HashSet<>();
@@ -122,6 +123,7 @@ public final class RecordedNames {
                 Comparator.comparing((String other) -> phases.contains(other))
                     .thenComparing(Comparator.naturalOrder()))
             .toList();
-    return Optional.of(new Remark.UnknownName(others, hasSteps(name)));
+    List<String> shown = others.stream().limit(MAX_SHOWN).toList();
+    return Optional.of(new Remark.UnknownName(shown, others.size() - shown.size(), hasSteps(name)));
   }
 }

@@ -53,7 +53,7 @@ public final class RunEvaluator {
   public void add(LoadPeriods periods, Second second) {
     GeneratorLag lag = new GeneratorLag(second, maxLag);
     slowdowns.add(lag);
-    stalls.add(periods, lag);
+    stalls.add(periods, lag.all());
     defaults.add(periods, lag);
     inflated.add(lag);
     planned.forEach(each -> each.evaluator().add(periods, lag));
@@ -187,19 +187,20 @@ public final class RunEvaluator {
         .fault(mergedNames)
         .map(names -> rules.namesHideFailures() ? new Fault.FailuresHidden(names) : names)
         .ifPresent(faults::add);
-    List<Fault.Lag> lag =
-        Stream.concat(
-                check.allLag().stream()
-                    .filter(each -> !faults.contains(each))
-                    .map(Fault.LagIgnored::new),
-                inflated.fault(run).stream())
+    List<Fault> ignored =
+        check.allLag().stream()
+            .filter(each -> !faults.contains(each))
+            .<Fault>map(Fault.LagIgnored::new)
             .toList();
-    faults.addAll(lag);
+    faults.addAll(ignored);
+    Optional<Fault.Lag> inflatedTimes = inflated.fault(run);
+    boolean hasBestCase = judged.results.stream().anyMatch(each -> each.bestCaseTime().isPresent());
+    if (!hasBestCase) { // otherwise a threshold has said it
+      inflatedTimes.ifPresent(faults::add);
+    }
+    boolean wasLate = !ignored.isEmpty() || inflatedTimes.isPresent() || hasBestCase;
     return new Evaluation(
-        rules.verdict(),
-        rules.validity(!shortfalls.isEmpty(), !lag.isEmpty()),
-        faults,
-        judged.results);
+        rules.verdict(), rules.validity(!shortfalls.isEmpty(), wasLate), faults, judged.results);
   }
 
   /** Tells whether, in the {@link LastSeconds}, requests succeeded and every limit held. */

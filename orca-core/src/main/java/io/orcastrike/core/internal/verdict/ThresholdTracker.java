@@ -65,8 +65,8 @@ final class ThresholdTracker implements ThresholdEvaluator {
   /** A judged value: that of the seconds between two times or, if both are 0, of the whole run. */
   private record Figure(double value, boolean fails, int from, int until) {}
 
-  /** The worst of some windows, and the end of the first that failed. */
-  private record Windows(Figure worst, int firstFailed) {}
+  /** The worst of some windows, and the first of them in a row that failed. */
+  private record Windows(Figure worst, Optional<Stretch> failed) {}
 
   /** The run as one of the two figures sees it. */
   private final class Track {
@@ -107,7 +107,10 @@ final class ThresholdTracker implements ThresholdEvaluator {
           .ifPresent(
               it ->
                   judged.merge(
-                      owner, new Windows(it, it.fails ? next : Integer.MAX_VALUE), this::join));
+                      owner,
+                      new Windows(
+                          it, it.fails ? Optional.of(new Stretch(from, next)) : Optional.empty()),
+                      this::join));
     }
 
     Optional<Windows> windows() {
@@ -118,7 +121,8 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
     private Windows join(Windows one, Windows other) {
       return new Windows(
-          worse(one.worst, other.worst), Math.min(one.firstFailed, other.firstFailed));
+          worse(one.worst, other.worst),
+          Stream.concat(one.failed.stream(), other.failed.stream()).reduce(Stretch::firstInARow));
     }
 
     boolean fails(Sample sample, long minCases) {
@@ -255,19 +259,11 @@ final class ThresholdTracker implements ThresholdEvaluator {
         && threshold.until().map(until -> second < until.toSeconds()).orElse(true);
   }
 
-  /** Returns the worst stretch or, for a metric without an allowance, the first failing window. */
+  /** Returns the worst stretch or, for a metric without an allowance, the first failing windows. */
   private Optional<Stretch> failedSeconds() {
     return worstStretch
         .stretch()
-        .or(
-            () ->
-                windowSeconds()
-                    .flatMap(
-                        length ->
-                            measured
-                                .windows()
-                                .filter(it -> it.worst.fails)
-                                .map(it -> new Stretch(it.firstFailed - length, it.firstFailed))));
+        .or(() -> measured.window.flatMap(any -> measured.windows()).flatMap(Windows::failed));
   }
 
   @Override
@@ -277,13 +273,13 @@ final class ThresholdTracker implements ThresholdEvaluator {
     }
     int start = LastSeconds.start(run.periods());
     boolean applies = threshold.until().map(until -> until.toSeconds() > start).orElse(true);
-    return !applies || !failsOn(atEnd(run));
+    return !applies || !failsOn(atEnd(run), origin == Origin.DEFAULT ? MIN_CASES : 0);
   }
 
   /** Tells whether the last seconds had data that meets the limit, even if its period was over. */
   private boolean metAtEnd(Measurements run) {
     Sample last = atEnd(run);
-    return (last.total > 0 || last.amount > 0) && !needsWholeRun() && !failsOn(last);
+    return (last.total > 0 || last.amount > 0) && !needsWholeRun() && !failsOn(last, 0);
   }
 
   /** The bound of a count is not meant for a few seconds, and interruptions have no seconds. */
@@ -300,9 +296,9 @@ final class ThresholdTracker implements ThresholdEvaluator {
   }
 
   /** Judges a sample that has only counts, from which no percentile can be read. */
-  private boolean failsOn(Sample counts) {
+  private boolean failsOn(Sample counts, long minCases) {
     OptionalDouble excess = reader.excess(counts, threshold);
-    return measured.hasCases(counts, origin == Origin.DEFAULT ? MIN_CASES : 0)
+    return measured.hasCases(counts, minCases)
         && (excess.isPresent() ? excess.getAsDouble() > 0 : measured.fails(counts, 0));
   }
 

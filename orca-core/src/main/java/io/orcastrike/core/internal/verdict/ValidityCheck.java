@@ -48,7 +48,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** Returns why the run is invalid; empty if it is valid. */
   List<LoadNotGenerated> faults() {
     List<LoadNotGenerated> faults = new ArrayList<>(lag().isEmpty() ? List.of() : allLag());
-    boolean othersResolve = unresolved(run.drones()) > 0;
+    boolean othersResolve = run.drones().stream().anyMatch(ValidityCheck::resolvesNames);
     for (int i = 0; i < run.drones().size(); i++) {
       addOfDrone(faults, run.drones().get(i), run.names().get(i), othersResolve);
     }
@@ -153,18 +153,12 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   }
 
   /**
-   * Counts iterations that failed on a host name that another drone could resolve. If no drone can,
-   * the test or the target is at fault.
+   * Tells whether a drone could resolve every host name. If no drone can, the test or the target is
+   * at fault.
    */
-  static long unresolved(List<DroneAggregator> drones) {
-    long unresolved = 0;
-    boolean isKnown = false;
-    for (DroneAggregator drone : drones) {
-      long times = drone.last().shortages().getOrDefault(Shortage.NAME, 0L);
-      unresolved += times;
-      isKnown |= times == 0 && drone.sums().totals(workload -> true, true).succeeded() > 0;
-    }
-    return isKnown ? unresolved : 0;
+  private static boolean resolvesNames(DroneAggregator drone) {
+    return drone.last().shortages().getOrDefault(Shortage.NAME, 0L) == 0
+        && drone.sums().totals(workload -> true, true).succeeded() > 0;
   }
 
   private long lost(DroneAggregator drone) {

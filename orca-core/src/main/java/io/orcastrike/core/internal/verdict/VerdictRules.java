@@ -201,13 +201,18 @@ final class VerdictRules {
     return List.copyOf(faults);
   }
 
-  /** Without the load, errors are still facts, but times and rates say nothing about the target. */
+  /**
+   * Without the load, errors are still facts, but times, rates and interruptions say nothing about
+   * the target.
+   */
   private boolean isReason(ThresholdResult threshold) {
     if (threshold.state() == State.PASSED) {
       return false;
     }
     boolean hasErrors =
-        !threshold.faults().isEmpty() && !Inspection.measuresSpeed(threshold.kind());
+        !threshold.faults().isEmpty()
+            && !Inspection.measuresSpeed(threshold.kind())
+            && threshold.kind() != Threshold.Kind.INTERRUPTED;
     return Verified.decides(threshold)
         || hasErrors
         || (isValid() && (wasMeasured() || !threshold.faults().isEmpty()));

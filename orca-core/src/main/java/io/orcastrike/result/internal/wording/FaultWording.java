@@ -34,9 +34,6 @@ public record FaultWording(int drones) {
       "give Orca more free CPU or more machines, or reduce the load";
   private static final int MAX_NAMED = 5;
 
-  static final Notice NOT_EXCUSED =
-      Notice.of(Kind.TARGET, "Orca itself had problems, but they do not explain the errors");
-
   /** What happened, and what to do about it. */
   private record Words(Kind kind, String text, Optional<String> advice) {
     Words advising(String given) {

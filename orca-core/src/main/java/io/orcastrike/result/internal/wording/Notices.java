@@ -38,7 +38,7 @@ public final class Notices {
       case Fault.ThresholdNotPassed it -> addThresholds(it);
       case Fault.DefaultExceeded it -> addDefault(it);
       case Fault.DataMissing it when isLossTold() -> {}
-      case Fault.LoadNotGenerated it -> addLoadNotGenerated(it);
+
       case Fault.Lag it -> notes.add(words.notice(it));
       default -> {
         Notice notice = words.notice(fault);
@@ -63,15 +63,6 @@ public final class Notices {
   private boolean isLossTold() {
     return report.faults().stream()
         .anyMatch(each -> each instanceof Fault.DronesLost || each instanceof Fault.LoadFailed);
-  }
-
-  private void addLoadNotGenerated(Fault fault) {
-    if (report.verdict() == Verdict.FAILED
-        && report.measured().succeeded() == 0
-        && !reasons.contains(FaultWording.NOT_EXCUSED)) {
-      reasons.add(FaultWording.NOT_EXCUSED);
-    }
-    reasons.add(words.notice(fault));
   }
 
   /** Thresholds with the same cause become one reason. */

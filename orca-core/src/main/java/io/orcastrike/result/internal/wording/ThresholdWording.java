@@ -25,7 +25,7 @@ import java.util.Optional;
 public final class ThresholdWording {
   private static final int MAX_THRESHOLDS = 3;
   private static final int MAX_REQUESTS = 5;
-  private static final int MAX_NAMES = 20;
+
   private static final int SHOWN_IDS = 3;
 
   private ThresholdWording() {}
@@ -33,7 +33,7 @@ public final class ThresholdWording {
   /** Returns the faults of a result in words, or else its remark; empty if it has neither. */
   public static String explanation(ThresholdResult result) {
     return hasCause(result)
-        ? FaultWording.text(leading(result.faults()))
+        ? join(FaultWording.text(leading(result.faults())), ignoredLag(result))
         : join(requests(result), detail(result));
   }
 
@@ -72,7 +72,8 @@ public final class ThresholdWording {
         own.isEmpty() ? List.of((failed.isEmpty() ? broken : failed).getFirst()) : own;
     ThresholdResult finest =
         Collections.max(told, Comparator.comparingInt(each -> each.requests().size()));
-    String details = hasCause(finest) ? requests(finest) : explanation(finest);
+    String details =
+        hasCause(finest) ? join(requests(finest), ignoredLag(finest)) : explanation(finest);
     String subject = told.getFirst().expression();
     return faults.isEmpty()
         ? new Notice(Notice.Kind.THRESHOLD, subject, outcome(told), details)
@@ -163,6 +164,11 @@ public final class ThresholdWording {
             .orElse(""));
   }
 
+  /** Returns the best case of a threshold that failed because the run ignores that much lag. */
+  private static String ignoredLag(ThresholdResult result) {
+    return result.bestCase().isPresent() ? bestCase(result) : "";
+  }
+
   private static String bestCase(ThresholdResult result) {
     String best = new ThresholdWords(result).bestCase();
     return best.isEmpty()
@@ -232,7 +238,10 @@ public final class ThresholdWording {
             .formatted(
                 noun,
                 subject,
-                others.isEmpty() ? "none" : FaultWording.list(others, ", ", MAX_NAMES));
+                others.isEmpty()
+                    ? "none"
+                    : String.join(", ", others)
+                        + (name.more() > 0 ? " and %s more".formatted(count(name.more())) : ""));
     return kind == Kind.DISTRIBUTION && name.isScenario()
         ? text
             + "; for a scenario's time, write \"scenario\" before its name, and give the limit in"

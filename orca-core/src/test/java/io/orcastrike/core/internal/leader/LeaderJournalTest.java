@@ -27,7 +27,6 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -305,7 +304,7 @@ class LeaderJournalTest {
         .last()
         .matches(event -> event.what() == What.SYNCED);
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
   }
 
   private static boolean isBatchOrItsAcknowledgement(Message message) {
@@ -327,7 +326,7 @@ class LeaderJournalTest {
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons().getFirst().toString())
         .contains("the run was stopped", "writing to /runs/1 failed: no space left on device");
-    assertThat(report.faults(Fault.DataMissing.class)).isEmpty();
+    assertThat(report.hasAllData()).isTrue();
     assertThat(report.losses()).isEmpty();
     assertThat(report.iterationTotals().started())
         .isGreaterThanOrEqualTo(iterations.get())

@@ -7,6 +7,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Stats;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -59,6 +60,28 @@ class TeamNameLimitTest {
     assertThat(steps(limit.limited(0, snapshot)))
         .contains("operation 0", "operation 999", Stats.OTHER)
         .doesNotContain("operation 998");
+  }
+
+  @Test
+  void mergesTheFailuresOfARequestTogetherWithItsSuccesses() {
+    TeamNameLimit limit = new TeamNameLimit(Set.of(), 1, HEAP);
+    SeriesKey failed =
+        new SeriesKey(
+            "load",
+            "a",
+            SeriesKey.Kind.REQUEST,
+            "",
+            "operation 998",
+            IterationOutcome.FAILED,
+            false);
+    MetricsSnapshot successes = requests(0, MAX_NAMES, 600);
+    List<SeriesStats> series =
+        new ArrayList<>(List.of(new SeriesStats(failed, Slices.times(3, 9))));
+    series.addAll(successes.series());
+    MetricsSnapshot both = MetricsSnapshotBuilder.builder(successes).series(series).build();
+
+    assertThat(steps(limit.limited(0, both))).filteredOn("operation 998"::equals).hasSize(2);
+    assertThat(steps(limit.limited(0, both))).doesNotContain("operation 998");
   }
 
   private static List<String> steps(MetricsSnapshot snapshot) {

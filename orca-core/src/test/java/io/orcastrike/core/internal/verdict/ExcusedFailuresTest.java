@@ -163,6 +163,36 @@ class ExcusedFailuresTest {
   }
 
   @Test
+  void reportsNoStallForAFreezeThatTheRunIgnores() {
+    ScriptedRun run =
+        new ScriptedRun(ScriptedRun.plan(USERS), 1, ofSeconds(10))
+            .seconds(5, s -> s.iterations(100, 0, 5))
+            .seconds(9, s -> s.late(9_000))
+            .second(s -> s.iterations(10, 0, 9_400))
+            .seconds(5, s -> s.iterations(100, 0, 5));
+
+    assertThat(run.verdict()).isEqualTo(PASSED);
+    assertThat(run.report().faults(Fault.Stall.class)).isEmpty();
+    assertThat(run.report().faults(Fault.LagIgnored.class)).hasSize(1);
+  }
+
+  @Test
+  void saysThatIgnoredLagCouldExplainTimeouts() {
+    ScriptedRun run =
+        new ScriptedRun(ScriptedRun.plan(ARRIVALS, errorRate().below(0.01)), 1, ofSeconds(5))
+            .seconds(19, s -> s.late(0))
+            .second(
+                s ->
+                    s.late(600)
+                        .iterations(5, 0, 5)
+                        .requests("pay", 490, 0, 5)
+                        .series(ScriptedRun.failures("pay", 10, 10, 500)));
+
+    assertThat(run.verdict()).isEqualTo(FAILED);
+    assertThat(run.reasons().getFirst()).endsWith("it might be 0% without Orca's own delays");
+  }
+
+  @Test
   void excusesNoCheck() {
     assertThat(lateOnce(ARRIVALS, s -> s.iterations(5, 0, 5).check("a", "ok", 0, 3)).verdict())
         .isEqualTo(FAILED);

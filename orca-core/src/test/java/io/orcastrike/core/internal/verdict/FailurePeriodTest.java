@@ -98,14 +98,18 @@ class FailurePeriodTest {
   }
 
   @Test
-  void givesAMeanItsFirstFailingWindowOrNoPeriod() {
+  void givesAMeanItsFirstFailingWindowsOrNoPeriod() {
     Threshold mean = Metric.mean().below(ofMillis(100));
     ScriptedRun run =
-        ScriptedRun.of(USERS, mean, mean.over(ofSeconds(4))).seconds(20, GOOD).seconds(40, SLOW);
+        ScriptedRun.of(USERS, mean, mean.over(ofSeconds(4)))
+            .seconds(20, GOOD)
+            .seconds(10, SLOW)
+            .seconds(15, GOOD)
+            .seconds(15, SLOW);
 
     assertThat(run.state()).isEqualTo(State.FAILED);
     assertThat(run.result().period()).isEmpty();
-    assertPeriod(run.report().thresholds().get(1), 17, 21);
+    assertPeriod(run.report().thresholds().get(1), 17, 33);
   }
 
   @Test
@@ -151,6 +155,19 @@ class FailurePeriodTest {
             .seconds(5, s -> s.iterations(90, 10, 10));
 
     assertThat(run.period().recovered()).isFalse();
+  }
+
+  @Test
+  void doesNotRecoverIfTheFewLastCallsOfARequestFailed() {
+    ScriptedRun run =
+        ScriptedRun.of(USERS)
+            .seconds(20, s -> GOOD.apply(s).requests("pay", 0, 1, 10))
+            .seconds(30, s -> GOOD.apply(s).requests("pay", 1, 0, 10))
+            .seconds(8, GOOD)
+            .seconds(2, s -> GOOD.apply(s).requests("pay", 0, 1, 10));
+
+    assertThat(run.result("errorRate(scenario a, step pay)").period().orElseThrow().recovered())
+        .isFalse();
   }
 
   @Test

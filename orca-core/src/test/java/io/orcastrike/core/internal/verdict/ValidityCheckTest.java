@@ -7,7 +7,6 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
-import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
@@ -17,7 +16,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
-import io.orcastrike.result.internal.wording.FaultWording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,14 +46,10 @@ class ValidityCheckTest {
   }
 
   private List<String> reasons() {
-    FaultWording words = new FaultWording(drones.size());
-    return run().report().faults(Fault.LoadNotGenerated.class).stream()
-        .map(each -> words.notice(each).toString())
+    return run().report().reasons().stream()
+        .filter(each -> each.faults().stream().anyMatch(Fault.LoadNotGenerated.class::isInstance))
+        .map(Notice::toString)
         .toList();
-  }
-
-  private List<DroneAggregator> received() {
-    return run().results().aggregation().drones();
   }
 
   @ParameterizedTest
@@ -89,9 +83,8 @@ class ValidityCheckTest {
     Duration bestCase = report.thresholds().getFirst().bestCaseTime().orElseThrow();
     assertThat(report.verdict()).isEqualTo(expected);
     assertThat(bestCase).isBetween(ofMillis(470), ofMillis(490)); // two wake-ups of 60 ms less
-    assertThat(report.faults(Fault.TimesInflated.class))
-        .map(Fault.TimesInflated::bestCase)
-        .containsExactly(bestCase);
+    assertThat(report.faults(Fault.Lag.class)).isEmpty();
+    assertThat(report.reasons().toString()).containsOnlyOnce("might be");
   }
 
   @Test
@@ -187,11 +180,9 @@ class ValidityCheckTest {
   void blamesDroneForDnsFailureOnlyIfAnotherResolvesHost() {
     drone(Slices.second(0).load(100, 100, 0).lacking(Map.of(Shortage.NAME, 100L)));
     assertThat(reasons()).isEmpty();
-    assertThat(ValidityCheck.unresolved(received())).isZero();
 
     drone(Slices.second(0).load(100, 100, 0).succeeded(100, 1));
     assertThat(reasons()).singleElement().asString().startsWith("d1 failed to resolve a host name");
-    assertThat(ValidityCheck.unresolved(received())).isEqualTo(100);
   }
 
   @Test

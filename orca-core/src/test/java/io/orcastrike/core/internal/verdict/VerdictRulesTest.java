@@ -332,6 +332,15 @@ class VerdictRulesTest {
   }
 
   @Test
+  void givesAProblemOfADroneItsKind() {
+    lacksFiles = true;
+
+    assertThat(judgement().reasons())
+        .extracting(Notice::kind, Notice::subject, Notice::toString)
+        .containsExactly(tuple(Kind.DRONE, "", NO_FILES));
+  }
+
+  @Test
   void givesEachReasonItsKind() {
     ends(Verdict.INTERRUPTED);
     complete = false;
