@@ -196,7 +196,6 @@ class ArchitectureTest {
           core.internal.engine  | core.internal.drone
           core.internal.metrics | core.internal.recorder
           core.internal.metrics | core.internal.verdict
-          report                | core.internal.verdict
           http.internal.wire    | http
           http.internal.wire    | api
           elasticsearch         | elasticsearch.internal.kibana
@@ -230,6 +229,15 @@ class ArchitectureTest {
         };
 
     slices().assignedFrom(topLevelClasses).should().beFreeOfCycles().check(all);
+  }
+
+  @Test
+  void reportsUseNoRuleOfTheVerdict() {
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(ORCA + "core.internal.verdict")
+        .check(Module.REPORT.classes());
   }
 
   @Test

@@ -246,7 +246,6 @@ final class ReportAssembler {
             .workloads(workloads)
             .endless(endless(lasts.values()))
             .isTrial(settings.overrides().steady().isPresent())
-            .hasScaledPauses(settings.overrides().pauseScale() != 1)
             .verified(verified)
             .losses(load.lost())
             .loadTime(

@@ -6,14 +6,16 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
  * Finds out whether the drones' lag is a notable part of the times, even if no threshold is
- * affected. It uses the same best case as a threshold does, and ignores no lag.
+ * affected. It uses the same best case as a threshold does.
  *
  * <p>Used by one thread at a time.
  */
@@ -28,12 +30,18 @@ final class InflatedTimes {
       Selector of = new Selector(Optional.of(scenario.name()), Optional.empty());
       bestCases
           .computeIfAbsent(scenario.name(), first -> new DistributionBuilder())
-          .add(lag.all().shortened(of, scenario.timesMicros()));
+          .add(lag.shortened(of, scenario.timesMicros()));
     }
   }
 
-  /** Returns the first scenario whose p95 may contain a notable lag. */
-  Optional<Fault.Lag> fault(Measurements run) {
+  /**
+   * Returns the first scenario whose p95 may contain a notable lag, unless a threshold on time
+   * already has a best case.
+   */
+  Optional<Fault.Lag> fault(Measurements run, List<ThresholdResult> thresholds) {
+    if (thresholds.stream().anyMatch(each -> each.bestCaseTime().isPresent())) {
+      return Optional.empty();
+    }
     return run.measured().children().stream()
         .filter(each -> bestCases.containsKey(each.name()))
         .flatMap(each -> fault(each).stream())

@@ -23,7 +23,6 @@ import java.util.Optional;
  * @param endless iterations that did not end although interrupted, by workload
  * @param isTrial whether a capacity search chose the duration, so that fixed iterations need not
  *     finish
- * @param hasScaledPauses whether the pauses were scaled
  * @param verified what was found after the load
  * @param reported the problems that the drones, the probes and the leader have reported
  */
@@ -38,7 +37,6 @@ public record RunEnd(
     Map<String, IterationTotals> workloads,
     Map<String, Long> endless,
     boolean isTrial,
-    boolean hasScaledPauses,
     Verified verified,
     List<Fault> reported) {
   /** Returns the counts of all workloads together. */

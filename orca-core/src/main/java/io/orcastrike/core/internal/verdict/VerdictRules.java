@@ -138,10 +138,9 @@ final class VerdictRules {
   /**
    * Returns the first validity that applies.
    *
-   * @param fellShort whether users missed their pace or ran out of rows
-   * @param wasLate whether the times may include a notable delay of the drones
+   * @param faults all faults of the run, warnings included
    */
-  Validity validity(boolean fellShort, boolean wasLate) {
+  Validity validity(List<Fault> faults) {
     if (end.totals().started() == 0 && end.complete() && isValid()) {
       return Validity.NO_LOAD;
     }
@@ -152,16 +151,32 @@ final class VerdictRules {
       return Validity.INCOMPLETE;
     }
     if (!isValid()
-        || fellShort
+        || faults.stream().anyMatch(VerdictRules::altersLoad)
         || !end.lost().isEmpty()
-        || end.hasScaledPauses()
         || end.totals().dropped().total() > 0) {
       return Validity.NOT_AS_PLANNED;
     }
     if (any(State.UNDECIDED)) {
       return Validity.UNDECIDED;
     }
+    boolean wasLate =
+        faults.stream().anyMatch(Fault.Lag.class::isInstance)
+            || thresholds.stream().anyMatch(each -> each.bestCase().isPresent());
     return wasLate ? Validity.LATE : Validity.AS_PLANNED;
+  }
+
+  private static boolean altersLoad(Fault fault) {
+    return fault instanceof Fault.PaceMissed
+        || fault instanceof Fault.RowsUsedUp
+        || fault instanceof Fault.PausesScaled;
+  }
+
+  /** Returns the lag that did not make the run invalid only because the run ignores it. */
+  List<Fault> ignoredLag() {
+    return check.allLag().stream()
+        .filter(each -> !invalid.contains(each))
+        .<Fault>map(Fault.LagIgnored::new)
+        .toList();
   }
 
   /** Returns why the run did not pass, the most important first. */

@@ -56,6 +56,30 @@ record Warnings(Measurements run) {
   /** Fewer checks that never passed may simply be on rare paths of the test. */
   private static final int MIN_RARE_CHECKS = 10;
 
+  /**
+   * Returns all warnings but that of the {@link #poolWait}.
+   *
+   * @param isValid whether the drones generated the load
+   */
+  List<Fault> others(RunEnd end, boolean isValid) {
+    List<Fault> faults = new ArrayList<>(end.isRegular() && isValid ? interrupted() : List.of());
+    faults.addAll(fewUsersFail());
+    if (end.isRegular() && end.complete()) {
+      faults.addAll(missedPace());
+      faults.addAll(usedUpShares());
+      faults.addAll(withoutSteps());
+      faults.addAll(neverRan());
+    }
+    faults.addAll(failingGroups());
+    faults.addAll(failingChecks());
+    rareFailingChecks().ifPresent(faults::add);
+    retries().ifPresent(faults::add);
+    faults.addAll(endedHolds());
+    duplicateReplies().ifPresent(faults::add);
+    oneDroneFails().ifPresent(faults::add);
+    return faults;
+  }
+
   /** Finds the workloads whose users reached less than 80% of their pace. */
   List<Fault> missedPace() {
     List<Fault> faults = new ArrayList<>();
@@ -75,7 +99,7 @@ record Warnings(Measurements run) {
   }
 
   /** Returns a warning for each workload in which some drones used up their rows, but not all. */
-  List<Fault> usedUpShares() {
+  private List<Fault> usedUpShares() {
     List<Fault> warnings = new ArrayList<>();
     for (Schedule workload : run.plan().schedules()) {
       if (!(workload.profile() instanceof Users) || !workload.hasLastNumber()) {
@@ -100,7 +124,7 @@ record Warnings(Measurements run) {
   }
 
   /** Returns a warning for each workload in which a few users had most of the errors. */
-  List<Fault> fewUsersFail() {
+  private List<Fault> fewUsersFail() {
     List<Fault> warnings = new ArrayList<>();
     for (Schedule workload : run.plan().schedules()) {
       String name = workload.workload().name();
@@ -136,7 +160,7 @@ record Warnings(Measurements run) {
    * Returns a warning if retries hid so many unanswered requests that, as errors, they would fail
    * the run.
    */
-  Optional<Fault> retries() {
+  private Optional<Fault> retries() {
     Map<String, Long> counters = run.whole().counters();
     long requests = counters.getOrDefault(Traffic.REQUESTS.counter(), 0L);
     long unanswered = counters.getOrDefault(Traffic.UNANSWERED.counter(), 0L);
@@ -151,7 +175,7 @@ record Warnings(Measurements run) {
    * losses, they would fail the run. Requiring a majority would miss a server that closes every
    * socket once, since the users connect again.
    */
-  List<Fault> endedHolds() {
+  private List<Fault> endedHolds() {
     Map<String, Long> opened = new TreeMap<>();
     run.whole().connections().stream()
         .filter(each -> each.ended() > 0)
@@ -170,7 +194,7 @@ record Warnings(Measurements run) {
   }
 
   /** Returns a warning if any request was answered more than once. */
-  Optional<Fault> duplicateReplies() {
+  private Optional<Fault> duplicateReplies() {
     long duplicates = run.whole().counters().getOrDefault(ReplyCounters.DUPLICATES, 0L);
     if (duplicates <= 0) {
       return Optional.empty();
@@ -203,7 +227,7 @@ record Warnings(Measurements run) {
    * Returns a warning for each scenario of which arrivals were cut off, or of which users were cut
    * off and no iteration succeeded.
    */
-  List<Fault> interrupted() {
+  private List<Fault> interrupted() {
     return Causes.sorted(
         run.whole().unfinished().stream()
             .filter(
@@ -214,7 +238,7 @@ record Warnings(Measurements run) {
   }
 
   /** Returns a warning for each check without a threshold that often failed, but not always. */
-  List<Fault> failingChecks() {
+  private List<Fault> failingChecks() {
     List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
     return run.whole().checks().stream()
         .filter(check -> check.failed() >= Measurements.MIN_CASES)
@@ -232,7 +256,7 @@ record Warnings(Measurements run) {
    * Returns a warning if many checks never passed, but each ran too rarely to fail the run. That
    * happens when their names contain an id.
    */
-  Optional<Fault> rareFailingChecks() {
+  private Optional<Fault> rareFailingChecks() {
     List<CheckResult> rare =
         run.whole().checks().stream()
             .map(CheckResult::name)
@@ -253,7 +277,7 @@ record Warnings(Measurements run) {
    * Returns a warning for each group without a threshold on its errors that often failed although
    * its iterations did not. A poll can time out every time, while all of its many requests succeed.
    */
-  List<Fault> failingGroups() {
+  private List<Fault> failingGroups() {
     List<String> limited =
         run.plan().plan().thresholds().stream()
             .map(Threshold::metric)
@@ -285,7 +309,7 @@ record Warnings(Measurements run) {
    * Returns a warning for each scenario that did not run after the warm-up. If the run ended in its
    * warm-up, as a smoke run may, it is enough to have run there.
    */
-  List<Fault> neverRan() {
+  private List<Fault> neverRan() {
     boolean endedInWarmUp = run.whole().count(key -> !key.warmUp()) == 0;
     List<Fault> warnings = new ArrayList<>();
     for (Workload workload : Inspection.workloads(run.plan().plan())) {
@@ -303,7 +327,7 @@ record Warnings(Measurements run) {
   }
 
   /** Returns a warning for each scenario that succeeded without ever recording a step. */
-  List<Fault> withoutSteps() {
+  private List<Fault> withoutSteps() {
     RecordedNames names = RecordedNames.of(run.whole());
     return run.whole().counts().stream()
         .map(SeriesCount::key)
@@ -317,7 +341,7 @@ record Warnings(Measurements run) {
   }
 
   /** Returns a warning if one drone has nearly all the errors. */
-  Optional<Fault> oneDroneFails() {
+  private Optional<Fault> oneDroneFails() {
     IterationTotals all = run.whole().totals(workload -> true, false);
     for (int i = 0; i < run.drones().size(); i++) {
       IterationTotals its = run.drones().get(i).sums().totals(workload -> true, false);

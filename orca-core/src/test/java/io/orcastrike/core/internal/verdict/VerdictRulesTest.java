@@ -85,7 +85,7 @@ class VerdictRulesTest {
                 .lacking(lacksFiles ? Map.of(Shortage.FILES, 8L) : Map.of()));
     VerdictRules rules = new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, thresholds);
     return RunReportData.builder(RunInfoData.builder("run", "plan").build(), rules.verdict())
-        .validity(rules.validity(false, false))
+        .validity(rules.validity(rules.faults()))
         .faults(rules.faults())
         .measured(run.measured())
         .build();

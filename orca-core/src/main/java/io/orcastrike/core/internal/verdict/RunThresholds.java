@@ -1,0 +1,128 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.load.PlanPart;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
+import io.orcastrike.core.internal.verdict.ThresholdEvaluators.Planned;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Remark;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * All thresholds of a run: the plan's, the defaults, and those of ledgers and final checks.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class RunThresholds {
+  private final Slowdowns slowdowns = new Slowdowns();
+  private final List<Planned> planned;
+  private final DefaultThresholds defaults;
+  private final List<LedgerEvaluator> ledgers;
+
+  /** The end of the last second of the load in which a request succeeded. */
+  private int lastSuccess;
+
+  /**
+   * What the thresholds came to.
+   *
+   * @param results of those that decide the verdict
+   * @param warnings the thresholds that were left out, and the defaults that only warn
+   */
+  record Judged(List<ThresholdResult> results, List<Fault> warnings) {}
+
+  RunThresholds(Plan plan) {
+    ThresholdEvaluators all = new ThresholdEvaluators(plan, slowdowns);
+    this.planned = all.ofLoad();
+    this.defaults = new DefaultThresholds(plan, all);
+    this.ledgers = all.ofLedgers();
+  }
+
+  /** Adds a second. Call once for each, in order. */
+  void add(LoadPeriods periods, GeneratorLag lag) {
+    slowdowns.add(lag);
+    defaults.add(periods, lag);
+    planned.forEach(each -> each.evaluator().add(periods, lag));
+    Second second = lag.second();
+    if (second.end() <= periods.end() && second.measured().succeeded() > 0) {
+      lastSuccess = second.end();
+    }
+  }
+
+  Optional<Threshold> abortDemanded() {
+    return planned.stream().flatMap(each -> each.evaluator().abortDemanded().stream()).findFirst();
+  }
+
+  /** Returns the results while the load runs. */
+  List<ThresholdResult> soFar(Measurements run) {
+    return judge(run, 0, FailurePeriods.withoutRecovery(run.periods()), Verified.NOTHING).results;
+  }
+
+  /** Judges a run that has ended. */
+  Judged atEnd(Measurements run, RunEnd end) {
+    return judge(
+        run, end.missing(), new FailurePeriods(run.periods(), endedWell(run, end)), end.verified());
+  }
+
+  /** Returns the results of ledgers and final checks only. */
+  List<ThresholdResult> afterLoad(Measurements run, Verified verified) {
+    return verify(run, verified).filter(each -> !isUnwritten(each, run)).toList();
+  }
+
+  private Judged judge(Measurements run, long missing, FailurePeriods periods, Verified verified) {
+    PlanPart part = run.plan().part();
+    List<ThresholdResult> results = new ArrayList<>();
+    List<String> omitted =
+        new ArrayList<>(part.omittedThresholds().stream().map(Threshold::toString).toList());
+    for (Planned each : planned) {
+      ThresholdResult result = each.evaluator().result(run, missing, periods);
+      if (result.remark().orElse(null) instanceof Remark.UnknownName
+          && part.mayLack(each.threshold().metric())) {
+        omitted.add(result.expression());
+      } else {
+        results.add(result);
+      }
+    }
+    List<Breach> breaches = defaults.breaches(run, missing, periods);
+    breaches.stream().filter(each -> !each.isWarning()).map(Breach::result).forEach(results::add);
+    results.addAll(afterLoad(run, verified));
+    verify(run, verified)
+        .filter(each -> isUnwritten(each, run))
+        .map(ThresholdResult::expression)
+        .forEach(omitted::add);
+
+    List<Fault> warnings = new ArrayList<>(defaults.warnings(breaches, results, run));
+    if (!omitted.isEmpty()) {
+      warnings.addFirst(new Fault.ThresholdsOmitted(omitted));
+    }
+    return new Judged(results, warnings);
+  }
+
+  private Stream<ThresholdResult> verify(Measurements run, Verified verified) {
+    FailurePeriods periods = FailurePeriods.withoutRecovery(run.periods());
+    return Stream.concat(
+        ledgers.stream().flatMap(each -> each.results(verified, periods).stream()),
+        verified.finalChecks().stream().map(Verified.FinalCheck::result));
+  }
+
+  /** Tells whether a ledger is empty, and a scenario that was left out might have written to it. */
+  private static boolean isUnwritten(ThresholdResult result, Measurements run) {
+    return result.remark().orElse(null) instanceof Remark.NothingWritten
+        && run.plan().part().omitsLoad();
+  }
+
+  /** Tells whether, in the {@link LastSeconds}, requests succeeded and every limit held. */
+  private boolean endedWell(Measurements run, RunEnd end) {
+    return end.complete()
+        && lastSuccess > LastSeconds.start(run.periods())
+        && planned.stream().allMatch(each -> each.evaluator().heldAtEnd(run))
+        && defaults.heldAtEnd(run)
+        && verify(run, end.verified()).noneMatch(each -> each.state() == State.FAILED);
+  }
+}
