@@ -21,6 +21,14 @@ public final class Sources {
     return body(name, "it.step(\"greet\", () -> \"hello\");");
   }
 
+  /** A test whose iterations connect to a local port, and wait until the connection is closed. */
+  public static String waiting(String name, int port) {
+    return body(
+        name,
+        "try (var socket = new java.net.Socket(java.net.InetAddress.getLoopbackAddress(), %s)) { socket.getInputStream().read(); }"
+            .formatted(port));
+  }
+
   /** A test whose iterations take rows of a CSV file. */
   public static String feeding(String name, String file) {
     return once(name)

@@ -7,6 +7,7 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +20,9 @@ import java.util.function.Consumer;
 public final class LivePage implements OutcomeSink {
   private final LiveState state = new LiveState(LiveState.SHARE_OF_A_PROCESSOR);
   private final LiveServer server;
+  private volatile Optional<Outcome> outcome = Optional.empty();
+
+  private record Outcome(RunReport report, Deliveries deliveries) {}
 
   private LivePage(int port) throws IOException {
     server = new LiveServer(port, state);
@@ -68,13 +72,15 @@ public final class LivePage implements OutcomeSink {
     state.progressed(progress);
   }
 
+  /** Keeps the outcome for {@link #close}, because a page shows only one, and a second may come. */
   @Override
   public void ended(RunReport report, Deliveries deliveries) {
-    state.ended(report, deliveries);
+    outcome = Optional.of(new Outcome(report, deliveries));
   }
 
   @Override
   public void close() throws InterruptedException {
+    outcome.ifPresent(last -> state.ended(last.report(), last.deliveries()));
     server.close();
   }
 }

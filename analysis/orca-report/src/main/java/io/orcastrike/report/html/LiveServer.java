@@ -112,7 +112,7 @@ final class LiveServer implements AutoCloseable {
       answer(exchange, 503, "too many open pages (limit %s); close one".formatted(MAX_PAGES));
       return;
     }
-    try {
+    try (exchange) { // ends the stream before the release lets the server stop
       exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
       exchange.sendResponseHeaders(200, 0);
       OutputStream out = exchange.getResponseBody();

@@ -103,6 +103,7 @@ class DiagnosisInBrowserTest {
               .build());
       browser.await("document.querySelector('#chart-lane-4 .reading')?.textContent === 'max 38'");
       page.ended(REPORT);
+      page.close();
       browser.await(
           "document.querySelector('#findings') && document.querySelector('#chart-lane-4 canvas')");
       assertThat(browser.complaints()).isEmpty();

@@ -104,6 +104,7 @@ class FlameGraphInBrowserTest {
       page.progressed(SampleReports.progress(report, 5));
       browser.await("document.querySelector('#chart-latency canvas')");
       page.ended(report);
+      page.close();
       browser.await("document.querySelectorAll('.flames svg').length === 2");
       assertThat(browser.complaints()).isEmpty();
     }

@@ -51,8 +51,8 @@ class LivePageInBrowserTest {
     assertThat(browser.text("#range")).isEqualTo("Whole run, 00:00 to 00:09");
     assertThat(browser.text("#steps-table tbody tr")).startsWith("all requests");
     page.ended(REPORT);
-    browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
     page.close();
+    browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
     assertThat(browser.text("#verdict")).contains("FAILED");
     assertThat(browser.text("#range")).isEqualTo("Whole run, 00:00 to 01:00");
     assertThat(browser.text("#again")).contains("with the seed");

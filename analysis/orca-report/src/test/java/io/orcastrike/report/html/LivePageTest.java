@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.fixtures.FakeRun;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
@@ -78,6 +79,19 @@ class LivePageTest {
       page.close();
       assertThat(listener.nextWith("ended")).contains("PASSED");
       assertThat(listener.next()).as("nothing more comes").isEmpty();
+    }
+  }
+
+  @Test
+  void showsOnlyTheFinalDeliveries() throws Exception {
+    Deliveries soFar = new Deliveries(List.of(), List.of("es is missing data"), List.of());
+    page.ended(REPORT, soFar);
+
+    try (Listener listener = new Listener(address)) {
+      assertThat(listener.next()).doesNotContain("NOT COMPLETED");
+      page.ended(REPORT, Deliveries.NONE);
+      page.close();
+      assertThat(listener.nextWith("ended")).contains("PASSED").doesNotContain("NOT COMPLETED");
     }
   }
 

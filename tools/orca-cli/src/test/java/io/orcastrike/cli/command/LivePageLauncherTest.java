@@ -5,16 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.cli.option.OutputOptions;
+import io.orcastrike.result.Verdict;
+import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class LivePageLauncherTest {
@@ -39,6 +48,39 @@ class LivePageLauncherTest {
       assertThat(console.err())
           .contains("cannot start the live page")
           .contains("where: port " + port);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop, INTERRUPTED", "abort, NOT_COMPLETED"})
+  void buttonEndsTheRun(String button, Verdict expected, @TempDir Path folder) throws Exception {
+    FutureTask<Integer> exitCode =
+        new FutureTask<>(() -> console.in(folder).run("run", "Waiting.java", "--live", "--quiet"));
+
+    try (ServerSocket target = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+      Files.writeString(
+          folder.resolve("Waiting.java"), Sources.waiting("Waiting", target.getLocalPort()));
+      target.setSoTimeout(50_000);
+      Thread.ofPlatform().start(exitCode);
+      try (Socket iteration = target.accept()) {
+        assertThat(press(button)).isEqualTo(202);
+      }
+    }
+
+    assertThat(exitCode.get()).isEqualTo(expected.exitCode());
+  }
+
+  /** Presses a button of the page, and returns the status of the answer. */
+  private int press(String button) throws Exception {
+    Matcher address = ADDRESS.matcher(console.err());
+    assertThat(address.find()).isTrue();
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(address.group(1) + button))
+            .header("X-Orca-Token", address.group(2))
+            .POST(HttpRequest.BodyPublishers.noBody())
+            .build();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     }
   }
 
