@@ -267,6 +267,23 @@ public final class RunComparer {
     return isComplete ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
   }
 
+  /**
+   * Returns a comparison with further reasons to doubt its runs. If there are any, it is not
+   * comparable, unless it is worse.
+   */
+  public static Comparison withDoubts(Comparison comparison, List<String> doubts) {
+    if (doubts.isEmpty()) {
+      return comparison;
+    }
+    boolean isWorse = comparison.outcome() == Outcome.WORSE;
+    List<String> reasons = new ArrayList<>(comparison.reasons());
+    reasons.addAll(isWorse ? reasons.size() : 0, doubts);
+    return ComparisonDataBuilder.builder((ComparisonData) comparison)
+        .outcome(isWorse ? Outcome.WORSE : Outcome.NOT_COMPARABLE)
+        .reasons(reasons)
+        .build();
+  }
+
   /** Returns a copy of a comparison that is marked as {@linkplain Comparison#accepted accepted}. */
   public static Comparison accepted(Comparison comparison) {
     return ComparisonDataBuilder.builder((ComparisonData) comparison)

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
@@ -84,28 +85,20 @@ public final class ResultJson implements OutcomeSink {
    *     the version {@link #schema()}; the message says what is wrong, and where
    */
   public static RunReport read(Path file) throws IOException {
-    return read(file, LaterConstants::read);
+    return readContents(file).report();
   }
+
+  /** What a result file holds: a run's report, and the deliveries beside it. */
+  @Experimental
+  public record Contents(RunReport report, Deliveries deliveries) {}
 
   /**
-   * Reads the deliveries that stand beside a result.
+   * Like {@link #read}, but also returns the deliveries.
    *
-   * @throws IOException as {@link #read(Path)} does
+   * @throws IOException as {@link #read} does
    */
-  public static Deliveries readDeliveries(Path file) throws IOException {
-    return read(
-        file,
-        document ->
-            document.path(DELIVERIES).isObject()
-                ? ReportMapper.JSON.treeToValue(document.get(DELIVERIES), Deliveries.class)
-                : Deliveries.NONE);
-  }
-
-  private interface Part<T> {
-    T of(JsonNode document) throws IOException;
-  }
-
-  private static <T> T read(Path file, Part<T> part) throws IOException {
+  @Experimental
+  public static Contents readContents(Path file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
       bytes = Files.size(file) > MAX_BYTES ? new byte[0] : in.readNBytes((int) MAX_BYTES + 1);
@@ -121,7 +114,7 @@ public final class ResultJson implements OutcomeSink {
     }
     JsonNode document = document(bytes, file);
     try {
-      return part.of(document);
+      return new Contents(LaterConstants.read(document), deliveries(document));
     } catch (JsonMappingException e) {
       String path =
           e.getPath().stream()
@@ -134,6 +127,12 @@ public final class ResultJson implements OutcomeSink {
               + file,
           e);
     }
+  }
+
+  private static Deliveries deliveries(JsonNode document) throws IOException {
+    return document.path(DELIVERIES).isObject()
+        ? ReportMapper.JSON.treeToValue(document.get(DELIVERIES), Deliveries.class)
+        : Deliveries.NONE;
   }
 
   private static JsonNode document(byte[] bytes, Path file) throws IOException {

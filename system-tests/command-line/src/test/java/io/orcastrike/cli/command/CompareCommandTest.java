@@ -1,5 +1,6 @@
 package io.orcastrike.cli.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,10 +8,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +73,18 @@ class CompareCommandTest {
         .startsWith("NOT COMPARABLE  shop")
         .contains("PASSED before, INVALID now")
         .contains(" was INVALID: so it came");
+  }
+
+  @Test
+  void neverPassesRunWhoseResultsWereNotDelivered() throws Exception {
+    Deliveries lost = new Deliveries(List.of(), List.of("es is missing data"), List.of());
+    new ResultJson(folder.resolve("lost")).ended(new SimulatedRun(2).steps(1).report(), lost);
+
+    assertThat(console.run("compare", "a", "lost", "--out", "change.html")).isEqualTo(98);
+    assertThat(console.out()).startsWith("NOT COMPARABLE").contains("es is missing data");
+    assertThat(folder.resolve("change.html")).content(UTF_8).contains("NOT COMPLETED");
+    assertThat(console.run("compare", "lost", "a")).isEqualTo(98);
+    assertThat(console.run("compare", "lost", "slow")).isEqualTo(99);
   }
 
   @Test

@@ -63,7 +63,11 @@ class SoakTest {
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.iterationTotals().ended()).isEqualTo(iterations);
     assertThat(
-            ResultJson.readDeliveries(folder.resolve("run/result.json")).sinks().getFirst().text())
+            ResultJson.readContents(folder.resolve("run/result.json"))
+                .deliveries()
+                .sinks()
+                .getFirst()
+                .text())
         .isEqualTo(Long.toString(iterations));
     assertThat(report.ledgers().getFirst().found().orElseThrow())
         .isEqualTo(iterations / SoakPlan.WRITE_EVERY);

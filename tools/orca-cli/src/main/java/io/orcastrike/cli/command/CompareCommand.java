@@ -13,11 +13,13 @@ import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.file.ComparisonJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,21 +85,39 @@ public final class CompareCommand implements Callable<Integer> {
   public Integer call() throws CliException {
     LogbackSetup.verbose(common.verbose);
     CompareSettings settings = options.settings();
-    List<RunReport> earlier = StoredResult.readAll(console, before);
-    List<RunReport> later = StoredResult.readAll(console, after);
-    Comparison comparison = RunComparer.runs(earlier, later, settings);
-    RunReport first = RunComparer.median(earlier);
-    RunReport second = RunComparer.median(later);
+    List<StoredResult> earlier = StoredResult.readAll(console, before);
+    List<StoredResult> later = StoredResult.readAll(console, after);
+    Comparison comparison =
+        RunComparer.withDoubts(
+            RunComparer.runs(reports(earlier), reports(later), settings),
+            Stream.concat(earlier.stream(), later.stream())
+                .flatMap(CompareCommand::undelivered)
+                .distinct()
+                .toList());
+    RunReport first = RunComparer.median(reports(earlier));
+    RunReport second = RunComparer.median(reports(later));
     if (out != null && out.toString().endsWith(".md")) {
       writeMarkdown(first, second, comparison, out);
     } else if (out != null) {
-      StoredResult.write(console, ReportPage.of(second).against(first, comparison), out);
+      Deliveries deliveries = later.get(reports(later).indexOf(second)).deliveries();
+      StoredResult.write(
+          console, ReportPage.of(second, deliveries).against(first, comparison), out);
     }
     console.print(
         json
             ? ComparisonJson.text(first, second, comparison)
             : ForeignText.inert(console.styled(TextSummary.of(first, second, comparison)).text()));
     return comparison.outcome().exitCode();
+  }
+
+  private static List<RunReport> reports(List<StoredResult> results) {
+    return results.stream().map(StoredResult::report).toList();
+  }
+
+  private static Stream<String> undelivered(StoredResult result) {
+    String runId = result.report().info().runId();
+    return result.deliveries().failures().stream()
+        .map(failure -> "the results of run %s were not delivered: %s".formatted(runId, failure));
   }
 
   private void writeMarkdown(RunReport first, RunReport second, Comparison comparison, Path file)

@@ -269,7 +269,8 @@ public final class KubernetesCommand {
         console.screen().line("the run produced no result");
         return;
       }
-      RunReport report = ResultJson.read(result);
+      ResultJson.Contents contents = ResultJson.readContents(result);
+      RunReport report = contents.report();
       List<Path> files;
       try (Stream<Path> found = Files.list(place)) {
         files =
@@ -297,7 +298,7 @@ public final class KubernetesCommand {
       String repeat = RepeatHint.text(report, ShellQuoting.quote(test) + maven.flags(), folder);
       console.printSummary(
           console
-              .styled(TextSummary.of(report, ResultJson.readDeliveries(result)))
+              .styled(TextSummary.of(report, contents.deliveries()))
               .explanation(repeat)
               .files(files)
               .repeatCommand(next)

@@ -31,8 +31,8 @@ record StoredResult(Path file, RunReport report, Deliveries deliveries) {
     boolean isFolder = Files.isDirectory(console.directory().resolve(given));
     Path file = isFolder ? given.resolve(ResultJson.NAME) : given;
     try {
-      Path place = console.directory().resolve(file);
-      return new StoredResult(file, ResultJson.read(place), ResultJson.readDeliveries(place));
+      ResultJson.Contents contents = ResultJson.readContents(console.directory().resolve(file));
+      return new StoredResult(file, contents.report(), contents.deliveries());
     } catch (NoSuchFileException e) {
       if (isPending(console.directory().resolve(given))) {
         throw CliException.of(
@@ -50,7 +50,7 @@ record StoredResult(Path file, RunReport report, Deliveries deliveries) {
   }
 
   /** Reads one run, or all that a folder has in subfolders or as JSON files. */
-  static List<RunReport> readAll(Console console, Path given) throws CliException {
+  static List<StoredResult> readAll(Console console, Path given) throws CliException {
     Path folder = console.directory().resolve(given);
     List<Path> runs = List.of();
     if (Files.isDirectory(folder)
@@ -76,11 +76,11 @@ record StoredResult(Path file, RunReport report, Deliveries deliveries) {
           "a folder with the runs of many builds",
           "a folder for each build");
     }
-    List<RunReport> reports = new ArrayList<>();
+    List<StoredResult> results = new ArrayList<>();
     for (Path run : runs.isEmpty() ? List.of(given) : runs) {
-      reports.add(read(console, run).report());
+      results.add(read(console, run));
     }
-    return reports;
+    return results;
   }
 
   /** Tells whether a folder belongs to a run that has not written its result yet. */
