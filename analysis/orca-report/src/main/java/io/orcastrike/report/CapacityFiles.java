@@ -165,7 +165,12 @@ final class CapacityFiles {
     return List.copyOf(written);
   }
 
+  /** Adds the warnings of a trial's sinks. */
+  void warn(List<String> ofSinks) {
+    warnings.addAll(ofSinks);
+  }
+
   List<String> warnings() {
-    return List.copyOf(warnings);
+    return warnings.stream().distinct().toList();
   }
 }

@@ -87,7 +87,7 @@ public final class CapacityFinder {
    * @param best the run at the highest passing load, or the last trial if none passed
    * @param failed the run that did not take place as planned, and so ended the search
    * @param files the files of the search that were written, without those of its trials
-   * @param warnings the files that could not be written
+   * @param warnings about files that could not be written, and about sinks that failed
    */
   @Experimental
   public record Result(

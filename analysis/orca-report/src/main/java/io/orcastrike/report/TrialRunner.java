@@ -57,6 +57,7 @@ final class TrialRunner {
     OptionalDouble next = settings.search().next(trials);
     while (next.isPresent() && shouldContinue()) {
       Run run = execute(next.getAsDouble(), listener);
+      files.warn(run.deliveries().warnings());
       evaluate(next.getAsDouble(), run.await(), run.deliveries(), listener);
       next = settings.search().next(trials);
     }

@@ -16,6 +16,7 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
+import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.result.Deliveries;
@@ -134,6 +135,26 @@ class EmbeddingTest {
   }
 
   @Test
+  void searchReportsSinkThatFailedInATrial() throws Exception {
+    Path blocked = Files.createFile(folder.resolve("blocked"));
+    CapacityFinder.Listener stopper =
+        new CapacityFinder.Listener() {
+          @Override
+          public void started(Run run) {
+            run.stop("one trial is enough");
+          }
+        };
+
+    CapacityFinder.Result result =
+        CapacityFinder.of(() -> test(Duration.ofHours(1)).sink(new JUnitXml(blocked)))
+            .thresholds(List.of(Metric.errorRate().below(0.5)))
+            .build()
+            .find(stopper);
+
+    assertThat(result.warnings()).singleElement().asString().contains("junit.xml");
+  }
+
+  @Test
   void noFileLooksGreenWhenRequiredSinkLostData() throws Exception {
     Deliveries lost = new Deliveries(List.of(), List.of("es is missing data"), List.of());
     RunReport report = SampleReports.passed();
@@ -149,7 +170,7 @@ class EmbeddingTest {
     Path json = folder.resolve("result.json");
     assertThat(json).content().contains("\"exitCode\" : 5");
     assertThat(ResultJson.read(json).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(ResultJson.readDeliveries(json)).isEqualTo(lost);
+    assertThat(ResultJson.readContents(json).deliveries()).isEqualTo(lost);
   }
 
   private void assertFilesShow(String failure) {

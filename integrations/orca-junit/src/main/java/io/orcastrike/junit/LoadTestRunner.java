@@ -30,7 +30,8 @@ public final class LoadTestRunner {
   }
 
   /**
-   * Runs a test. If the JVM shuts down meanwhile, the run first ends as {@link Verdict#TERMINATED}.
+   * Runs a test, and prints a warning for each sink that failed. If the JVM shuts down meanwhile,
+   * the run first ends as {@link Verdict#TERMINATED}.
    *
    * @return the report, even if the load never started
    * @throws AssertionError if there is no such test, or the run's deliveries {@linkplain
@@ -41,6 +42,7 @@ public final class LoadTestRunner {
   public static RunReport run(Orca.Builder asked) throws InterruptedException {
     Run run = runToEnd(asked);
     RunReport report = run.await();
+    run.deliveries().warnings().forEach(OrcaRunner::warn);
     assertDelivered(report, run.deliveries());
     return report;
   }

@@ -89,8 +89,9 @@ public final class OrcaRunner {
   }
 
   /**
-   * Like {@link #run(Orca.Builder)}, but expects the given verdict. If that verdict depends on the
-   * figures, as {@link Verdict#FAILED} does, a smoke run that works is accepted too.
+   * Like {@link #run(Orca.Builder)}, but expects the given {@linkplain Deliveries#outcome outcome}.
+   * If that depends on the figures, as {@link Verdict#FAILED} does, a smoke run that works is
+   * accepted too.
    */
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
     Optional<Baseline> baseline = settings.baseline().filter(any -> expected == Verdict.PASSED);
@@ -124,6 +125,10 @@ public final class OrcaRunner {
       String warning = "a smoke run is not compared with the baseline: pass -Dorca.smoke=false";
       warn(warning);
       addToJob(() -> "⚠️ " + warning + "\n");
+    }
+    if (report.verdict() != expected && deliveries.outcome(report) == expected) {
+      print(TextSummary.of(report, deliveries).brief().stripTrailing() + link);
+      return report;
     }
     LoadTestRunner.assertDelivered(report, deliveries);
     if (expected == Verdict.PASSED && report.verdict() != expected && !isSmoke()) {
@@ -280,7 +285,7 @@ public final class OrcaRunner {
     System.out.println(ForeignText.inert(text));
   }
 
-  private static void warn(String warning) {
+  static void warn(String warning) {
     print("warning: " + warning);
   }
 

@@ -17,10 +17,14 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.core.Orca;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +34,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests as people write them: run by other tests, never by the build itself. */
 final class Examples {
@@ -205,6 +210,24 @@ final class Examples {
     @Test
     void startsUnexpectedly(OrcaRunner orca) throws Exception {
       orca.run(Orca.test(Shop::new), Verdict.NOT_PREPARED);
+    }
+  }
+
+  @ExtendWith(OrcaExtension.class)
+  static class Undelivered {
+    @Test
+    void expectsIt(OrcaRunner orca, @TempDir Path folder) throws Exception {
+      orca.run(withBlockedSink(folder), Verdict.NOT_COMPLETED);
+    }
+
+    @Test
+    void expectsAPass(OrcaRunner orca, @TempDir Path folder) throws Exception {
+      orca.run(withBlockedSink(folder));
+    }
+
+    private static Orca.Builder withBlockedSink(Path folder) throws IOException {
+      Path blocked = Files.createFile(folder.resolve("blocked"));
+      return Orca.test(Shop::new).sink(IntervalSink.required(new JUnitXml(blocked)));
     }
   }
 

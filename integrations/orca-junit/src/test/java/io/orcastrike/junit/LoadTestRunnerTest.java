@@ -2,6 +2,7 @@ package io.orcastrike.junit;
 
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.testkit.OrcaAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,8 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +40,22 @@ class LoadTestRunnerTest {
     // By default, the verdict also depends on the machine.
     assertThat(byDefault).isComplete().isBalanced().succeededIterations().isEqualTo(5);
     assertThat(lenient).passed().isBalanced().succeededIterations().isEqualTo(5);
+  }
+
+  @Test
+  void warnsWhenOptionalSinkFails(@TempDir Path folder) throws Exception {
+    Path blocked = Files.createFile(folder.resolve("blocked"));
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    PrintStream out = System.out;
+
+    System.setOut(new PrintStream(printed, true, UTF_8));
+    try {
+      LoadTestRunner.run(Orca.test(() -> test).sink(new JUnitXml(blocked)));
+    } finally {
+      System.setOut(out);
+    }
+
+    assertThat(printed.toString(UTF_8)).contains("warning: ", "junit.xml");
   }
 
   @Test

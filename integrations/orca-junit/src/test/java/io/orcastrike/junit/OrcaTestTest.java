@@ -256,6 +256,14 @@ class OrcaTestTest {
   }
 
   @Test
+  void acceptsFailedDeliveryOnlyIfExpected() {
+    EngineExecutionResults results = run(Examples.Undelivered.class);
+
+    results.testEvents().assertStatistics(stats -> stats.succeeded(1).failed(1));
+    assertThat(failure(results, "expectsAPass")).hasMessageContaining("NOT COMPLETED");
+  }
+
+  @Test
   void keepsBothReportsOfAReusedBuilder() throws Exception {
     run(Examples.Reusing.class).testEvents().assertStatistics(stats -> stats.succeeded(1));
 
