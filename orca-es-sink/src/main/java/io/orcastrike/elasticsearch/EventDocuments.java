@@ -42,7 +42,6 @@ final class EventDocuments {
   List<Document> since(Progress progress) {
     List<Document> documents = new ArrayList<>();
     addLosses(documents, progress.losses());
-    addBreaches(documents, progress.thresholds());
     progress.errors().forEach(error -> addNew(documents, first(error)));
     return documents;
   }
@@ -51,7 +50,7 @@ final class EventDocuments {
   List<Document> ended(RunReport report) {
     List<Document> documents = new ArrayList<>();
     addLosses(documents, report.losses());
-    addBreaches(documents, report.thresholds());
+    addFailures(documents, report.thresholds());
     report.errors().forEach(error -> addNew(documents, first(error)));
     report.errors().forEach(error -> documents.add(whole(error)));
     documents.add(end(report));
@@ -67,7 +66,8 @@ final class EventDocuments {
     }
   }
 
-  private void addBreaches(List<Document> documents, List<ThresholdResult> thresholds) {
+  /** Only for the final results, because the period of a failure can move until the run ends. */
+  private void addFailures(List<Document> documents, List<ThresholdResult> thresholds) {
     for (ThresholdResult threshold : thresholds) {
       if (threshold.state() == ThresholdResult.State.FAILED && threshold.period().isPresent()) {
         long second = threshold.period().orElseThrow().from().toSeconds();

@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.elasticsearch.internal.Datasets;
 import io.orcastrike.elasticsearch.internal.Fields;
+import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ConnectionResultData;
+import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Instant;
@@ -51,6 +53,20 @@ class DocumentFieldsTest {
   @Test
   void fieldsOfARunWithLossesAndBreachesAreInTheSchema() {
     assertThat(madeUp()).hasSizeGreaterThan(20).allSatisfy(DocumentFieldsTest::assertFits);
+  }
+
+  @Test
+  void writesAFailedThresholdOnlyOnceItsPeriodIsFinal() {
+    RunReport report = SampleReports.failed();
+    EventDocuments events =
+        new EventDocuments(new RunDocuments(report.info(), new DataStreams("test")));
+    Progress failing =
+        ProgressData.toBuilder(SampleReports.progress(report, 20))
+            .thresholds(report.thresholds())
+            .build();
+
+    assertThat(actions(events.since(failing))).doesNotContain("threshold-crossed");
+    assertThat(actions(events.ended(report))).contains("threshold-crossed");
   }
 
   @Test
@@ -136,6 +152,10 @@ class DocumentFieldsTest {
     documents.addAll(new SummaryDocuments(run, report).all());
     report.targetSeries().forEach(series -> documents.addAll(TargetDocuments.of(run, series)));
     return documents.stream().map(DocumentFieldsTest::json).toList();
+  }
+
+  private static List<String> actions(List<Document> events) {
+    return events.stream().map(event -> json(event).at("/event/action").asText()).toList();
   }
 
   private static JsonNode json(Document document) {
