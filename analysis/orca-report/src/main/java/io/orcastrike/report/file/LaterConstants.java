@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.jsontype.TypeIdResolver;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.DroneResult;
@@ -12,6 +13,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetMetric;
@@ -42,9 +44,6 @@ final class LaterConstants extends DeserializationProblemHandler {
           IterationOutcome.FAILED,
           Stats.Kind.PHASE, // which is part of no sum of requests or iterations
           Notice.Kind.OTHER,
-          Fault.Journey.USER,
-          Fault.Resource.MEMORY,
-          Metric.OfLedger.Anomaly.UNEXPECTED,
           Validity.UNKNOWN,
           Finding.Kind.OTHER,
           TargetMetric.Kind.NUMBER);
@@ -70,8 +69,10 @@ final class LaterConstants extends DeserializationProblemHandler {
 
   /** Returns the report in a document, with a warning if it has unknown constants. */
   static RunReport read(JsonNode document) throws IOException {
+    renameIfUnknown(document, Fault.IterationsInterrupted.class, "journey", Fault.Journey.values());
+    renameIfUnknown(document, Fault.DroneShortage.class, "resource", Fault.Resource.values());
+    renameIfUnknown(document, Remark.Writes.class, "anomaly", Metric.OfLedger.Anomaly.values());
     LaterConstants later = new LaterConstants();
-
     RunReport report =
         ReportMapper.JSON.reader().withHandler(later).treeToValue(document, RunReport.class);
     if (later.unknown.isEmpty()) {
@@ -89,6 +90,21 @@ final class LaterConstants extends DeserializationProblemHandler {
         .validity(later.isComplete ? report.validity() : Validity.UNKNOWN)
         .faults(Stream.concat(report.faults().stream(), Stream.of(warning)).toList())
         .build();
+  }
+
+  /**
+   * Gives a fault or remark an unknown kind if its field has an unknown constant, since any
+   * substitute would make its sentence false.
+   */
+  private static void renameIfUnknown(
+      JsonNode document, Class<?> kind, String field, Enum<?>[] known) {
+    for (JsonNode node : document.findParents(field)) {
+      String value = node.path(field).asText();
+      if (node.path("kind").asText().equals(kind.getSimpleName())
+          && Stream.of(known).map(Enum::name).noneMatch(value::equals)) {
+        ((ObjectNode) node).put("kind", "%s (%s)".formatted(kind.getSimpleName(), value));
+      }
+    }
   }
 
   @Override

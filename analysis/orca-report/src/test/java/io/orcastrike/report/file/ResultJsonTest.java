@@ -134,6 +134,29 @@ class ResultJsonTest {
   }
 
   @Test
+  void guessesNoConstantOfAFaultOrRemark() throws IOException {
+    ObjectNode later = document();
+    later.withArray("faults").addObject().put("kind", "DroneShortage").put("resource", "GPU");
+    later
+        .withArray("faults")
+        .addObject()
+        .put("kind", "IterationsInterrupted")
+        .put("journey", "CRUISE");
+    ((ObjectNode) later.at("/thresholds/0"))
+        .putObject("remark")
+        .put("kind", "Writes")
+        .put("anomaly", "TORN");
+
+    RunReport report = read(later.toString());
+
+    assertThat(report.faults())
+        .endsWith(
+            new Fault.Unknown("DroneShortage (GPU)"),
+            new Fault.Unknown("IterationsInterrupted (CRUISE)"));
+    assertThat(report.thresholds().getFirst().remark()).isEmpty();
+  }
+
+  @Test
   void readsFaultsAndRemarksOfALaterVersion() throws IOException {
     ObjectNode later = document();
     later.withArray("faults").addObject().put("kind", "Earthquake").put("magnitude", 7);
