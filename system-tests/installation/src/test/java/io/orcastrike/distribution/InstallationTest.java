@@ -29,7 +29,7 @@ class InstallationTest {
     Result result = run(test);
     assertThat(result.exitCode()).as(result.output()).isZero();
     assertThat(result.output()).contains("PASSED  shop");
-    assertThat(folder.resolve("out/result.json")).content().contains("\"complete\" : true");
+    assertThat(folder.resolve("out/result.json")).content().contains("\"exitCode\" : 0");
   }
 
   @Test

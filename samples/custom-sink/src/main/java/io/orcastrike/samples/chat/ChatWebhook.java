@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Tells a chat what a run came to, by an incoming webhook that takes {@code {"text": "…"}}, as
- * those of Slack, Mattermost, Rocket.Chat and Google Chat do.
+ * Tells a chat the verdict of a run's load, by an incoming webhook that takes {@code {"text":
+ * "…"}}, as those of Slack, Mattermost, Rocket.Chat and Google Chat do.
  *
  * <p>Used by one thread at a time.
  */
@@ -39,8 +39,8 @@ public final class ChatWebhook implements ResultSink {
   }
 
   /**
-   * Sends the message once: the leader makes a warning of an exception, and the report has it. A
-   * second try might say it twice.
+   * Sends the message once, because a second try might post it twice. An exception becomes a
+   * warning in the run's deliveries.
    */
   @Override
   public void ended(RunReport report) throws IOException, InterruptedException {

@@ -1,8 +1,12 @@
 package io.orcastrike.samples.embedded;
 
 import io.orcastrike.core.Run;
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,9 +14,25 @@ import java.util.Optional;
  *
  * @param progress null before the load starts
  * @param report null before the run has ended
+ * @param reasons for the report's verdict; null before the run has ended
+ * @param deliveries what happened to the sinks; null before the run has ended
+ * @param outcome the report's verdict, unless a delivery failed; null before the run has ended
  */
-record RunView(String id, Optional<Progress> progress, Optional<RunReport> report) {
+record RunView(
+    String id,
+    Optional<Progress> progress,
+    Optional<RunReport> report,
+    Optional<List<Notice>> reasons,
+    Optional<Deliveries> deliveries,
+    Optional<Verdict> outcome) {
   static RunView of(Run run) {
-    return new RunView(run.id(), run.progress(), run.report());
+    Optional<RunReport> report = run.report();
+    return new RunView(
+        run.id(),
+        run.progress(),
+        report,
+        report.map(RunReport::reasons),
+        report.map(any -> run.deliveries()),
+        report.map(ended -> run.deliveries().outcome(ended)));
   }
 }

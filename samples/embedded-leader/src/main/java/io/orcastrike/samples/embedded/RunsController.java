@@ -61,10 +61,12 @@ final class RunsController {
 
   @GetMapping(path = "/{id}/result.json", produces = "application/json")
   ResponseEntity<String> result(@PathVariable String id) {
-    return ResponseEntity.of(runs.find(id).flatMap(Run::report).map(ResultJson::text));
+    return ResponseEntity.of(
+        runs.find(id)
+            .flatMap(run -> run.report().map(report -> ResultJson.text(report, run.deliveries()))));
   }
 
-  /** Sends the totals once a second, and then the verdict. */
+  /** Sends the totals once a second, and then the outcome. */
   @GetMapping("/{id}/events")
   SseEmitter events(@PathVariable String id) {
     Run run = run(id);
@@ -76,7 +78,7 @@ final class RunsController {
               events.send(
                   run.progress().map(Progress::iterationTotals).orElse(IterationTotals.ZERO));
             } while (run.await(Duration.ofSeconds(1)).isEmpty());
-            events.send(run.await().verdict());
+            events.send(run.deliveries().outcome(run.await()));
             events.complete();
           } catch (IOException | InterruptedException | IllegalStateException e) {
             events.completeWithError(e);

@@ -48,8 +48,8 @@ class EmbeddedLeaderTest {
     try (Application application = start()) {
       String id = application.begin(LONG_RUN);
       assertThat(application.post("/runs/" + id + "/abort", "").statusCode()).isEqualTo(202);
-      JsonNode ended = application.await(id, run -> run.hasNonNull("report")).get("report");
-      assertThat(ended.get("verdict").asText()).isEqualTo("NOT_COMPLETED");
+      JsonNode ended = application.await(id, run -> run.hasNonNull("report"));
+      assertThat(ended.at("/report/verdict").asText()).isEqualTo("NOT_COMPLETED");
       assertThat(ended.at("/reasons/0/text").asText()).isEqualTo("aborted by http");
     }
   }
@@ -66,7 +66,7 @@ class EmbeddedLeaderTest {
           SwarmDrone two = Orca.drone(tests, swarm).name("two").start()) {
         JsonNode ended = drive(application);
 
-        assertThat(ended.at("/info/drones"))
+        assertThat(ended.at("/report/info/drones"))
             .extracting(JsonNode::asText)
             .containsExactly("one", "two");
       }
@@ -87,8 +87,10 @@ class EmbeddedLeaderTest {
     assertThat(application.get("/runs/" + id + "/report").statusCode()).isEqualTo(404);
 
     assertThat(application.post("/runs/" + id + "/stop", "").statusCode()).isEqualTo(202);
-    JsonNode ended = application.await(id, run -> run.hasNonNull("report")).get("report");
-    assertThat(ended.get("verdict").asText()).isEqualTo("INTERRUPTED");
+    JsonNode ended = application.await(id, run -> run.hasNonNull("report"));
+    assertThat(ended.at("/report/verdict").asText()).isEqualTo("INTERRUPTED");
+    assertThat(ended.get("outcome").asText()).isEqualTo("INTERRUPTED");
+    assertThat(ended.get("deliveries").get("failures")).isEmpty();
     assertThat(ended.at("/reasons/0/text").asText()).isEqualTo("stopped by http");
     HttpResponse<String> report = application.get("/runs/" + id + "/report");
     assertThat(report.headers().firstValue("Content-Type").orElseThrow()).contains("text/html");
