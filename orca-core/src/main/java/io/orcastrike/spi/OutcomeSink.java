@@ -11,13 +11,16 @@ import java.io.IOException;
  * <p>If the other sinks need more than 5 seconds, it is called twice: first with their status so
  * far, and then with the final one, which must replace the first. A terminated run waits for it as
  * usual, so it should not depend on a network.
+ *
+ * <p>None of this applies to a sink that is also an {@link IntervalSink}, or is wrapped by {@link
+ * IntervalSink#required}. It is one of the other sinks, and receives {@link Deliveries#NONE}.
  */
 public interface OutcomeSink extends ResultSink {
 
   /** Receives the final report, and what happened to the sinks before this one. */
   void ended(RunReport report, Deliveries deliveries) throws IOException;
 
-  /** Receives a report without deliveries. The leader does not call this method. */
+  /** Receives a report without deliveries. */
   @Override
   default void ended(RunReport report) throws IOException {
     ended(report, Deliveries.NONE);

@@ -32,7 +32,6 @@ record SearchSettings(
 
   static SearchSettings of(CapacityFinder.Builder asked, Plan plan) {
     List<Threshold> thresholds = thresholds(asked.thresholds, plan);
-
     CapacitySearch search = search(asked, thresholds, plan);
     try {
       SteadyLoad first = new SteadyLoad(search.from(), asked.settle, asked.hold);
@@ -53,8 +52,8 @@ record SearchSettings(
       if (threshold.from().isPositive() || threshold.until().isPresent()) {
         throw new InvalidSearchException(
             Subject.THRESHOLDS,
-            ("\"%s\" applies to a period of the plan's load, which a trial replaces; give the"
-                    + " search thresholds without a period")
+            ("\"%s\" applies to a part of the plan's load, which a trial replaces; give the"
+                    + " search thresholds without from or until")
                 .formatted(threshold));
       }
       Optional<String> scenario = takenForDistribution(threshold, plan);

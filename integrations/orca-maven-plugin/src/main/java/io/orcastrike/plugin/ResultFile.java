@@ -64,7 +64,6 @@ final class ResultFile {
       return Optional.of(
           "The load test passed, but %s.%s".formatted(String.join("; ", undelivered), report));
     }
-
     if (exitCode != 0) {
       return Optional.of(
           "The load test passed its thresholds, but Orca exited with code %s: %s.%s"

@@ -154,7 +154,6 @@ public final class SampleReportBuilder {
   /** Sets the verdict; {@link Verdict#PASSED} by default. */
   public SampleReportBuilder verdict(Verdict verdict) {
     this.verdict = verdict;
-
     return this;
   }
 

@@ -173,7 +173,7 @@ class UserSearchTest {
   void refusesThresholdWithAPeriod() {
     assertThatThrownBy(() -> search(4, it -> {}, FAST.from(ofSeconds(5))).build())
         .isInstanceOf(InvalidSearchException.class)
-        .hasMessageContaining("applies to a period");
+        .hasMessageContaining("applies to a part");
   }
 
   @Test

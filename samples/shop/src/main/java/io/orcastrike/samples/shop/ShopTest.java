@@ -60,7 +60,6 @@ public final class ShopTest implements LoadTest {
     // A shopper thinks 1.2 times on average. This leaves each 0.4 s for the shop's answers.
     double staySeconds = 1.2 * thinkTime(parameters).toMillis() / 1_000 + 0.4;
     int maxInFlight = parameters.integer("maxInFlight", (int) Math.max(60, rate * staySeconds));
-
     Plan.Builder plan = Plan.named("shop");
     String target = parameters.text("target", "");
     if (!target.isEmpty()) { // otherwise each run starts its own shop on a free port

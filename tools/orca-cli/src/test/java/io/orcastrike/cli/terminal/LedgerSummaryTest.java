@@ -80,7 +80,6 @@ class LedgerSummaryTest {
 
   @Test
   void explainsAFailureOnceAndWrapsItToFitATerminal() {
-
     TextSummary summary = TextSummary.of(report(0, State.FAILED));
 
     assertThat(summary.text().replaceAll("\\s+", " "))

@@ -82,7 +82,6 @@ class LowestFailureTest {
 
   @Test
   void leavesOutTheFindingThatAWarningRepeats() {
-
     RunReport report =
         RunReportData.toBuilder(SampleReports.failed())
             .findings(
