@@ -22,7 +22,10 @@ public interface ThresholdResult {
   /** Returns the part of the rule after the operator, such as {@code 800 ms over 30 s}. */
   String limit();
 
-  /** Returns the metric and its period in words, such as {@code p95 of "pay" from 06:00}. */
+  /**
+   * Returns the metric in words, with any {@code from} and {@code until}, such as {@code p95 of
+   * "pay" from 06:00}.
+   */
   String description();
 
   /** Returns what is checked. */

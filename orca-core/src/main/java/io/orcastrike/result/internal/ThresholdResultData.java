@@ -22,7 +22,7 @@ import java.util.OptionalDouble;
 /**
  * The implementation of {@link ThresholdResult}.
  *
- * @param words the metric and its period for people, such as: p95 of "pay"
+ * @param words the metric with any from and until, for people, such as: p95 of "pay"
  * @param successTimes the figure that it limits, if that is one of the times of successes
  */
 @RecordBuilder
