@@ -49,6 +49,8 @@ public final class VerdictErrors {
         all,
         each -> each.isHealthyButFailed() && each.breaksALimit());
     count("  failed otherwise", all, each -> each.isHealthyButFailed() && !each.breaksALimit());
+    count("  with late drones", all, each -> each.isHealthy() && each.isDisturbed());
+    count("  failed only for that", all, Finding::isFailedByLag);
     count("broken targets", all, Finding::isBroken);
     count("  passed with a warning", all, each -> each.isMissed() && each.isWarned());
     count("  passed without one", all, each -> each.isMissed() && !each.isWarned());

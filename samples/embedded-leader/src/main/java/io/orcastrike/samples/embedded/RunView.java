@@ -2,11 +2,9 @@ package io.orcastrike.samples.embedded;
 
 import io.orcastrike.core.Run;
 import io.orcastrike.result.Deliveries;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,7 +12,6 @@ import java.util.Optional;
  *
  * @param progress null before the load starts
  * @param report null before the run has ended
- * @param reasons for the report's verdict; null before the run has ended
  * @param deliveries what happened to the sinks; null before the run has ended
  * @param outcome the report's verdict, unless a delivery failed; null before the run has ended
  */
@@ -22,7 +19,6 @@ record RunView(
     String id,
     Optional<Progress> progress,
     Optional<RunReport> report,
-    Optional<List<Notice>> reasons,
     Optional<Deliveries> deliveries,
     Optional<Verdict> outcome) {
   static RunView of(Run run) {
@@ -31,7 +27,6 @@ record RunView(
         run.id(),
         run.progress(),
         report,
-        report.map(RunReport::reasons),
         report.map(any -> run.deliveries()),
         report.map(ended -> run.deliveries().outcome(ended)));
   }

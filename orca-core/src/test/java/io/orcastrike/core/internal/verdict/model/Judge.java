@@ -32,6 +32,8 @@ public final class Judge {
    *
    * @param isClear false if the run is too close to a limit to have one right verdict
    * @param isHealthy whether the target had no fault
+   * @param isDisturbed whether the drones were late
+   * @param isFailedByLag whether a healthy target failed, but would not have with idle drones
    * @param breaksALimit whether it may break a threshold of the plan even with idle drones
    * @param isBroken whether the target was clearly broken
    * @param isWarned whether a warning about the target or a default stands beside the verdict
@@ -41,6 +43,8 @@ public final class Judge {
   public record Finding(
       boolean isClear,
       boolean isHealthy,
+      boolean isDisturbed,
+      boolean isFailedByLag,
       boolean breaksALimit,
       boolean isBroken,
       Verdict verdict,
@@ -102,9 +106,16 @@ public final class Judge {
     } else {
       problem = checkText(notices);
     }
+    boolean isFailedByLag =
+        !run.hasFault()
+            && run.isDisturbed()
+            && report.verdict() == Verdict.FAILED
+            && run.baseline().verdict() != Verdict.FAILED;
     return new Finding(
         isClear,
         !run.hasFault(),
+        run.isDisturbed(),
+        isFailedByLag,
         idle.breaksALimit(),
         run.isBroken(),
         report.verdict(),
