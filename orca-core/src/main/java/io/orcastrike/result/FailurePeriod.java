@@ -24,8 +24,8 @@ public interface FailurePeriod {
   Optional<Duration> until();
 
   /**
-   * Returns the planned arrivals a second of all workloads in its first second, or in the last
-   * second of the load if it began later. It is 0 if only users ran.
+   * Returns the planned arrivals a second of all workloads in its first second. It is 0 if only
+   * users ran, and if the period began after the load, as that of timeouts can.
    */
   double arrivalRate();
 

@@ -199,6 +199,15 @@ public sealed interface Fault {
   @Experimental
   record Stall(String workload, Place place, Duration since, Duration length) implements Fault {}
 
+  /**
+   * The users of a workload stalled, and none of their requests succeeded again.
+   *
+   * @param place a request that waited in vain
+   * @param since when the last one succeeded, rounded up
+   */
+  @Experimental
+  record Hang(String workload, Place place, Duration since) implements Decisive {}
+
   /** Sockets or streams were lost. */
   @Experimental
   record ConnectionsLost(

@@ -181,7 +181,7 @@ public final class Baseline {
       return switch (storage) {
         case STORED -> isAccepted() ? "run accepted, and stored as the new level" : "run stored";
         case REJECTED -> advice;
-        case INELIGIBLE -> "run not stored: only passed runs can be a baseline";
+        case INELIGIBLE -> "run not stored: it did not pass, or its results were not delivered";
         case WRITE_FAILED -> "run not stored: it could not be written";
         case READ_ONLY -> {
           if (isAccepted()) {

@@ -84,9 +84,9 @@ public final class IterationRun implements RunningIteration {
     if (state.finish(failure == null)) {
       failure = failure == null ? client.recordUnsentCalls() : failure;
       Shortage.of(failure).ifPresent(workload::recordShortage);
-      record(outcomeOf(failure), failure);
+      Call call = record(outcomeOf(failure), failure);
       if (failure == null && steps.failedAt().isEmpty()) {
-        thinkTime.succeeded();
+        thinkTime.succeeded(call.end() - state.start());
       }
     }
     return failure;
@@ -159,7 +159,7 @@ public final class IterationRun implements RunningIteration {
     recorder.stuck();
   }
 
-  private void record(IterationOutcome outcome, @Nullable Throwable failure) {
+  private Call record(IterationOutcome outcome, @Nullable Throwable failure) {
     Call call = state.timer().call(outcome, failure, state.start() - delay());
     boolean warm =
         workload.isWarmUp(call.end())
@@ -171,6 +171,7 @@ public final class IterationRun implements RunningIteration {
       recorder.keepIfSlow(number(), state.user().number(), call, steps.trace(), steps.trail());
     }
     steps.recordError(null, failure);
+    return call;
   }
 
   /** Tells whether it was due in the warm-up. Its outcome belongs to the time in which it ends. */

@@ -204,7 +204,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
       if (pause.isPresent()) {
         next = run.clock().nanos() + pause.get().toNanos();
       } else if (skippedPause && !isFixed && curve.pacing() == 0) {
-        waitAfterFailure(slot, iteration.thinkTime().mean());
+        waitAfterFailure(slot, iteration.thinkTime().afterFailure(run.clock().nanos() - now));
       }
     }
   }

@@ -24,7 +24,7 @@ record FailurePeriods(LoadPeriods load, boolean endedWell) {
    *     request that fails until its workload ends has not recovered, whatever runs after that.
    */
   FailurePeriod of(Stretch failed, boolean metAtEnd) {
-    double middle = Math.max(0, Math.min(failed.from(), load.end() - 1)) + 0.5;
+    double middle = failed.from() + 0.5;
     return new FailurePeriodData(
         Duration.ofSeconds(failed.from()),
         failed.until() < load.end()

@@ -73,7 +73,8 @@ public final class RunEvaluator {
    */
   public Evaluation evaluate(Measurements run, RunEnd end, List<String> mergedNames) {
     RunThresholds.Judged judged = thresholds.atEnd(run, end);
-    VerdictRules rules = new VerdictRules(new ValidityCheck(run, maxLag), end, judged.results());
+    VerdictRules rules =
+        new VerdictRules(new ValidityCheck(run, maxLag), end, judged.results(), stalls.hangs(run));
     Warnings warnings = new Warnings(run);
 
     // A wait for the test's own connections comes first, since it may explain all the rest.

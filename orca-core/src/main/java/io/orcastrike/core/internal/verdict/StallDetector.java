@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
@@ -8,10 +10,12 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
@@ -29,11 +33,23 @@ final class StallDetector {
   private static final int UNUSUAL = 10;
 
   private final Map<String, Integer> lastFinished = new HashMap<>();
+  private final Map<String, Outage> outages = new TreeMap<>();
   private final Map<SeriesKey, Stall> longest =
       new TreeMap<>(
           Comparator.comparing(SeriesKey::workload)
               .thenComparing(SeriesKey::scenario)
               .thenComparing(SeriesKey::step));
+
+  /** What has happened to a workload since its last success. */
+  private static final class Outage {
+    final int from;
+    long failures;
+    Optional<Stall> stall = Optional.empty();
+
+    Outage(int from) {
+      this.from = from;
+    }
+  }
 
   /** A time in which nothing finished, and a request that ran throughout it. */
   private record Stall(SeriesKey request, int from, int seconds) {
@@ -52,12 +68,13 @@ final class StallDetector {
       return seconds * 1e6 > UNUSUAL * times.percentile(5).orElse(0);
     }
 
+    Fault.Place place(Measurements run) {
+      return run.place(request.scenario(), request.step());
+    }
+
     Fault toFault(Measurements run) {
       return new Fault.Stall(
-          request.workload(),
-          run.place(request.scenario(), request.step()),
-          Duration.ofSeconds(from),
-          Duration.ofSeconds(seconds));
+          request.workload(), place(run), Duration.ofSeconds(from), Duration.ofSeconds(seconds));
     }
   }
 
@@ -69,16 +86,51 @@ final class StallDetector {
             .toList();
     for (SeriesCount series : finished) {
       SeriesKey key = series.key();
+      Outage outage = outages.computeIfAbsent(key.workload(), first -> new Outage(0));
+      outage.failures += key.outcome() == IterationOutcome.FAILED ? series.count() : 0;
       Schedule workload = periods.plan().schedule(key.workload());
       int from =
           Math.max(lastFinished.getOrDefault(key.workload(), 0), second.start(series.maxMicros()));
       int until = (int) Math.min(second.number(), Math.rint(periods.end(workload)));
       if (until - Math.max(from, LoadPeriods.start(workload)) >= MIN_SECONDS
           && !wasFrozen(lag, from)) {
-        longest.merge(key, new Stall(key, from, until - from), Stall.LONGER);
+        Stall stall = new Stall(key, from, until - from);
+        longest.merge(key, stall, Stall.LONGER);
+        outage.stall = Optional.of(stall);
       }
     }
-    finished.forEach(series -> lastFinished.put(series.key().workload(), second.end()));
+    for (SeriesCount series : finished) {
+      lastFinished.put(series.key().workload(), second.end());
+      if (series.key().outcome() == IterationOutcome.SUCCEEDED) {
+        outages.put(series.key().workload(), new Outage(second.end()));
+      }
+    }
+  }
+
+  /**
+   * Returns the workloads whose users stalled and never succeeded again. Their few timeouts can
+   * meet any limit on errors, and no limit on time sees them. A plan that limits the time which
+   * they lose to errors decides for itself.
+   */
+  List<Fault.Hang> hangs(Measurements run) {
+    List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
+    List<Fault.Hang> hangs = new ArrayList<>();
+    outages.forEach(
+        (name, outage) -> {
+          if (outage.failures >= Measurements.MIN_CASES
+              && !run.plan().schedule(name).hasArrivals()
+              && !limited.contains(Metric.failedTime(name))) {
+            outage
+                .stall
+                .filter(stall -> stall.isUnusual(run))
+                .ifPresent(
+                    stall ->
+                        hangs.add(
+                            new Fault.Hang(
+                                name, stall.place(run), Duration.ofSeconds(outage.from))));
+          }
+        });
+    return hangs;
   }
 
   /**
@@ -90,12 +142,15 @@ final class StallDetector {
     return lag.longestFreezeMicros(silentMicros) >= silentMicros / 2;
   }
 
-  /** Returns the longest stall of each workload that was unusual for its request. */
+  /**
+   * Returns the longest stall of each workload that was unusual for its request, unless it hung.
+   */
   List<Fault> faults(Measurements run) {
     Map<String, Stall> byWorkload = new TreeMap<>();
     longest.values().stream()
         .filter(each -> each.isUnusual(run))
         .forEach(each -> byWorkload.merge(each.request.workload(), each, Stall.LONGER));
+    hangs(run).forEach(hang -> byWorkload.remove(hang.workload()));
     return byWorkload.values().stream().map(each -> each.toFault(run)).toList();
   }
 }

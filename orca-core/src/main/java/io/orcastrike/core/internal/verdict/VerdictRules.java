@@ -29,6 +29,7 @@ final class VerdictRules {
   private final Measurements run;
   private final RunEnd end;
   private final List<ThresholdResult> thresholds;
+  private final List<Fault.Hang> hangs;
 
   /** Why the run did not finish, apart from how it was ended. */
   private final List<Fault> notCompleted = new ArrayList<>();
@@ -41,7 +42,9 @@ final class VerdictRules {
 
   private final Verdict verdict;
 
-  VerdictRules(ValidityCheck check, RunEnd end, List<ThresholdResult> thresholds) {
+  VerdictRules(
+      ValidityCheck check, RunEnd end, List<ThresholdResult> thresholds, List<Fault.Hang> hangs) {
+    this.hangs = hangs;
     this.check = check;
     this.run = check.run();
     this.end = end;
@@ -101,7 +104,11 @@ final class VerdictRules {
     if (!invalid.isEmpty()) {
       return Verdict.INVALID;
     }
-    if (end.ending().isPresent() || !wasMeasured() || any(State.FAILED) || any(State.NO_DATA)) {
+    if (end.ending().isPresent()
+        || !wasMeasured()
+        || any(State.FAILED)
+        || any(State.NO_DATA)
+        || !hangs.isEmpty()) {
       return Verdict.FAILED;
     }
     if (!limited.isEmpty() || any(State.UNDECIDED)) {
@@ -199,7 +206,7 @@ final class VerdictRules {
           .sorted(Comparator.comparing(each -> !Verified.decides(each))) // lost writes first
           .map(Fault.ThresholdNotPassed::new)
           .forEach(faults::add);
-      faults.addAll(invalid);
+      faults.addAll(isValid() ? hangs : invalid);
       boolean isUndecided = wasMeasured() && isValid() && any(State.UNDECIDED);
       if (isUndecided) {
         faults.add(new Fault.ThresholdsUndecided());

@@ -163,8 +163,16 @@ public record FaultWording(int drones) {
                   clock(it.since().plus(it.length())),
                   place(it.place()))
               .advising(
-                  "a stall can delay too few requests to move a percentile of the whole run. To"
-                      + " make it fail the run, add a limit on time with .over(ofSeconds(10))");
+                  "a stall can delay too few requests to break a limit on the whole run. To make it"
+                      + " fail the run, add .over(ofSeconds(10)) to the limits on time and on"
+                      + " errors");
+      case Fault.Hang it ->
+          say(
+              Kind.TARGET,
+              "%s hung: no request of %s succeeded after %s",
+              place(it.place()),
+              workload(it.workload()),
+              clock(it.since()));
       case Fault.ConnectionsLost it ->
           say(
               Kind.TARGET,

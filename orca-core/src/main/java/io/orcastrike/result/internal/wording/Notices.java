@@ -8,6 +8,7 @@ import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -42,6 +43,11 @@ public final class Notices {
       case Fault.Lag it -> notes.add(words.notice(it));
       default -> {
         Notice notice = words.notice(fault);
+        if (fault instanceof Fault.Stall
+            && report.verdict() != Verdict.PASSED) { // its advice is on how to fail the run
+          notice =
+              new Notice(notice.kind(), "", notice.text(), "", Optional.empty(), notice.faults());
+        }
         (isNote(fault) ? notes : reasons).add(notice);
         if (!(fault instanceof Fault.Decisive)) {
           warnings.add(notice);

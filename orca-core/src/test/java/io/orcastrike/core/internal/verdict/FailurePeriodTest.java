@@ -259,7 +259,7 @@ class FailurePeriodTest {
   }
 
   @Test
-  void namesTheLoadOfAllWorkloadsAndTheLastOneAfterTheirEnd() {
+  void namesTheLoadOfAllWorkloadsAndNoneAfterTheirEnd() {
     Plan plan =
         Plan.named("plan")
             .load("load", RAMP)
@@ -274,7 +274,7 @@ class FailurePeriodTest {
 
     assertThat(during.arrivalRate()).isCloseTo(81, within(1e-6));
     assertThat(during.users()).isEqualTo(40);
-    assertThat(after.arrivalRate()).isCloseTo(199, within(1e-6));
+    assertThat(after.arrivalRate()).isZero();
     assertThat(after.users()).isZero();
   }
 }

@@ -156,9 +156,9 @@ class WarningsTest {
         .map(Notice::toString)
         .containsExactly(
             "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while \"get\" waited"
-                + " for a response; a stall can delay too few requests to move a percentile of the"
-                + " whole run. To make it fail the run, add a limit on time with"
-                + " .over(ofSeconds(10))");
+                + " for a response; a stall can delay too few requests to break a limit on the"
+                + " whole run. To make it fail the run, add .over(ofSeconds(10)) to the limits on"
+                + " time and on errors");
   }
 
   @Test

@@ -58,6 +58,7 @@ class FaultWordingTest {
           new Fault.TooSlow(TIME),
           new Fault.Slowdown(PAY, Duration.ofMillis(20), TIME, SINCE),
           new Fault.Stall("load", PAY, SINCE, TIME),
+          new Fault.Hang("load", PAY, SINCE),
           new Fault.ConnectionsLost("a", "websocket", 9, 15, RESET),
           new Fault.ConnectionsEnded("websocket", 9, 15),
           new Fault.RequestsRetried(9, 15),

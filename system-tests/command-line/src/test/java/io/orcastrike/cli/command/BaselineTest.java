@@ -211,7 +211,7 @@ class BaselineTest {
     assertThat(check(run(3).verdict(Verdict.NOT_COMPLETED))).isEqualTo(5);
     assertThat(check(run(4).slower(1.3).verdict(Verdict.FAILED))).isEqualTo(99);
     assertThat(kept()).hasSize(1);
-    assertThat(console.out()).contains("only passed runs can be a baseline");
+    assertThat(console.out()).contains("run not stored: it did not pass");
   }
 
   @Test

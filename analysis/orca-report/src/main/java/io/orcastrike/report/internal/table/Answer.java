@@ -13,6 +13,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,10 +171,7 @@ public record Answer(RunReport report, Deliveries deliveries) {
         report.verdict() == Verdict.FAILED
             && report.thresholds().stream().anyMatch(each -> each.state() == State.FAILED);
     Predicate<Notice> isWarning =
-        each ->
-            report.warnings().contains(each)
-                || (isDecided
-                    && Set.of(Notice.Kind.DRONE, Notice.Kind.TARGET).contains(each.kind()));
+        each -> report.warnings().contains(each) || (isDecided && each.kind() == Notice.Kind.DRONE);
     return report.reasons().stream().filter(causes ? isWarning.negate() : isWarning).toList();
   }
 
@@ -210,6 +208,9 @@ public record Answer(RunReport report, Deliveries deliveries) {
 
   /** Returns what the explanation of a threshold says beyond its rows and its faults. */
   public static Optional<String> remark(ThresholdResult result) {
+    if (result.state() == State.FAILED && result.bestCase().isPresent()) { // the row has its period
+      return Optional.of("it " + new ThresholdWords(result).bestCase());
+    }
     boolean isNew =
         result.bestCase().isEmpty()
             && result.faults().stream().allMatch(Fault.TooSlow.class::isInstance);

@@ -100,6 +100,7 @@ record Headline(String text, Optional<Notice> quoted) {
           case Fault.Slowdown it -> name(it.place()) + " became much slower during the run";
           case Fault.Stall it ->
               name(it.place()) + " got no answer for " + Formats.time(it.length());
+          case Fault.Hang it -> name(it.place()) + " hung";
           case Fault.ConnectionsLost it -> "connections were lost";
           case Fault.IterationsInterrupted it ->
               "iterations of \"%s\" did not finish in time".formatted(it.scenario());

@@ -16,7 +16,14 @@ public record ThresholdRow(ThresholdResult result) {
    * 00:14; recovered}; empty if that is not known.
    */
   public String period() {
-    return result.period().map(it -> start(it) + end(it).orElse(" to the end")).orElse("");
+    return result
+        .period()
+        .map(
+            it ->
+                isAfterLoad(it)
+                    ? "after the load, at " + start(it)
+                    : start(it) + end(it).orElse(" to the end"))
+        .orElse("");
   }
 
   /** Returns the beginning of a period with its load, such as {@code 00:41 (120/s)}. */
@@ -29,6 +36,10 @@ public record ThresholdRow(ThresholdResult result) {
       load.add(Formats.plural(period.users(), "user"));
     }
     return Formats.clock(period.from().toSeconds()) + load;
+  }
+
+  private static boolean isAfterLoad(FailurePeriod period) {
+    return period.until().isEmpty() && period.arrivalRate() == 0 && period.users() == 0;
   }
 
   private static Optional<String> end(FailurePeriod period) {

@@ -138,11 +138,8 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
   }
 
   private static String when(ThresholdResult result) {
-
-    return Stream.of(
-            result.state() == State.FAILED ? new ThresholdRow(result).period() : "",
-            new ThresholdWords(result).bestCase())
-        .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining("; "));
+    return result.state() == State.FAILED
+        ? new ThresholdRow(result).period()
+        : new ThresholdWords(result).bestCase();
   }
 }

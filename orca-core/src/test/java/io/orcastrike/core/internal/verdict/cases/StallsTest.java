@@ -6,7 +6,10 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Metric;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.util.List;
 
 /** Silences of the service, and silences that are not its fault. */
@@ -40,15 +43,49 @@ class StallsTest extends Cases {
   }
 
   @Case
-  void reportsAHangUntilTheEndOfTheLoad(int drones) throws Exception {
+  void endsAStallWithTheLoad(int drones) throws Exception {
     plan.load("shoppers", users(15).hold(ofSeconds(20)))
-        .scenario("buy", it -> pay(it, now() > 9.5));
+        .scenario("buy", it -> call(it, "pay", now() > 9.5 ? 15_000 : 100));
 
     assertThat(stalls(drones))
         .singleElement()
         .satisfies(
             stall -> assertThat(stall.since()).isEqualTo(ofSeconds(10)),
             stall -> assertThat(stall.length()).isEqualTo(ofSeconds(10)));
+  }
+
+  @Case
+  void failsUsersWhoHangForGoodAlthoughEveryLimitIsMet(int drones) throws Exception {
+    plan.load("shoppers", users(6).hold(ofSeconds(30)))
+        .scenario("buy", it -> pay(it, now() > 20))
+        .threshold(FEW_ERRORS)
+        .threshold(QUICK.over(ofSeconds(10)));
+
+    RunReport report = assertVerdict(drones, Verdict.FAILED);
+
+    assertThat(failed(report)).isEmpty();
+    assertThat(report.faults(Fault.Hang.class))
+        .map(Fault.Hang::since)
+        .containsExactly(ofSeconds(21));
+    assertThat(report.faults(Fault.Stall.class)).isEmpty();
+  }
+
+  @Case
+  void onlyWarnsOfTimeoutsIfRequestsSucceedAgain(int drones) throws Exception {
+    plan.load("shoppers", users(6).hold(ofSeconds(80)))
+        .scenario("buy", it -> pay(it, now() > 20 && now() < 25))
+        .threshold(FEW_ERRORS);
+
+    assertThat(assertVerdict(drones, Verdict.PASSED).faults(Fault.Stall.class)).hasSize(1);
+  }
+
+  @Case
+  void leavesAHangToThePlansOwnLimitOnLostTime(int drones) throws Exception {
+    plan.load("shoppers", users(6).hold(ofSeconds(30)))
+        .scenario("buy", it -> pay(it, now() > 20))
+        .threshold(Metric.failedTime("shoppers").below(0.5));
+
+    assertThat(assertVerdict(drones, Verdict.PASSED).faults(Fault.Stall.class)).hasSize(1);
   }
 
   private void pay(Iteration it, boolean timesOut) throws Exception {

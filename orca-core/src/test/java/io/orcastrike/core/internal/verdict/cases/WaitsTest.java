@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Users;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,6 +24,16 @@ class WaitsTest extends Cases {
   @Case
   void pausesBetweenFailedIterations(int drones) throws Exception {
     assertThat(calls(drones, TEN.pauseBetween(WAIT, WAIT), this::broken)).isEqualTo(30);
+  }
+
+  @Case
+  void sendsAServiceThatDiesNoMoreLoadThanBefore(int drones) throws Exception {
+    plan.load("shoppers", users(6).hold(ofSeconds(20)))
+        .scenario("buy", it -> call(it, "pay", now() < 10 ? 100 : 1, now() >= 10));
+
+    Stats pay = assertVerdict(drones, Verdict.FAILED).measured().step("pay");
+
+    assertThat(pay.failed()).isEqualTo(pay.succeeded()).isEqualTo(600);
   }
 
   @Case

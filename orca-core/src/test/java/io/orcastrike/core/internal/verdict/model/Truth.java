@@ -355,10 +355,33 @@ final class Truth {
         double share = isEnough ? failedTime(load) : 0;
         rule(load.name() + " failedTime 50%", share > 0.5 * slack && !isLimited, false);
         rule(load.name() + " failedTime 20%", share > 0.2 * slack, limitsErrors(load.journeys()));
+        rule(load.name() + " hung", hasHung(load) && !isLimited, false);
       }
       if (!load.hasUsers() && !hasLimit(Figure.DROPPED, load) && drops(load) >= min) {
         rule(load.name() + " dropped", dropped(load) > 0.01 * slack, false);
       }
+    }
+
+    /**
+     * Tells whether, after the last success, three requests failed and one of them waited for long.
+     */
+    private boolean hasHung(Load load) {
+      List<Call> requests = only(of(load), call -> call.type() == Type.REQUEST);
+      double last = only(requests, Call::succeeded).stream().mapToDouble(Call::end).max().orElse(0);
+      List<Call> later = only(requests, call -> call.end() > last + (isHarsh ? 0 : 1));
+      if (isHarsh) {
+        return only(later, Call::failed).size() >= MIN_CASES
+            && later.stream()
+                .anyMatch(call -> load.overlap(Math.max(last, call.begin()), call.end()) >= 4);
+      }
+      List<Call> timedOut =
+          only(
+              later,
+              call ->
+                  call.failed() && call.begin() < last + 1 && load.overlap(last, call.end()) >= 8);
+      return timedOut.size() >= MIN_CASES
+          && timedOut.size() == later.size()
+          && only(requests, Call::succeeded).stream().allMatch(call -> call.took() < 0.5);
     }
 
     private void judge(Load load, Journey journey) {
