@@ -117,8 +117,9 @@ final class StallDetector {
     List<Fault.Hang> hangs = new ArrayList<>();
     outages.forEach(
         (name, outage) -> {
-          if (outage.failures >= Measurements.MIN_CASES
-              && !run.plan().schedule(name).hasArrivals()
+          Schedule workload = run.plan().schedule(name);
+          if (!workload.hasArrivals()
+              && outage.failures >= Math.clamp(workload.users(), 1, Measurements.MIN_CASES)
               && !limited.contains(Metric.failedTime(name))) {
             outage
                 .stall

@@ -118,7 +118,10 @@ record Advice(RunReport report) {
     }
     // Errors alone make a throughput or failedTime fail, and say nothing about speed.
     Set<Threshold.Kind> slow = Set.of(LATENCY, SLOWDOWN, DROPPED);
-    if (timedOut || hasFailed(steps.isEmpty() ? Inspection::measuresSpeed : slow::contains)) {
+    boolean hung = !report.faults(Fault.Hang.class).isEmpty();
+    if (timedOut
+        || hung
+        || hasFailed(steps.isEmpty() ? Inspection::measuresSpeed : slow::contains)) {
       steps.add(
           !new Answer(report).causes().isEmpty()
               ? "Start with the cause above. The report's findings have the evidence."

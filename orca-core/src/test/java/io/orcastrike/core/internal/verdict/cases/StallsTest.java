@@ -71,6 +71,13 @@ class StallsTest extends Cases {
   }
 
   @Case
+  void failsASingleUserWhoHangsForGood(int drones) throws Exception {
+    plan.load("shoppers", users(1).hold(ofSeconds(30))).scenario("buy", it -> pay(it, now() > 20));
+
+    assertThat(assertVerdict(drones, Verdict.FAILED).faults(Fault.Hang.class)).hasSize(1);
+  }
+
+  @Case
   void onlyWarnsOfTimeoutsIfRequestsSucceedAgain(int drones) throws Exception {
     plan.load("shoppers", users(6).hold(ofSeconds(80)))
         .scenario("buy", it -> pay(it, now() > 20 && now() < 25))

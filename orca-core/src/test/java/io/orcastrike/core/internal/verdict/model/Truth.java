@@ -363,14 +363,16 @@ final class Truth {
     }
 
     /**
-     * Tells whether, after the last success, three requests failed and one of them waited for long.
+     * Tells whether, after the last success, enough requests failed and one of them waited for
+     * long.
      */
     private boolean hasHung(Load load) {
       List<Call> requests = only(of(load), call -> call.type() == Type.REQUEST);
       double last = only(requests, Call::succeeded).stream().mapToDouble(Call::end).max().orElse(0);
       List<Call> later = only(requests, call -> call.end() > last + (isHarsh ? 0 : 1));
       if (isHarsh) {
-        return only(later, Call::failed).size() >= MIN_CASES
+        long users = requests.stream().map(call -> call.trip().user()).distinct().count();
+        return only(later, Call::failed).size() >= Math.min(MIN_CASES, users)
             && later.stream()
                 .anyMatch(call -> load.overlap(Math.max(last, call.begin()), call.end()) >= 4);
       }
