@@ -20,8 +20,11 @@ import java.util.Optional;
  * <p>Used by one thread at a time.
  */
 final class InflatedTimes {
-  /** Lag is notable if it may be more than this, and more than a tenth of a p95. */
-  private static final long MIN_MICROS = 10_000;
+  /**
+   * Lag is notable if it may be more than this, and more than a tenth of a p95. The best case
+   * allows for the longest delay of each second, which reaches some milliseconds on any machine.
+   */
+  private static final long MIN_MICROS = 25_000;
 
   private final Map<String, DistributionBuilder> bestCases = new HashMap<>();
 

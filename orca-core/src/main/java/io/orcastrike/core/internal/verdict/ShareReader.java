@@ -155,9 +155,10 @@ sealed interface ShareReader extends MetricReader {
     @Override
     public Sample sample(RunPlan plan, Second second) {
       Schedule users = plan.schedule(workload);
-      double seconds =
-          second.end() > LoadPeriods.start(users) ? users.targetAt(second.number() + 0.5) : 0;
-      return sample(second.pauses(), seconds, second.counts());
+      // The last report of the warm-up can already hold a few milliseconds of the time after it.
+      return second.end() > LoadPeriods.start(users)
+          ? sample(second.pauses(), users.targetAt(second.number() + 0.5), second.counts())
+          : new Sample();
     }
 
     private Sample sample(

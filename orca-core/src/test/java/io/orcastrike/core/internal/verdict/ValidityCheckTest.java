@@ -60,7 +60,7 @@ class ValidityCheckTest {
 
     RunReport report =
         new ScriptedRun(plan, 1, ofMillis(maxLagMillis))
-            .second(s -> s.iterations(1, 0, 5).iterations(1, 0, 24).late(12))
+            .second(s -> s.iterations(1, 0, 5).iterations(1, 0, 60).late(30))
             .report();
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
