@@ -6,12 +6,13 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * Learns how long a scenario pauses on this drone. A failed iteration skips its remaining pauses,
  * so its user waits for one of them instead. Without pauses, the user waits for the rest of a
- * normal iteration, since fast failures would multiply the load.
+ * normal iteration, up to 1 s, since fast failures would multiply the load.
  *
  * <p>Safe for use by many threads.
  */
 final class ThinkTime {
-  private static final long MAX_WITHOUT_PAUSES = 1_000_000_000L;
+  private static final long UNKNOWN = 1_000_000_000L;
+  private static final long MAX_REST = 1_000_000_000L;
 
   private final LongAdder pauses = new LongAdder();
   private final DoubleAdder nanos = new DoubleAdder();
@@ -28,17 +29,17 @@ final class ThinkTime {
     successes.increment();
   }
 
-  /**
-   * Returns for how many nanoseconds a user waits after an iteration that failed after some time.
-   */
-  long afterFailure(long elapsed) {
+  /** Returns the mean pause in nanoseconds: 0 if the scenario has none, and 1 s while unknown. */
+  long mean() {
     long count = pauses.sum();
     if (count > 0) {
       return (long) (nanos.sum() / count);
     }
-    long succeeded = successes.sum();
-    return succeeded == 0
-        ? MAX_WITHOUT_PAUSES
-        : Math.clamp((long) (successNanos.sum() / succeeded) - elapsed, 0, MAX_WITHOUT_PAUSES);
+    return successes.sum() > 0 ? 0 : UNKNOWN;
+  }
+
+  /** Returns how many nanoseconds longer a normal iteration lasts than one that has just failed. */
+  long rest(long elapsed) {
+    return Math.clamp((long) (successNanos.sum() / successes.sum()) - elapsed, 0, MAX_REST);
   }
 }

@@ -204,7 +204,13 @@ final class UserDriver implements WorkloadDriver, Runnable {
       if (pause.isPresent()) {
         next = run.clock().nanos() + pause.get().toNanos();
       } else if (skippedPause && !isFixed && curve.pacing() == 0) {
-        waitAfterFailure(slot, iteration.thinkTime().afterFailure(run.clock().nanos() - now));
+        long mean = iteration.thinkTime().mean();
+        if (mean > 0) {
+          waitAfterFailure(slot, mean);
+        } else {
+          long end = run.clock().nanos();
+          next = end + iteration.thinkTime().rest(end - now);
+        }
       }
     }
   }

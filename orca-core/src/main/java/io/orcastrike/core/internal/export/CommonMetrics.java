@@ -65,7 +65,6 @@ public final class CommonMetrics {
             report.warnings().stream()
                 .filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
                 .count());
-
     out.gauge("complete", Map.of(), report.hasAllData() ? 1 : 0);
     out.count("iterations.not.reached", ITERATION, Map.of(), report.iterationTotals().notReached());
     out.count(

@@ -82,7 +82,7 @@ public final class RunEvaluator {
     faults.addAll(rules.faults());
     faults.addAll(end.reported());
     faults.addAll(judged.warnings());
-    faults.addAll(stalls.faults(run));
+    faults.addAll(stalls.faults(run, faults));
     faults.addAll(warnings.others(end, rules.isValid()));
     new MergedNames(run)
         .fault(mergedNames)

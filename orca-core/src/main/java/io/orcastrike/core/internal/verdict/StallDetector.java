@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
@@ -31,6 +33,9 @@ final class StallDetector {
 
   /** A stall is this many times longer than p5 of its step; otherwise the call is just slow. */
   private static final int UNUSUAL = 10;
+
+  /** One timeout at the end of a run does not show that the service is gone. */
+  private static final int MIN_FAILURES_OF_HANG = 2;
 
   private final Map<String, Integer> lastFinished = new HashMap<>();
   private final Map<String, Outage> outages = new TreeMap<>();
@@ -109,29 +114,35 @@ final class StallDetector {
 
   /**
    * Returns the workloads whose users stalled and never succeeded again. Their few timeouts can
-   * meet any limit on errors, and no limit on time sees them. A plan that limits the time which
-   * they lose to errors decides for itself.
+   * meet any limit on errors, and no limit on time sees them.
    */
   List<Fault.Hang> hangs(Measurements run) {
-    List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
     List<Fault.Hang> hangs = new ArrayList<>();
     outages.forEach(
         (name, outage) -> {
-          Schedule workload = run.plan().schedule(name);
-          if (!workload.hasArrivals()
-              && outage.failures >= Math.clamp(workload.users(), 1, Measurements.MIN_CASES)
-              && !limited.contains(Metric.failedTime(name))) {
+          if (run.plan().schedule(name).profile() instanceof Users
+              && outage.failures >= MIN_FAILURES_OF_HANG) {
             outage
                 .stall
-                .filter(stall -> stall.isUnusual(run))
-                .ifPresent(
-                    stall ->
-                        hangs.add(
-                            new Fault.Hang(
-                                name, stall.place(run), Duration.ofSeconds(outage.from))));
+                .filter(stall -> stall.isUnusual(run) && !isLeftToPlan(stall.request, run))
+                .map(stall -> stall.place(run))
+                .map(place -> new Fault.Hang(name, place, Duration.ofSeconds(outage.from)))
+                .ifPresent(hangs::add);
           }
         });
     return hangs;
+  }
+
+  /** Tells whether the plan limits the errors of a request by name, or its users' failedTime. */
+  private static boolean isLeftToPlan(SeriesKey request, Measurements run) {
+    Set<Metric> replacements =
+        Set.of(
+            Metric.failedTime(request.workload()),
+            Metric.errorRate().step(request.step()),
+            Metric.errorRate().scenario(request.scenario()).step(request.step()));
+    return run.plan().plan().thresholds().stream()
+        .map(Threshold::metric)
+        .anyMatch(replacements::contains);
   }
 
   /**
@@ -144,14 +155,18 @@ final class StallDetector {
   }
 
   /**
-   * Returns the longest stall of each workload that was unusual for its request, unless it hung.
+   * Returns the longest stall of each workload that was unusual for its request, unless the reasons
+   * for the verdict already say that it hung.
    */
-  List<Fault> faults(Measurements run) {
+  List<Fault> faults(Measurements run, List<Fault> reasons) {
     Map<String, Stall> byWorkload = new TreeMap<>();
     longest.values().stream()
         .filter(each -> each.isUnusual(run))
         .forEach(each -> byWorkload.merge(each.request.workload(), each, Stall.LONGER));
-    hangs(run).forEach(hang -> byWorkload.remove(hang.workload()));
+    hangs(run).stream()
+        .filter(reasons::contains)
+        .map(Fault.Hang::workload)
+        .forEach(byWorkload::remove);
     return byWorkload.values().stream().map(each -> each.toFault(run)).toList();
   }
 }

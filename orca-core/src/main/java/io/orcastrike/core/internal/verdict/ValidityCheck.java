@@ -12,7 +12,6 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Fault.LoadNotGenerated;
-import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -181,16 +180,11 @@ record ValidityCheck(Measurements run, Duration maxLag) {
 
   /**
    * Estimates the share of the users' time that the drones' lag took. The estimate is capped both
-   * by the share of late wake-ups and by the delay per step. Only steps that succeeded count: users
-   * who are refused at once can keep a drone busy, but lose no load by that.
+   * by the share of late wake-ups and by the delay per step.
    */
   private double delayedShare(Schedule workload) {
     String name = workload.workload().name();
-    Predicate<SeriesKey> measured =
-        key ->
-            !key.warmUp()
-                && key.outcome() == IterationOutcome.SUCCEEDED
-                && key.workload().equals(name);
+    Predicate<SeriesKey> measured = key -> !key.warmUp() && key.workload().equals(name);
     long waits =
         Math.max(
             run.whole().count(measured.and(SeriesKey::isIteration)),

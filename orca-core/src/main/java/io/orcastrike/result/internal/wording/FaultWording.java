@@ -168,11 +168,14 @@ public record FaultWording(int drones) {
                       + " errors");
       case Fault.Hang it ->
           say(
-              Kind.TARGET,
-              "%s hung: no request of %s succeeded after %s",
-              place(it.place()),
-              workload(it.workload()),
-              clock(it.since()));
+                  Kind.TARGET,
+                  "%s hung: no request of %s succeeded after %s",
+                  place(it.place()),
+                  workload(it.workload()),
+                  clock(it.since()))
+              .advising(
+                  "if these timeouts are expected, add an errorRate() threshold that names the"
+                      + " step");
       case Fault.ConnectionsLost it ->
           say(
               Kind.TARGET,

@@ -39,7 +39,6 @@ public final class Notices {
       case Fault.ThresholdNotPassed it -> addThresholds(it);
       case Fault.DefaultExceeded it -> addDefault(it);
       case Fault.DataMissing it when isLossTold() -> {}
-
       case Fault.Lag it -> notes.add(words.notice(it));
       default -> {
         Notice notice = words.notice(fault);

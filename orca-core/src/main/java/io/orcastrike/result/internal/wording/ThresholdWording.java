@@ -25,7 +25,6 @@ import java.util.Optional;
 public final class ThresholdWording {
   private static final int MAX_THRESHOLDS = 3;
   private static final int MAX_REQUESTS = 5;
-
   private static final int SHOWN_IDS = 3;
 
   private ThresholdWording() {}

@@ -212,16 +212,6 @@ class ValidityCheckTest {
   }
 
   @Test
-  void doesNotExcuseRefusalsThatKeepTheDroneBusy() {
-    ScriptedRun run =
-        ScriptedRun.of(LoadProfile.users(2).hold(Duration.ofSeconds(14)))
-            .seconds(7, s -> s.iterations(20, 0, 100).late(0))
-            .seconds(7, s -> s.iterations(0, 4_000, 1).late(3));
-
-    assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
-  }
-
-  @Test
   void acceptsBusyMachineThatKeptUp() {
     drone(
         Slices.second(0)

@@ -18,11 +18,7 @@ public record ThresholdRow(ThresholdResult result) {
   public String period() {
     return result
         .period()
-        .map(
-            it ->
-                isAfterLoad(it)
-                    ? "after the load, at " + start(it)
-                    : start(it) + end(it).orElse(" to the end"))
+        .map(it -> start(it) + end(it).orElse(hadLoad(it) ? " to the end" : " and later"))
         .orElse("");
   }
 
@@ -38,8 +34,9 @@ public record ThresholdRow(ThresholdResult result) {
     return Formats.clock(period.from().toSeconds()) + load;
   }
 
-  private static boolean isAfterLoad(FailurePeriod period) {
-    return period.until().isEmpty() && period.arrivalRate() == 0 && period.users() == 0;
+  /** Timeouts can begin after the load has ended. */
+  private static boolean hadLoad(FailurePeriod period) {
+    return period.arrivalRate() > 0 || period.users() > 0;
   }
 
   private static Optional<String> end(FailurePeriod period) {

@@ -71,10 +71,28 @@ class StallsTest extends Cases {
   }
 
   @Case
-  void failsASingleUserWhoHangsForGood(int drones) throws Exception {
+  void onlyWarnsOfOneTimeoutAtTheEnd(int drones) throws Exception {
     plan.load("shoppers", users(1).hold(ofSeconds(30))).scenario("buy", it -> pay(it, now() > 20));
 
+    assertThat(assertVerdict(drones, Verdict.PASSED).faults(Fault.Stall.class)).hasSize(1);
+  }
+
+  @Case
+  void failsASingleUserWhoTimesOutAgain(int drones) throws Exception {
+    plan.load("shoppers", users(1).hold(ofSeconds(160)))
+        .scenario("buy", it -> pay(it, now() > 120))
+        .threshold(FEW_ERRORS);
+
     assertThat(assertVerdict(drones, Verdict.FAILED).faults(Fault.Hang.class)).hasSize(1);
+  }
+
+  @Case
+  void leavesAHangToThePlansOwnLimitOnTheErrorsOfThatStep(int drones) throws Exception {
+    plan.load("shoppers", users(6).hold(ofSeconds(30)))
+        .scenario("buy", it -> pay(it, now() > 20))
+        .threshold(Metric.errorRate().step("pay").atMost(1));
+
+    assertThat(assertVerdict(drones, Verdict.PASSED).faults(Fault.Stall.class)).hasSize(1);
   }
 
   @Case

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Users;
 import io.orcastrike.result.Stats;
@@ -34,6 +35,15 @@ class WaitsTest extends Cases {
     Stats pay = assertVerdict(drones, Verdict.FAILED).measured().step("pay");
 
     assertThat(pay.failed()).isEqualTo(pay.succeeded()).isEqualTo(600);
+  }
+
+  @Case
+  void doesNotCountTheRestOfARefusedIterationAsLostTime(int drones) throws Exception {
+    plan.load("shoppers", users(6).hold(ofSeconds(20)))
+        .scenario("buy", it -> call(it, "pay", now() < 8 ? 100 : 1, now() >= 8))
+        .threshold(Metric.errorRate().below(0.7));
+
+    assertVerdict(drones, Verdict.PASSED);
   }
 
   @Case
