@@ -10,6 +10,7 @@ import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.RatesDataBuilder;
@@ -269,6 +270,7 @@ final class SimulatedTeam {
                 .planned(Duration.ofSeconds(60))
                 .build(),
             Verdict.PASSED)
+        .validity(Validity.AS_PLANNED)
         .elapsed(Duration.ofSeconds(60))
         .workloadTotals(Map.of("all", IterationTotals.ZERO))
         .rates(

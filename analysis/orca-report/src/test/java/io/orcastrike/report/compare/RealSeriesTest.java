@@ -7,6 +7,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
@@ -150,6 +151,7 @@ class RealSeriesTest {
     return RunReportData.builder(
             RunInfoData.builder("run", "shop").planned(Duration.ofMinutes(1)).build(),
             Verdict.PASSED)
+        .validity(Validity.AS_PLANNED)
         .elapsed(Duration.ofMinutes(1))
         .measured(StatsData.run(List.of(StatsData.scenario("visit", parts))))
         .build();
