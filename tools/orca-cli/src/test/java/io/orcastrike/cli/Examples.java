@@ -78,7 +78,8 @@ public final class Examples {
               .observed(OptionalDouble.of(212))
               .period(
                   Optional.of(
-                      new FailurePeriodData(Duration.ofSeconds(41), Optional.empty(), 0, 0, false)))
+                      new FailurePeriodData(
+                          Duration.ofSeconds(41), Optional.empty(), 2000, 0, false)))
               .build(),
           ThresholdResultData.builder(
                   Threshold.parse("errorRate < 1% over 30 s or abort"), Origin.PLAN, State.NO_DATA)

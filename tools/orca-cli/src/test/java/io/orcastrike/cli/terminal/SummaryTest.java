@@ -42,7 +42,7 @@ class SummaryTest {
             "Result   4,000 requests, 1,000 failed (25%)",
             "limit  failed",
             "✗  p99.9 of all requests",
-            "212 ms  200 ms  00:41 to the end",
+            "212 ms  200 ms  00:41 (2,000/s) to the end",
             "Next     ",
             "Files    out/result.json",
             "Repeat   orca run shop.jar --seed 42",
@@ -165,7 +165,7 @@ class SummaryTest {
                 .brief()
                 .lines())
         .startsWith("FAILED  shop: p99.9 of all requests was too high")
-        .anyMatch(line -> line.endsWith("212 ms  200 ms  00:41 to the end"))
+        .anyMatch(line -> line.endsWith("212 ms  200 ms  00:41 (2,000/s) to the end"))
         .doesNotContain("all thresholds", "errors", "validity")
         .endsWith("  Files    out/result.json");
   }
