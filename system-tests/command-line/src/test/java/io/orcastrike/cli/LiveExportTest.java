@@ -105,8 +105,8 @@ class LiveExportTest {
       assertThat(report.workloads().get("buyers").iterationTotals().started()).isEqualTo(440);
       assertThat(report.iterationTotals().dropped().total()).isZero();
       assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-      assertThat(report.warnings())
-          .map(Notice::text)
+      assertThat(
+              ResultJson.readContents(folder.resolve("Shop/result.json")).deliveries().warnings())
           .filteredOn(text -> text.contains("otlp"))
           .hasSize(2)
           .allMatch(text -> text.endsWith("no answer within 10 s"));
