@@ -109,12 +109,9 @@ public sealed interface Fault {
    * that subject.
    *
    * @param isOfIterations whether it judges whole iterations
-   * @param needsWindows whether the plan's limits on time missed it because they have no windows,
-   *     and users who wait make few calls
    */
   @Experimental
-  record DefaultExceeded(ThresholdResult threshold, boolean isOfIterations, boolean needsWindows)
-      implements Fault {}
+  record DefaultExceeded(ThresholdResult threshold, boolean isOfIterations) implements Fault {}
 
   /**
    * Thresholds were left out, because only part of the plan ran.

@@ -46,8 +46,8 @@ public record Notice(
     THRESHOLD,
     /**
      * A default threshold failed. That is only a warning, because the plan has a limit of its own
-     * on that subject. Unless the run has failed anyway, the explanation has the line that would
-     * make it fail.
+     * on that subject. Unless the run has failed anyway, the advice has the line that would make it
+     * fail.
      */
     DEFAULT_THRESHOLD,
     /** A threshold failed during the load, and ended the run early. */

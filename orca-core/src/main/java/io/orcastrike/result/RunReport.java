@@ -46,19 +46,13 @@ public interface RunReport {
     return validity() != Validity.NO_LOAD && faults(Fault.DataMissing.class).isEmpty();
   }
 
-  /** Returns in words why the run did not pass, and the warnings that belong beside the verdict. */
+  /**
+   * Returns in words why the run did not pass; empty if it passed. Thresholds that failed for the
+   * same cause share one reason.
+   */
   List<Notice> reasons();
 
-  /**
-   * Returns in words the faults that are not among the reasons, such as a notable lag of the
-   * drones.
-   */
-  List<Notice> notes();
-
-  /**
-   * Returns those reasons and notes that warn of something. The drones' lag is not among them,
-   * since the {@link #validity} shows it.
-   */
+  /** Returns in words all else that went wrong. A run that passed may have warnings too. */
   List<Notice> warnings();
 
   /** Returns the time from the start of the load to its end. */

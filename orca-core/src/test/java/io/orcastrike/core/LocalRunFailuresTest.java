@@ -3,6 +3,7 @@ package io.orcastrike.core;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.core.ReportNotices.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.client.ClientContext;
@@ -134,7 +135,7 @@ class LocalRunFailuresTest {
                 });
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.warnings())
+    assertThat(warnings(report))
         .map(Notice::toString)
         .hasSize(3)
         .anySatisfy(text -> assertThat(text).startsWith("tearDown failed: AssertionError: target"))
@@ -285,7 +286,7 @@ class LocalRunFailuresTest {
   @Test
   void listsAWarningOfSeveralDronesOnce() throws Exception {
     Script script = new Script().prepare(drone -> ClientContext.of(drone).warn("no cache"));
-    assertThat(script.run().drones(5).start().await().warnings())
+    assertThat(warnings(script.run().drones(5).start().await()))
         .map(Notice::text)
         .filteredOn(text -> text.contains("no cache"))
         .containsExactly("drone-1, drone-2, drone-3 and 2 more drones: no cache");

@@ -4,6 +4,8 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.core.ReportNotices.notices;
+import static io.orcastrike.core.ReportNotices.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -88,8 +90,7 @@ class LocalRunTest {
     assertThat(report.checks())
         .singleElement()
         .matches(check -> check.passed() == 10 && check.failed() == 9);
-    assertThat(report.warnings())
-        .isEqualTo(report.reasons())
+    assertThat(notices(report))
         .extracting(Notice::text)
         .containsExactly("check \"even\" failed 9 of 19 times");
   }
@@ -139,7 +140,7 @@ class LocalRunTest {
         script.run().parameter("total", "5").parameter("colour", "blue").drones(2).start().await();
     assertThat(report.iterationTotals().succeeded()).isEqualTo(5);
     assertThat(report.drones()).allMatch(drone -> drone.results().equals(Map.of("colour", "blue")));
-    assertThat(report.warnings()).isEmpty();
+    assertThat(warnings(report)).isEmpty();
   }
 
   @Test
@@ -150,7 +151,7 @@ class LocalRunTest {
             .tearDown(values -> {});
     RunReport report =
         script.run().parameter("asked in prepare", "1").parameter("raet", "2").start().await();
-    assertThat(report.warnings())
+    assertThat(warnings(report))
         .map(Notice::toString)
         .containsExactly("parameter \"raet\" is not used; the test reads only [asked in prepare]");
   }
@@ -177,7 +178,7 @@ class LocalRunTest {
             .prepare(context -> context.parameters().text("colour"));
     RunReport report = script.run().parameter("colour", "blue").start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.warnings()).isEmpty();
+    assertThat(warnings(report)).isEmpty();
   }
 
   @Test
@@ -291,7 +292,7 @@ class LocalRunTest {
     assertThat(report.errors().getFirst().message()).contains("denied for ");
     assertThat(report.drones().getFirst().results()).containsKey("session");
     assertThat(report.setup().get("login")).startsWith("as ").doesNotContain("sesame");
-    assertThat(report.warnings())
+    assertThat(warnings(report))
         .map(Notice::toString)
         .anyMatch(warning -> warning.contains("still open"));
     assertThat(report.toString()).doesNotContain("sesame").doesNotContain("-open-");

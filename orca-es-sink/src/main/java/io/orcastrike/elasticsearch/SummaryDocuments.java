@@ -19,6 +19,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates the documents for a run's final results. */
 final class SummaryDocuments {
@@ -62,7 +64,9 @@ final class SummaryDocuments {
             .put(Fields.EXIT_CODE, report.verdict().exitCode())
             .put(
                 Fields.REASONS,
-                String.join("; ", report.reasons().stream().map(Notice::toString).toList()))
+                Stream.concat(report.reasons().stream(), report.warnings().stream())
+                    .map(Notice::toString)
+                    .collect(Collectors.joining("; ")))
             .put(Fields.COMPLETE, report.hasAllData())
             .put(Fields.DURATION_S, report.elapsed().toNanos() / 1e9)
             .put(Fields.SEED, Long.toString(report.info().seed()))

@@ -24,20 +24,20 @@ class Http2RetriesTest {
   void warnsIfManyConnectionsEndWithoutAnAnswer() throws Exception {
     assertThat(run(3, peer -> peer.socket.close()))
         .passed()
-        .hasReason("5 of 23 HTTP requests were retried");
+        .hasWarning("5 of 23 HTTP requests were retried");
   }
 
   @Test
   void resendsAndWarnsOfWhatAFailingServerHadNotAccepted() throws Exception {
     assertThat(run(1, peer -> peer.goAway(1, FrameServer.INTERNAL_ERROR, "")))
         .passed()
-        .hasReason("5 of 11 HTTP requests were retried");
+        .hasWarning("5 of 11 HTTP requests were retried");
   }
 
   @Test
   void doesNotWarnOfASmallShare() throws Exception {
-    assertThat(run(20, peer -> peer.socket.close()).reasons())
-        .noneMatch(reason -> reason.text().contains("retried"));
+    assertThat(run(20, peer -> peer.socket.close()).warnings())
+        .noneMatch(warning -> warning.text().contains("retried"));
   }
 
   @Test
@@ -45,7 +45,7 @@ class Http2RetriesTest {
     RunReport report = run(1, peer -> peer.goAway(1));
 
     assertThat(report).passed().counter("http retries").isEqualTo(5);
-    assertThat(report.reasons()).noneMatch(reason -> reason.text().contains("retried"));
+    assertThat(report.warnings()).noneMatch(warning -> warning.text().contains("retried"));
   }
 
   /** Uses six connections. Each answers some requests, and ends at the next one. */

@@ -144,8 +144,8 @@ class VerdictsTest {
             });
 
     OrcaAssertions.assertThat(report).passed().hasNoErrors();
-    assertThat(report.reasons())
-        .filteredOn(reason -> reason.text().startsWith("the target ended 4 of 4 "))
+    assertThat(report.warnings())
+        .filteredOn(warning -> warning.text().startsWith("the target ended 4 of 4 "))
         .hasSize(warns ? 1 : 0);
   }
 

@@ -13,7 +13,6 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.Deliveries;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -261,9 +260,7 @@ public final class OrcaRunner {
 
   private String summary(RunReport report) {
     List<String> lines = new ArrayList<>();
-    // Unless it is a smoke run, the head has the warnings that belong beside the verdict.
-    List<Notice> warnings = isSmoke() ? report.warnings() : report.notes();
-    warnings.forEach(warning -> lines.add("warning: " + warning));
+    report.warnings().forEach(warning -> lines.add("warning: " + warning));
     if (!isSmoke()) {
       return lines(TextSummary.of(report).brief().stripTrailing(), lines);
     }

@@ -2,6 +2,7 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -100,10 +101,12 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     return contains(nonNullReport().warnings(), deliveries.warnings(), "warning", text);
   }
 
-  /** Verifies that there are no warnings. */
+  /** Verifies that there are no warnings, apart from those about lag on a busy machine. */
   public RunReportAssert hasNoWarnings() {
-    return rule(
-        nonNullReport().warnings().isEmpty() && deliveries.warnings().isEmpty(), "no warnings");
+    boolean hasNone =
+        nonNullReport().faults().stream()
+            .allMatch(each -> each instanceof Fault.Decisive || each instanceof Fault.Lag);
+    return rule(hasNone && deliveries.warnings().isEmpty(), "no warnings");
   }
 
   /** Verifies that an iteration started, and that no iteration or step failed. */

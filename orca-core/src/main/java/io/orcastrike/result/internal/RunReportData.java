@@ -133,11 +133,6 @@ public record RunReportData(
 
   @Override
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
-  public List<Notice> notes() {
-    return new Notices(this).notes();
-  }
-
-  @Override
   public List<Notice> warnings() {
     return new Notices(this).warnings();
   }

@@ -179,7 +179,7 @@ public final class Fields {
 
   public static final String EXIT_CODE = "orca.exit_code";
 
-  /** The reasons for the verdict. */
+  /** The reasons for the verdict, and then the warnings. */
   public static final String REASONS = "orca.reasons";
 
   public static final String COMPLETE = "orca.complete";

@@ -39,7 +39,7 @@ class MetricsOptionTest {
           "--metrics-series=hikaricp_connections_max{}");
 
       assertThat(console.out()).contains("--metrics " + page);
-      assertThat(result().get("notes").toString()).contains(wrong + ": no metrics: status 404");
+      assertThat(result().get("warnings").toString()).contains(wrong + ": no metrics: status 404");
       assertThat(result().get("targetSeries").findValuesAsText("description"))
           .contains(
               "waiting for a connection from shop-db (size 7)",

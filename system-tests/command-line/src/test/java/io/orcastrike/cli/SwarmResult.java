@@ -34,7 +34,7 @@ public record SwarmResult(int exitCode, JsonNode json) {
   }
 
   String warnings() {
-    return json.path("reasons").toString() + json.path("notes");
+    return json.path("warnings").toString();
   }
 
   JsonNode totals() {

@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.lost;
+import static io.orcastrike.core.ReportNotices.notices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
@@ -148,7 +149,7 @@ class LedgerRunTest {
     assertThat(orders.unexpected().orElseThrow().ids()).containsExactly(orders.prefix() + "a0-999");
     assertThat(orders.resent().orElseThrow()).isEqualTo(6);
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .extracting(Notice::kind)
         .containsExactly(
             Notice.Kind.THRESHOLD,
@@ -224,7 +225,7 @@ class LedgerRunTest {
     assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(report.ledgers().getFirst().lost()).isEmpty();
     assertThat(report.thresholds().getLast().observedText()).isEqualTo("unknown");
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .map(Notice::toString)
         .singleElement()
         .asString()
@@ -244,7 +245,7 @@ class LedgerRunTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.ledgers().getFirst().lost().orElseThrow().count()).isZero();
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .map(Notice::toString)
         .containsExactly(
             "threshold has no data: lost(orders) (default limit 0); no write was acknowledged",
@@ -305,7 +306,7 @@ class LedgerRunTest {
 
     assertThat(script.calls()).endsWith("cleanup", "read", "check t1", "tearDown");
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .map(Notice::toString)
         .singleElement()
         .asString()

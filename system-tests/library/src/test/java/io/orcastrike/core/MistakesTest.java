@@ -6,6 +6,8 @@ import static io.orcastrike.api.Metric.checkRate;
 import static io.orcastrike.api.Metric.counter;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.core.ReportNotices.notices;
+import static io.orcastrike.core.ReportNotices.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
@@ -92,10 +94,7 @@ class MistakesTest {
 
     String text = unrecorded("a call without a step name, step \"order\"");
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.reasons())
-        .isEqualTo(report.warnings())
-        .map(Notice::text)
-        .containsExactly(text);
+    assertThat(notices(report)).isEqualTo(warnings(report)).map(Notice::text).containsExactly(text);
     assertThat(DebugRun.of(run).warnings()).containsExactly(text);
   }
 
@@ -122,7 +121,7 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(report.reasons()).map(Notice::text).containsExactly(unrecorded("step \"pay\""));
+    assertThat(notices(report)).map(Notice::text).containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test
@@ -137,7 +136,7 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(report.reasons()).map(Notice::text).containsExactly(unrecorded("step \"pay\""));
+    assertThat(notices(report)).map(Notice::text).containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test
@@ -177,8 +176,8 @@ class MistakesTest {
     String noStep =
         "scenario \"scenario\" recorded no step; send a request, or wrap the work in step(...)";
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.reasons())
-        .isEqualTo(report.warnings())
+    assertThat(notices(report))
+        .isEqualTo(warnings(report))
         .extracting(Notice::kind, Notice::toString)
         .containsExactly(
             tuple(Notice.Kind.TEST, noStep),
@@ -306,7 +305,7 @@ class MistakesTest {
                   field.set(drone);
                 });
 
-    assertThat(script.run().start().await().warnings())
+    assertThat(warnings(script.run().start().await()))
         .singleElement()
         .asString()
         .contains("12 resources were opened during the load");

@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.core.ReportNotices.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.leader.NotedRecordSink;
@@ -54,7 +55,7 @@ class TerminatedRunTest {
     assertThat(report.reasons())
         .map(Notice::toString)
         .anyMatch(text -> text.startsWith("drone drone-1 was lost: it had not reported the end"));
-    assertThat(report.warnings())
+    assertThat(warnings(report))
         .filteredOn(each -> each.text().contains("when the run was stopped"))
         .map(Notice::kind)
         .containsExactly(Notice.Kind.TEST, Notice.Kind.PROBE);
@@ -76,7 +77,7 @@ class TerminatedRunTest {
 
     RunReport report = terminate(script.run().probe(probe).sink(sinkHangingAt("check")).start());
 
-    assertThat(report.warnings())
+    assertThat(warnings(report))
         .map(Notice::toString)
         .singleElement()
         .asString()

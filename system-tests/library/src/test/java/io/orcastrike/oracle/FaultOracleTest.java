@@ -108,7 +108,7 @@ class FaultOracleTest {
 
     Oracle log = Oracle.read(logs, Instant.EPOCH, 0, drawn.loads);
     List<Notice> notices =
-        Stream.concat(report.reasons().stream(), report.notes().stream()).toList();
+        Stream.concat(report.reasons().stream(), report.warnings().stream()).toList();
     assertThat(notices).flatMap(Notice::faults).isNotEmpty();
     notices.forEach(each -> checkFaults(drawn, log, each.faults(), each.text()));
     report.thresholds().forEach(each -> checkFaults(drawn, log, each.faults(), each.explanation()));

@@ -193,7 +193,8 @@ public final class SummaryMarkdown implements OutcomeSink {
     addTexts(
         document,
         "Notes",
-        Stream.concat(report.notes().stream().map(Notice::toString), deliveries.warnings().stream())
+        Stream.concat(
+                report.warnings().stream().map(Notice::toString), deliveries.warnings().stream())
             .toList());
     document
         .append(tables.places())

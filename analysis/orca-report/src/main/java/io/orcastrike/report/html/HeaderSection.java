@@ -109,7 +109,7 @@ final class HeaderSection {
 
   private void findings() {
     List<String> remarks =
-        report.notes().stream()
+        report.warnings().stream()
             .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
             .map(Notice::toString)
             .toList();

@@ -39,7 +39,7 @@ final class ValiditySummary {
     }
     TextList.write(
         html,
-        report.notes().stream()
+        report.warnings().stream()
             .filter(warning -> warning.kind() != Notice.Kind.DIAGNOSIS) // shown with the findings
             .map(Notice::toString)
             .toList());

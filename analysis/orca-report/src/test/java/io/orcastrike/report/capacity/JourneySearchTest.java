@@ -14,6 +14,7 @@ import io.orcastrike.core.Script;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +68,7 @@ class JourneySearchTest {
     assertThat(onlyTrial(result).achieved().orElseThrow()).isBetween(7.0, 10.0);
     assertThat(report.measured().iterations().throughput().orElseThrow()).isBetween(7.0, 13.0);
     assertThat(report.iterationTotals().interrupted()).isPositive();
-    assertThat(report.reasons()).isEmpty();
+    assertThat(report.faults()).allMatch(Fault.Lag.class::isInstance);
   }
 
   @Test

@@ -78,7 +78,7 @@ class ThresholdSummaryTest {
     String headline = "shop, with a warning: ";
     RunReport report =
         RunReportData.toBuilder(SampleReports.passed())
-            .faults(List.of(new Fault.DefaultExceeded(exceeded, false, false)))
+            .faults(List.of(new Fault.DefaultExceeded(exceeded, false)))
             .build();
 
     assertThat(TextSummary.of(report).brief())

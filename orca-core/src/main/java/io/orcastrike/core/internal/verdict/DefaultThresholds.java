@@ -229,7 +229,7 @@ final class DefaultThresholds {
    * Returns the breaches that are only warnings. A scenario that broke the plan's limit on time
    * needs none for its slowdown.
    */
-  List<Fault> warnings(List<Breach> breaches, List<ThresholdResult> thresholds, Measurements run) {
+  List<Fault> warnings(List<Breach> breaches, List<ThresholdResult> thresholds) {
     List<ThresholdResult> tooSlow =
         thresholds.stream()
             .filter(each -> each.state() == State.FAILED && ON_TIME.contains(each.kind()))
@@ -242,21 +242,13 @@ final class DefaultThresholds {
                     || tooSlow.stream()
                         .map(ThresholdResult::scenario)
                         .noneMatch(name -> name.isEmpty() || name.equals(breach.result.scenario())))
-        .map(breach -> warning(breach, run))
+        .map(DefaultThresholds::warning)
         .toList();
   }
 
-  private Fault warning(Breach breach, Measurements run) {
+  private static Fault warning(Breach breach) {
     Selector of = Inspection.selector(breach.threshold.metric());
-    boolean hasUsers =
-        !Selection.workloads(run.plan(), of).stream().allMatch(Schedule::hasArrivals);
-    boolean hasWindows =
-        plan.thresholds().stream()
-            .anyMatch(each -> each.metric().kind() == Kind.LATENCY && each.over().isPresent());
-    return new Fault.DefaultExceeded(
-        breach.result,
-        of.scope() == Selector.Scope.ITERATIONS,
-        breach.result.kind() == Kind.SLOWDOWN && hasUsers && !hasWindows);
+    return new Fault.DefaultExceeded(breach.result, of.scope() == Selector.Scope.ITERATIONS);
   }
 
   /** Tells whether the plan has a threshold of some kinds on any request of some scenarios. */

@@ -97,7 +97,7 @@ final class RunThresholds {
         .map(ThresholdResult::expression)
         .forEach(omitted::add);
 
-    List<Fault> warnings = new ArrayList<>(defaults.warnings(breaches, results, run));
+    List<Fault> warnings = new ArrayList<>(defaults.warnings(breaches, results));
     if (!omitted.isEmpty()) {
       warnings.addFirst(new Fault.ThresholdsOmitted(omitted));
     }

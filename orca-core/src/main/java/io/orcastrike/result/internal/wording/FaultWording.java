@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Puts faults into words.
+ * Puts faults into words. A piece of advice is one action, which makes sense without its text.
  *
  * @param drones how many the run had; a single one is called Orca
  */
@@ -30,8 +30,8 @@ public record FaultWording(int drones) {
   public static final FaultWording ALONE = new FaultWording(1);
 
   static final String TOO_BUSY = "the machine that generated the load was too busy";
-  private static final String REMEDY =
-      "give Orca more free CPU or more machines, or reduce the load";
+  private static final String REMEDY = "give Orca more free CPU, or lower the load";
+  private static final String NO_IDS = "keep ids out of names, as in get(\"/items/{id}\", id)";
   private static final int MAX_NAMED = 5;
 
   /** What happened, and what to do about it. */
@@ -144,7 +144,7 @@ public record FaultWording(int drones) {
                       + " run",
                   it.count(),
                   it.example())
-              .advising("keep ids out of names, as in get(\"/items/{id}\", id)");
+              .advising(NO_IDS);
       case Fault.TooSlow it -> say(Kind.TARGET, "responses were too slow");
       case Fault.Slowdown it ->
           say(
@@ -156,16 +156,12 @@ public record FaultWording(int drones) {
               time(it.after()));
       case Fault.Stall it ->
           say(
-                  Kind.TARGET,
-                  "%s stalled: nothing finished from %s to %s, while %s waited for a response",
-                  workload(it.workload()),
-                  clock(it.since()),
-                  clock(it.since().plus(it.length())),
-                  place(it.place()))
-              .advising(
-                  "a stall can delay too few requests to break a limit on the whole run. To make it"
-                      + " fail the run, add .over(ofSeconds(10)) to the limits on time and on"
-                      + " errors");
+              Kind.TARGET,
+              "%s stalled: nothing finished from %s to %s, while %s waited for a response",
+              workload(it.workload()),
+              clock(it.since()),
+              clock(it.since().plus(it.length())),
+              place(it.place()));
       case Fault.Hang it ->
           say(
                   Kind.TARGET,
@@ -174,8 +170,8 @@ public record FaultWording(int drones) {
                   workload(it.workload()),
                   clock(it.since()))
               .advising(
-                  "if these timeouts are expected, add an errorRate() threshold that names the"
-                      + " step");
+                  "if timeouts of %s are expected, add an errorRate() threshold that names the step"
+                      .formatted(place(it.place())));
       case Fault.ConnectionsLost it ->
           say(
               Kind.TARGET,
@@ -189,22 +185,21 @@ public record FaultWording(int drones) {
                   "the target ended %s %s connections that the test was holding",
                   of(it.ended(), it.total()),
                   it.protocol())
-              .advising("a normal end is not a loss, so check the service's log and its timeouts");
+              .advising("look in the service's log for why it ended the connections");
       case Fault.RequestsRetried it ->
           say(
                   Kind.TARGET,
                   "%s HTTP requests were retried because the target refused them or closed the"
                       + " connection without an answer",
                   of(it.retried(), it.total()))
-              .advising("retries are not errors, so check the service's log");
+              .advising("look in the service's log for why it did not answer");
       case Fault.DuplicateReplies it ->
           say(
                   Kind.TARGET,
                   "%,d duplicate %s arrived",
                   it.count(),
                   it.count() == 1 ? "reply" : "replies")
-              .advising(
-                  "duplicates are not errors, so check whether the target handled a request twice");
+              .advising("check whether the service handled a request twice");
       case Fault.IterationsInterrupted it -> interrupted(it);
       case Fault.ArrivalsDropped it -> dropped(it);
       case Fault.PaceMissed it ->
@@ -240,7 +235,7 @@ public record FaultWording(int drones) {
                   it.errors(),
                   it.allErrors(),
                   list(it.users().stream().map(String::valueOf).toList(), ", user ", MAX_NAMED))
-              .advising("check those users' data, such as passwords");
+              .advising("check the data of the users who failed, such as their passwords");
       case Fault.PoolWait it ->
           say(
                   Kind.TEST,
@@ -254,7 +249,7 @@ public record FaultWording(int drones) {
                   scenario(it.scenario()),
                   workload(it.workload()),
                   afterWarmUp(it.hadWarmUp()))
-              .advising("raise its weight or the load");
+              .advising("raise the load, or the weight of " + scenario(it.scenario()));
       case Fault.NoSteps it ->
           say(Kind.TEST, "%s recorded no step", scenario(it.scenario()))
               .advising("send a request, or wrap the work in step(...)");
@@ -309,7 +304,7 @@ public record FaultWording(int drones) {
               .advising("raise the container's CPU limit");
       case Fault.OneDroneFailed it ->
           say(Kind.DRONE, "%s failed iterations ran on %s", of(it.failed(), it.total()), it.drone())
-              .advising("check that drone's network and configuration");
+              .advising("check the network and the configuration of " + it.drone());
       case Fault.TargetMachineBusy it ->
           say(
               Kind.PROBE,
@@ -330,7 +325,7 @@ public record FaultWording(int drones) {
     Journey journey = fault.journey();
     String advice =
         (journey == Journey.ARRIVAL_SHORT_OF_TIME ? "raise the maximum duration, or set" : "raise")
-            + " grace(...) to let them finish";
+            + " grace(...) to let the iterations finish";
     if (fault.hasConnections()) {
       advice =
           "call hold() on a socket or stream to stay connected until the load ends, or " + advice;
@@ -407,22 +402,19 @@ public record FaultWording(int drones) {
     if (fault.failedChecks() > 0) {
       text += "; %s failed".formatted(plural(fault.failedChecks(), "merged check"));
     }
-    return say(Kind.TEST, "%s", text)
-        .advising(
-            "keep ids out of names: write get(\"/items/{id}\", id). If no name has an id, give Orca"
-                + " a larger heap or use fewer names");
+    return say(Kind.TEST, "%s", text).advising(NO_IDS + ", or give Orca a larger heap");
   }
 
   private static Words shortage(Fault.DroneShortage fault) {
     String times = fault.count() == 1 ? "once" : plural(fault.count(), "time");
     Function<String, Words> did = what -> say(Kind.DRONE, "%s %s %s", fault.drone(), what, times);
     return switch (fault.resource()) {
-      case FILES -> did.apply("ran out of open files").advising("raise the limit (ulimit -n)");
+      case FILES ->
+          did.apply("ran out of open files").advising("raise the limit on open files (ulimit -n)");
       case PORTS ->
           did.apply("ran out of local ports")
               .advising(
-                  "keep connections open, allow more ports (net.ipv4.ip_local_port_range), or add"
-                      + " drones");
+                  "keep connections open, or allow more ports (net.ipv4.ip_local_port_range)");
       case BUFFERS ->
           did.apply("ran out of memory for sockets")
               .advising("raise the system's socket memory limits, or add drones");
@@ -430,7 +422,9 @@ public record FaultWording(int drones) {
           did.apply("ran out of memory").advising("increase the heap (-Xmx), or add drones");
       case DNS ->
           did.apply("failed to resolve a host name")
-              .advising("other drones can resolve it, so check this drone's DNS settings");
+              .advising(
+                  "check the DNS settings of %s, since other drones can resolve the name"
+                      .formatted(fault.drone()));
     };
   }
 

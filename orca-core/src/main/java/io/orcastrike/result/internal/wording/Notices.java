@@ -8,7 +8,6 @@ import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,7 +20,7 @@ public final class Notices {
   private final FaultWording words;
   private final Set<Fault> told = new HashSet<>();
   private final List<Notice> reasons = new ArrayList<>();
-  private final List<Notice> notes = new ArrayList<>();
+
   private final List<Notice> warnings = new ArrayList<>();
 
   /** Words the faults of a report. */
@@ -39,29 +38,9 @@ public final class Notices {
       case Fault.ThresholdNotPassed it -> addThresholds(it);
       case Fault.DefaultExceeded it -> addDefault(it);
       case Fault.DataMissing it when isLossTold() -> {}
-      case Fault.Lag it -> notes.add(words.notice(it));
-      default -> {
-        Notice notice = words.notice(fault);
-        if (fault instanceof Fault.Stall
-            && report.verdict() != Verdict.PASSED) { // its advice is on how to fail the run
-          notice =
-              new Notice(notice.kind(), "", notice.text(), "", Optional.empty(), notice.faults());
-        }
-        (isNote(fault) ? notes : reasons).add(notice);
-        if (!(fault instanceof Fault.Decisive)) {
-          warnings.add(notice);
-        }
-      }
+      case Fault.Decisive it -> reasons.add(words.notice(it));
+      default -> warnings.add(words.notice(fault));
     }
-  }
-
-  private static boolean isNote(Fault fault) {
-    return fault instanceof Fault.Message
-        || fault instanceof Fault.ThresholdsOmitted
-        || fault instanceof Fault.PausesScaled
-        || fault instanceof Fault.ScenarioNotRun
-        || fault instanceof Fault.OneDroneFailed
-        || fault instanceof Fault.TooManyNames;
   }
 
   /** Tells whether another fault says why data is missing. */
@@ -97,18 +76,12 @@ public final class Notices {
             .toList();
     if (told.addAll(faults)) {
       warnings.add(ThresholdWording.warning(exceeded, faults, report.verdict() != Verdict.FAILED));
-      reasons.add(warnings.getLast());
     }
   }
 
   /** See {@link RunReport#reasons}. */
   public List<Notice> reasons() {
     return List.copyOf(reasons);
-  }
-
-  /** See {@link RunReport#notes}. */
-  public List<Notice> notes() {
-    return List.copyOf(notes);
   }
 
   /** See {@link RunReport#warnings}. */

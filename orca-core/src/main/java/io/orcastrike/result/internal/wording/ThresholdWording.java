@@ -276,7 +276,7 @@ public final class ThresholdWording {
     return text.toString();
   }
 
-  /** Says why a default is only a warning, and gives the line that would fail the run. */
+  /** Gives the line that would make a default fail the run. */
   private static String advice(Fault.DefaultExceeded exceeded) {
     ThresholdResult result = exceeded.threshold();
     String function =
@@ -286,20 +286,12 @@ public final class ThresholdWording {
           case FAILED_TIME -> "failedTime(%s)".formatted(literal(result.subject().orElse("")));
           default -> "slowdown()";
         };
-    String line =
-        ".threshold(%s%s%s.atMost(%s))"
-            .formatted(
-                function
-                    + result.scenario().map(name -> ".scenario(" + literal(name) + ")").orElse(""),
-                result.step().map(name -> ".step(" + literal(name) + ")").orElse(""),
-                exceeded.isOfIterations() ? ".iterations()" : "",
-                Formats.exact(result.bound()));
-    return exceeded.needsWindows()
-        ? "a percentile can miss this, since waiting users make few calls. To fail such a"
-            + " run, add .over(ofSeconds(10)) to the percentile, or add "
-            + line
-        : "that is only a warning, since the plan has its own limit on %s. To fail such a run, add %s"
-            .formatted(result.kind() == Kind.SLOWDOWN ? "time" : "errors", line);
+    return "to fail such a run, add .threshold(%s%s%s.atMost(%s))"
+        .formatted(
+            function + result.scenario().map(name -> ".scenario(" + literal(name) + ")").orElse(""),
+            result.step().map(name -> ".step(" + literal(name) + ")").orElse(""),
+            exceeded.isOfIterations() ? ".iterations()" : "",
+            Formats.exact(result.bound()));
   }
 
   private static String literal(String name) {

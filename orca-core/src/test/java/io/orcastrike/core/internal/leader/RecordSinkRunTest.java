@@ -1,6 +1,8 @@
 package io.orcastrike.core.internal.leader;
 
 import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.core.ReportNotices.notices;
+import static io.orcastrike.core.ReportNotices.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.Orca;
@@ -119,7 +121,7 @@ class RecordSinkRunTest {
     released.countDown();
     RunReport report = run.await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
-    assertThat(report.warnings()).isEmpty();
+    assertThat(warnings(report)).isEmpty();
     assertThat(run.deliveries().warnings()).isEmpty();
     assertThat(blocking.intervals).containsExactlyElementsOf(other.intervals);
     assertThat(run.deliveries().sinks()).extracting(Delivery::complete).containsExactly(true, true);
@@ -163,7 +165,7 @@ class RecordSinkRunTest {
     Run run = script.run().sink(sink).start();
     RunReport report = run.await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
-    assertThat(report.reasons()).isEmpty();
+    assertThat(notices(report)).isEmpty();
     assertThat(run.deliveries().warnings())
         .containsExactly("cannot reach sink: elsewhere: no route");
     assertThat(run.deliveries().sinks())

@@ -17,6 +17,7 @@ import static io.orcastrike.api.Metric.p99;
 import static io.orcastrike.api.Metric.slowdown;
 import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static io.orcastrike.result.Verdict.FAILED;
 import static io.orcastrike.result.Verdict.PASSED;
 import static java.time.Duration.ofMillis;
@@ -97,20 +98,20 @@ class DefaultThresholdsTest {
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(FAILED);
       assertThat(report.thresholds().subList(0, thresholds.length))
           .allMatch(each -> each.state() == State.PASSED);
-      assertThat(report.reasons()).singleElement().returns(Notice.Kind.THRESHOLD, Notice::kind);
+      assertThat(notices(report)).singleElement().returns(Notice.Kind.THRESHOLD, Notice::kind);
       return report.reasons().getFirst().toString();
     }
 
-    /** Checks that it passes, and returns the one warning beside the verdict. */
+    /** Checks that it passes, and returns the one warning. */
     String warns(Threshold... thresholds) {
       RunReport report = with(thresholds).report();
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(PASSED);
       assertThat(report.thresholds()).hasSize(thresholds.length);
-      assertThat(report.reasons())
+      assertThat(notices(report))
           .isEqualTo(report.warnings())
           .singleElement()
           .returns(Notice.Kind.DEFAULT_THRESHOLD, Notice::kind);
-      return report.reasons().getFirst().toString();
+      return report.warnings().getFirst().toString();
     }
 
     /**
@@ -252,7 +253,7 @@ class DefaultThresholdsTest {
                         .requests("page", 10_000, 0, 1))
             .with(ON_ERRORS);
     assertThat(run.verdict()).isEqualTo(FAILED);
-    assertThat(run.reasons().getFirst())
+    assertThat(run.notices().getFirst())
         .contains("was 98% (by default, it must succeed at least once)");
   }
 
@@ -285,7 +286,7 @@ class DefaultThresholdsTest {
         .isEqualTo(
             "6 of 100 arrivals of scenario \"a\" were cut off, so any later steps were not"
                 + " tested; threshold failed: interrupted(scenario a) was 6% (default limit 5%);"
-                + " raise grace(...) to let them finish");
+                + " raise grace(...) to let the iterations finish");
     arrivalsCutOff(ARRIVALS, 2, 4).passes();
     arrivalsCutOff(ARRIVALS, 3, 4).fails();
     arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 50, 100).passes();
@@ -346,8 +347,8 @@ class DefaultThresholdsTest {
     assertThat(requests(94, 6).warns(ON_ERRORS))
         .isEqualTo(
             "6 of 100 requests of scenario \"a\" failed; errorRate(scenario a) was 6% (default"
-                + " limit 5%); that is only a warning, since the plan has its own limit on errors."
-                + " To fail such a run, add .threshold(errorRate().scenario(\"a\").atMost(0.05))");
+                + " limit 5%); to fail such a run, add"
+                + " .threshold(errorRate().scenario(\"a\").atMost(0.05))");
     requests(94, 6)
         .offers(
             ON_ERRORS,
@@ -424,8 +425,7 @@ class DefaultThresholdsTest {
         .matches(
             "\"pay\" became slower from 00:30 on: its mean time rose from 10 ms to 3 s;"
                 + " slowdown\\(scenario a\\) was [56][.0-9]*, counting shorter times as 500 ms"
-                + " \\(default limit 2\\); a percentile can miss this.*"
-                + " add .over\\(ofSeconds\\(10\\)\\) .*");
+                + " \\(default limit 2\\); to fail such a run, add .threshold\\(slowdown.*");
   }
 
   @Test
@@ -466,13 +466,13 @@ class DefaultThresholdsTest {
             slowingDown(USERS, 10, 3_000),
             stall(18_400, 3))) {
       List<String> reasons =
-          story.with(errorRate().atMost(0.01), p50().below(ofMillis(6))).reasons();
+          story.with(errorRate().atMost(0.01), p50().below(ofMillis(6))).notices();
       assertThat(reasons).isNotEmpty();
       for (double bound : new double[] {0.05, 0.06, 0.3, 0.99, 1}) {
         assertThat(
                 story
                     .with(errorRate().atMost(bound), p50().below(ofMillis((long) (bound * 50_000))))
-                    .reasons())
+                    .notices())
             .isEqualTo(reasons);
       }
     }

@@ -57,7 +57,7 @@ class ExcusedFailuresTest {
     assertThat(refused.verdict()).isEqualTo(FAILED);
     assertThat(hung.verdict()).as("longer than the lag explains").isEqualTo(FAILED);
     assertThat(timedOut.verdict()).isEqualTo(INVALID);
-    assertThat(timedOut.reasons().getFirst())
+    assertThat(timedOut.notices().getFirst())
         .startsWith("threshold undecided: ")
         .containsPattern("it might (be 0%|pass) without Orca's own delays$");
   }
@@ -117,7 +117,7 @@ class ExcusedFailuresTest {
                     .series(ScriptedRun.failures("pay", 10, 10, 500)),
             LENIENT);
     assertThat(run.verdict()).isEqualTo(PASSED);
-    assertThat(run.reasons()).isEmpty();
+    assertThat(run.notices()).isEmpty();
   }
 
   /** The timeouts are longer than the freeze, so the threshold fails in both runs. */
@@ -189,7 +189,7 @@ class ExcusedFailuresTest {
                         .series(ScriptedRun.failures("pay", 10, 10, 500)));
 
     assertThat(run.verdict()).isEqualTo(FAILED);
-    assertThat(run.reasons().getFirst()).endsWith("it might be 0% without Orca's own delays");
+    assertThat(run.notices().getFirst()).endsWith("it might be 0% without Orca's own delays");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Metric.p99;
 import static io.orcastrike.core.internal.metrics.SeriesKey.Kind.GROUP;
 import static io.orcastrike.core.internal.metrics.SeriesKey.Kind.REQUEST;
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static io.orcastrike.result.IterationOutcome.FAILED;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,7 +29,7 @@ class FaultsTest {
             .report();
 
     assertThat(report.thresholds()).hasSizeGreaterThan(2);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .singleElement()
         .hasToString(
             "\"pay\" failed 15 of 15 times with status 500;"
@@ -48,7 +49,7 @@ class FaultsTest {
                         .error("pay", 500, 15)
                         .error("checkout", 1));
 
-    assertThat(run.reasons())
+    assertThat(run.notices())
         .containsExactly(
             "\"pay\" failed 15 of 15 times with status 500;"
                 + " threshold failed: errorRate(step checkout) was 100% (limit 1%)");
@@ -70,7 +71,7 @@ class FaultsTest {
                         .error("cart", 503, 50)
                         .error("pay", 15));
 
-    assertThat(run.report().reasons())
+    assertThat(notices(run.report()))
         .extracting(Notice::text)
         .containsExactly(
             "\"home\" failed 90 of 100 times with status 503; so did \"cart\" (50 of 100) and 1"
@@ -84,7 +85,7 @@ class FaultsTest {
         ScriptedRun.of()
             .second(s -> s.iterations(15, 0, 5).requests("say", 0, 15, 1).error("say", 1006, 15));
 
-    assertThat(run.report().reasons())
+    assertThat(notices(run.report()))
         .extracting(Notice::text)
         .containsExactly("\"say\" failed 15 of 15 times: broken");
   }
@@ -100,7 +101,7 @@ class FaultsTest {
                         .error("pay", 500, 10)
                         .error("pay", 5));
 
-    assertThat(run.report().reasons())
+    assertThat(notices(run.report()))
         .extracting(Notice::text)
         .containsExactly("\"pay\" failed 15 of 15 times, 10 of them with status 500");
   }
@@ -115,7 +116,7 @@ class FaultsTest {
                         .requests("home", 100, 0, 1)
                         .requests("pay", 100, 0, 200));
 
-    assertThat(run.reasons())
+    assertThat(run.notices())
         .singleElement()
         .asString()
         .startsWith("responses were too slow")

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.lostConnections;
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +41,7 @@ class LostConnectionsTest {
                 s ->
                     s.opened("b", "websocket", 9_000).lost("a", "websocket", 1, "close code 1011"));
 
-    assertThat(run.report().reasons())
+    assertThat(notices(run.report()))
         .map(Notice::toString)
         .containsExactly(
             "scenario \"a\" lost 8 of 10 connections, 7 of them with: reset; threshold failed:"
@@ -110,7 +111,7 @@ class LostConnectionsTest {
             .idle(7)
             .second(s -> s.interrupted(10, 5));
 
-    assertThat(run.report().reasons())
+    assertThat(notices(run.report()))
         .map(Notice::toString)
         .satisfiesExactly(
             first -> assertThat(first).contains("lostConnections(scenario a) was 100%"),

@@ -255,7 +255,7 @@ class MetricValuesTest {
   void countsAStepThatNeverRanAsZero() {
     content = s -> s.iterations(10, 0, 5).requests("cart", 20, 0, 1);
     assertThat(run(Metric.count().step("refund").atMost(0)).state()).isEqualTo(State.PASSED);
-    assertThat(run(Metric.count().step("refund").atLeast(1)).reasons())
+    assertThat(run(Metric.count().step("refund").atLeast(1)).notices())
         .singleElement()
         .asString()
         .startsWith(
@@ -272,9 +272,9 @@ class MetricValuesTest {
     assertThat(run(cached.atMost(1)).state()).isEqualTo(State.PASSED);
     assertThat(run(cached.atLeast(0)).state()).isEqualTo(State.PASSED);
     assertThat(run(cached.below(0.9)).state()).isEqualTo(State.FAILED);
-    assertThat(run(cached.above(0.95)).reasons())
+    assertThat(run(cached.above(0.95)).notices())
         .containsExactly("threshold failed: share(cached) was 90% (minimum 95%)");
-    assertThat(run(Metric.share("cahced").above(0.5)).reasons())
+    assertThat(run(Metric.share("cahced").above(0.5)).notices())
         .containsExactly(
             "threshold has no data: share(cahced) (minimum 50%); share \"cahced\" was not recorded"
                 + " (shares: \"cached\")");

@@ -82,7 +82,7 @@ class PeriodsTest {
   void saysWhenItFailedInSecondsOfTheRun() {
     ScriptedRun run = slow(5, 15, during(10, 20, P95));
     assertThat(run.period().from()).hasSeconds(10);
-    assertThat(run.reasons())
+    assertThat(run.notices())
         .containsExactly(
             "responses were too slow; threshold"
                 + " failed: p95 was 500 ms (limit 100 ms from 10 s until 20 s)");
@@ -202,7 +202,7 @@ class PeriodsTest {
                 .idle(4)
                 .seconds(16, GOOD);
     assertThat(gap.apply(P95).verdict()).isEqualTo(FAILED);
-    assertThat(gap.apply(P95).reasons())
+    assertThat(gap.apply(P95).notices())
         .containsExactly(
             "threshold has no data: p95 (limit 100 ms from 10 s until 14 s); nothing was measured"
                 + " for this metric");

@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +32,7 @@ class PlannedLoadTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.validity()).isEqualTo(Validity.NOT_AS_PLANNED);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .singleElement()
         .asString()
         .startsWith("workload \"load\" reached only 75% of its pace (150 of 200 iterations)");
@@ -96,7 +97,7 @@ class PlannedLoadTest {
 
   @Test
   void saysWhichDroneUsedUpItsShareOfTheRows() {
-    assertThat(withRows(5, 3).reasons())
+    assertThat(notices(withRows(5, 3)))
         .singleElement()
         .asString()
         .contains("on d1 used up their drone's share of the rows");
@@ -142,7 +143,7 @@ class PlannedLoadTest {
     RunReport report = limited(5);
 
     assertThat(report.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .singleElement()
         .asString()
         .contains("500 of 1,000 arrivals", "default limit of 10,000", "maxInFlight");

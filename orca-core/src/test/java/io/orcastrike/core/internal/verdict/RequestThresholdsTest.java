@@ -214,7 +214,7 @@ class RequestThresholdsTest {
     ScriptedRun run =
         shop(Metric.throughput().step("leave").above(perSecond(1)))
             .second(s -> s.requests("leave", 100, 0, 5));
-    assertThat(run.reasons())
+    assertThat(run.notices())
         .containsExactly(
             "threshold failed: throughput(step leave) was 0/s (minimum 1/s); 100 of 100 ended after"
                 + " the load, which a throughput leaves out");

@@ -7,6 +7,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
+import io.orcastrike.core.ReportNotices;
 import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.load.RunPlan;
@@ -18,6 +19,7 @@ import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.FailurePeriod;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
@@ -193,8 +195,15 @@ final class ScriptedRun {
   }
 
   /** Returns the reasons of the verdict, as a user reads them. */
-  List<String> reasons() {
-    return report().reasons().stream().map(Notice::toString).toList();
+  List<String> notices() {
+    return notices(report()).stream().map(Notice::toString).toList();
+  }
+
+  /** Returns the reasons and warnings, but none about the scenarios that a script leaves out. */
+  static List<Notice> notices(RunReport report) {
+    return ReportNotices.notices(report).stream()
+        .filter(each -> each.faults().stream().noneMatch(Fault.ScenarioNotRun.class::isInstance))
+        .toList();
   }
 
   /** Returns the report for a regular end after the seconds so far. */

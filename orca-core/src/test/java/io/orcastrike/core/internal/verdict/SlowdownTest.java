@@ -6,6 +6,7 @@ import static io.orcastrike.api.Metric.count;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Metric.slowdown;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static io.orcastrike.result.Verdict.FAILED;
 import static io.orcastrike.result.Verdict.PASSED;
 import static java.time.Duration.ofMillis;
@@ -66,7 +67,7 @@ class SlowdownTest {
     Threshold p95 = p95().below(ofMillis(500));
     RunReport report = slowingDown(USERS, p95).report();
     assertThat(report.verdict()).isEqualTo(PASSED);
-    assertThat(report.reasons()).singleElement().asString().contains(".over(ofSeconds(10))");
+    assertThat(notices(report)).singleElement().asString().contains("add .threshold(slowdown()");
     assertThat(slowingDown(USERS, p95.over(ofSeconds(10))).verdict()).isEqualTo(FAILED);
   }
 
@@ -81,7 +82,7 @@ class SlowdownTest {
   void passesCallsThatWereAlwaysSlow(LoadProfile load) {
     ScriptedRun run = ScriptedRun.of(load, ANY).idle(3).seconds(40, pay(10, 3_000));
     assertThat(run.result().observed()).hasValue(1);
-    assertThat(run.reasons()).isEmpty();
+    assertThat(run.notices()).isEmpty();
   }
 
   @Test
@@ -130,7 +131,7 @@ class SlowdownTest {
 
   @Test
   void hasNoValueForAHandfulOfCalls() {
-    assertThat(ScriptedRun.of(USERS, ANY).seconds(9, pay(1, 50)).reasons())
+    assertThat(ScriptedRun.of(USERS, ANY).seconds(9, pay(1, 50)).notices())
         .containsExactly(
             "threshold has no data: slowdown (limit 100); no step succeeded often enough to compare"
                 + " its times");

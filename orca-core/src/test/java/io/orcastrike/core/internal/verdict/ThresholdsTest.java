@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,7 +41,7 @@ class ThresholdsTest {
         .isEqualTo(State.FAILED);
     assertThat(ScriptedRun.of(rate).second(s -> s.succeeded(101, 1)).state())
         .isEqualTo(State.PASSED);
-    assertThat(ScriptedRun.of(rate).second(GOOD).report().reasons())
+    assertThat(notices(ScriptedRun.of(rate).second(GOOD).report()))
         .map(Notice::toString)
         .containsExactly(
             "threshold failed: throughput was 100/s, equal to the limit (minimum 100/s)");

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -73,13 +74,13 @@ class UnfinishedIterationsTest {
             .report();
 
     assertThat(report.verdict()).isEqualTo(verdict);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .map(Notice::text)
         .containsExactly(
             "%s of %s arrivals of scenario \"a\" were cut off, so any later steps were not tested"
                 .formatted(cut, 100 + cut));
-    assertThat(report.reasons().getFirst().advice())
-        .hasValue("raise grace(...) to let them finish");
+    assertThat(notices(report).getFirst().advice())
+        .hasValue("raise grace(...) to let the iterations finish");
   }
 
   @Test
@@ -108,7 +109,7 @@ class UnfinishedIterationsTest {
     RunReport report = run.report(end -> end.workloads(totals));
 
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .map(Notice::toString)
         .containsExactly(
             "only 40 of 100 iterations of workload \"load\" started within its maximum duration;"
@@ -124,11 +125,11 @@ class UnfinishedIterationsTest {
             .seconds(10, s -> s.requests("segment", 5, 0, 5))
             .second(s -> s.interrupted(5, 10_000));
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(run.reasons())
+    assertThat(run.notices())
         .containsExactly(
             "5 of 5 iterations of scenario \"a\" were cut off, so any later steps were not"
                 + " tested; threshold failed: interrupted(scenario a) was 100% (default limit 75%);"
-                + " raise grace(...) to let them finish, or let a loop end with while"
+                + " raise grace(...) to let the iterations finish, or let a loop end with while"
                 + " (it.isActive())");
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,8 +69,8 @@ class ValidityCheckTest {
     assertThat(report.faults())
         .containsExactly(
             new Fault.TimesInflated("a", report.measured().p95().orElseThrow(), ofMillis(5)));
-    assertThat(report.notes()).hasSize(1);
-    assertThat(report.warnings()).isEmpty();
+    assertThat(report.reasons()).isEmpty();
+    assertThat(report.warnings()).hasSize(1);
   }
 
   @ParameterizedTest
@@ -84,7 +85,7 @@ class ValidityCheckTest {
     assertThat(report.verdict()).isEqualTo(expected);
     assertThat(bestCase).isBetween(ofMillis(470), ofMillis(490)); // two wake-ups of 60 ms less
     assertThat(report.faults(Fault.Lag.class)).isEmpty();
-    assertThat(report.reasons().toString()).containsOnlyOnce("might be");
+    assertThat(notices(report).toString()).containsOnlyOnce("might be");
   }
 
   @Test
@@ -117,13 +118,13 @@ class ValidityCheckTest {
             .report();
 
     assertThat(report.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .map(Notice::toString)
         .singleElement()
         .asString()
         .isEqualTo(
             "the machine that generated the load was too busy: Orca stood still for 3 s, or 30% of"
-                + " the time; give Orca more free CPU or more machines, or reduce the load");
+                + " the time; give Orca more free CPU, or lower the load");
   }
 
   @Test
@@ -173,7 +174,8 @@ class ValidityCheckTest {
     drone(Slices.second(0).load(100, 100, 0).lacking(Map.of(Shortage.FILES, 30L)));
 
     assertThat(reasons())
-        .containsExactly("d1 ran out of open files 30 times; raise the limit (ulimit -n)");
+        .containsExactly(
+            "d1 ran out of open files 30 times; raise the limit on open files (ulimit -n)");
   }
 
   @Test
@@ -229,7 +231,7 @@ class ValidityCheckTest {
             .succeeded(1_000, 5)
             .generator(
                 ON_TIME, ON_TIME, new DroneHealthData(0.3, 0, 10, OptionalDouble.of(2)), false));
-    assertThat(run().reasons()).noneMatch(reason -> reason.contains("CPU limit"));
+    assertThat(run().notices()).noneMatch(reason -> reason.contains("CPU limit"));
 
     drone(
         Slices.second(0)
@@ -240,7 +242,7 @@ class ValidityCheckTest {
                 late(700_000),
                 new DroneHealthData(1, 0, 10, OptionalDouble.of(0.25)),
                 false));
-    assertThat(run().reasons())
+    assertThat(run().notices())
         .contains(
             "d2 used up to 100% of its container's CPU limit of 0.25; raise the container's CPU"
                 + " limit");

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.Test;
 
 class VerdictRulesTest {
   private static final String NO_FILES =
-      "north ran out of open files 8 times; raise the limit (ulimit -n)";
+      "north ran out of open files 8 times; raise the limit on open files (ulimit -n)";
 
   private Optional<StopReason> ending = Optional.empty();
   private Optional<String> failure = Optional.empty();
@@ -132,7 +133,7 @@ class VerdictRulesTest {
   @Test
   void passesWithoutAReason() {
     assertThat(judgement().verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(judgement().reasons()).isEmpty();
+    assertThat(notices(judgement())).isEmpty();
   }
 
   @Test
@@ -149,7 +150,7 @@ class VerdictRulesTest {
                 .build());
 
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .map(Notice::toString)
         .contains(NO_FILES)
         .anyMatch(reason -> reason.startsWith("threshold failed: lost(orders) was 2"));
@@ -166,7 +167,7 @@ class VerdictRulesTest {
             Verdict.NOT_COMPLETED)) {
       ends(verdict);
       assertThat(judgement().verdict()).isEqualTo(verdict);
-      assertThat(judgement().reasons()).map(Notice::toString).startsWith("why it ended");
+      assertThat(notices(judgement())).map(Notice::toString).startsWith("why it ended");
     }
   }
 
@@ -174,7 +175,7 @@ class VerdictRulesTest {
   void ranksNotCompletedAboveInvalid() {
     everythingIsWrong();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .map(Notice::toString)
         .startsWith("drone north was lost")
         .contains("3 iterations of workload \"shoppers\" did not stop when interrupted");
@@ -191,7 +192,7 @@ class VerdictRulesTest {
   void reportsNotCompletedForMissingData() {
     complete = false;
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .map(Notice::toString)
         .containsExactly("data from a drone is missing");
   }
@@ -208,7 +209,7 @@ class VerdictRulesTest {
             .notReached(1)
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .map(Notice::toString)
         .singleElement()
         .asString()
@@ -227,7 +228,7 @@ class VerdictRulesTest {
             .undelivered(1)
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .map(Notice::toString)
         .singleElement()
         .asString()
@@ -273,7 +274,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     ends(Verdict.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(judgement().reasons()).map(Notice::toString).contains(NO_FILES);
+    assertThat(notices(judgement())).map(Notice::toString).contains(NO_FILES);
   }
 
   /** Missing samples do not excuse what failed for certain. */
@@ -289,7 +290,7 @@ class VerdictRulesTest {
   void ranksInconclusiveAbovePassed() {
     thresholds(State.PASSED, State.INCONCLUSIVE);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .map(Notice::toString)
         .containsExactly("threshold inconclusive: p95 (limit 5 ms); because");
   }
@@ -298,12 +299,12 @@ class VerdictRulesTest {
   void reportsInvalidWithAdviceForUndecidedThreshold() {
     thresholds(State.UNDECIDED, State.PASSED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .map(Notice::toString)
         .containsExactly(
             "threshold undecided: p95 (limit 5 ms); it might pass without Orca's own delays",
-            "the machine that generated the load was too busy; give Orca more free CPU or more"
-                + " machines, or reduce the load");
+            "the machine that generated the load was too busy; give Orca more free CPU, or lower"
+                + " the load");
     thresholds(State.UNDECIDED, State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
   }
@@ -312,7 +313,7 @@ class VerdictRulesTest {
   void neverPassesWithoutMeasurements() {
     measured = 0;
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .map(Notice::toString)
         .containsExactly("nothing was measured: no request began and ended after the warm-up");
   }
@@ -321,7 +322,7 @@ class VerdictRulesTest {
   void neverPassesThresholdWithoutData() {
     thresholds(State.NO_DATA);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .map(Notice::toString)
         .containsExactly("threshold has no data: p95 (limit 5 ms); because");
   }
@@ -336,7 +337,7 @@ class VerdictRulesTest {
   void givesAProblemOfADroneItsKind() {
     lacksFiles = true;
 
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .extracting(Notice::kind, Notice::subject, Notice::toString)
         .containsExactly(tuple(Kind.DRONE, "", NO_FILES));
   }
@@ -347,7 +348,7 @@ class VerdictRulesTest {
     complete = false;
     thresholds(State.FAILED);
 
-    assertThat(judgement().reasons())
+    assertThat(notices(judgement()))
         .extracting(Notice::kind, Notice::subject, Notice::toString)
         .containsExactly(
             tuple(Kind.STOP, "", "why it ended"),

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +41,7 @@ class WarningsTest {
   @Test
   void namesTheSettingIfMostTimeWasSpentWaitingForAConnection() {
     assertThat(poolWait(40).warnings()).isEmpty();
-    assertThat(poolWait(80).reasons())
+    assertThat(notices(poolWait(80)))
         .isEqualTo(poolWait(80).warnings())
         .map(Notice::toString)
         .containsExactly(
@@ -56,9 +57,10 @@ class WarningsTest {
     assertThat(run.report().warnings())
         .map(Notice::toString)
         .containsExactly(
-            "scenario \"b\" of workload \"load\" never ran after the warm-up; raise its weight or"
-                + " the load",
-            "scenario \"c\" of workload \"other\" never ran; raise its weight or the load");
+            "scenario \"b\" of workload \"load\" never ran after the warm-up; raise the load, or"
+                + " the weight of scenario \"b\"",
+            "scenario \"c\" of workload \"other\" never ran; raise the load, or the weight of"
+                + " scenario \"c\"");
     assertThat(run.report(end -> end.failure(Optional.of("d1 was lost"))).warnings()).isEmpty();
   }
 
@@ -87,7 +89,7 @@ class WarningsTest {
   void namesADroneThatHasNearlyAllTheErrors() {
     assertThat(failures(2, 50))
         .containsExactly(
-            "50 of 52 failed iterations ran on d2; check that drone's network and configuration");
+            "50 of 52 failed iterations ran on d2; check the network and the configuration of d2");
     assertThat(failures(6, 50)).isEmpty();
     assertThat(failures(0, 9)).isEmpty();
   }
@@ -108,12 +110,12 @@ class WarningsTest {
     RunReport report = endedHolds(3, 60);
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .isEqualTo(report.warnings())
         .map(Notice::toString)
         .containsExactly(
-            "the target ended 3 of 60 grpc connections that the test was holding; a normal end is"
-                + " not a loss, so check the service's log and its timeouts");
+            "the target ended 3 of 60 grpc connections that the test was holding; look in the"
+                + " service's log for why it ended the connections");
     assertThat(endedHolds(3, 61).warnings()).isEmpty();
     assertThat(endedHolds(2, 2).warnings()).isEmpty();
     assertThat(endedHolds(0, 60).warnings()).isEmpty();
@@ -127,11 +129,10 @@ class WarningsTest {
             .report();
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .map(Notice::toString)
         .containsExactly(
-            "1 duplicate reply arrived; duplicates are not errors, so check whether the target"
-                + " handled a request twice");
+            "1 duplicate reply arrived; check whether the service" + " handled a request twice");
   }
 
   /** After ten seconds of normal calls, nothing finishes for a while. */
@@ -151,14 +152,12 @@ class WarningsTest {
     RunReport report = stall(100, 6, 0);
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.reasons())
+    assertThat(notices(report))
         .isEqualTo(report.warnings())
         .map(Notice::toString)
         .containsExactly(
             "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while \"get\" waited"
-                + " for a response; a stall can delay too few requests to break a limit on the"
-                + " whole run. To make it fail the run, add .over(ofSeconds(10)) to the limits on"
-                + " time and on errors");
+                + " for a response");
   }
 
   @Test
@@ -171,16 +170,16 @@ class WarningsTest {
   @Test
   void warnsOfACheckThatMostlyFailsUnlessThePlanLimitsIt() {
     UnaryOperator<Slices> mostly = s -> s.iterations(10, 0, 5).check("a", "ok", 4, 6);
-    assertThat(ScriptedRun.of(USERS).second(mostly).reasons())
+    assertThat(ScriptedRun.of(USERS).second(mostly).notices())
         .containsExactly("check \"ok\" failed 6 of 10 times");
-    assertThat(ScriptedRun.of(USERS, Metric.checkRate("ok").atLeast(0.1)).second(mostly).reasons())
+    assertThat(ScriptedRun.of(USERS, Metric.checkRate("ok").atLeast(0.1)).second(mostly).notices())
         .isEmpty();
   }
 
   @Test
   void warnsOfManyChecksThatEachFailedOnce() {
-    assertThat(failOnce(9).reasons()).isEmpty();
-    assertThat(failOnce(10).reasons())
+    assertThat(failOnce(9).notices()).isEmpty();
+    assertThat(failOnce(10).notices())
         .singleElement()
         .asString()
         .startsWith("10 checks, such as \"item 0\", never passed");
@@ -190,7 +189,7 @@ class WarningsTest {
   void doesNotWarnOfARareCheckThatPassedInAnotherScenario() {
     ScriptedRun run = failOnce(10).second(s -> s.iterations(10, 0, 5).check("b", "item 0", 1, 0));
 
-    assertThat(run.reasons()).isEmpty();
+    assertThat(run.notices()).isEmpty();
   }
 
   private static ScriptedRun failOnce(int checks) {
@@ -223,8 +222,8 @@ class WarningsTest {
   @Test
   void onlyWarnsOfAGroupThatOftenFailsWhileTheTestCatchesIt() {
     assertThat(polls(4, 6).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(polls(4, 6).reasons()).containsExactly("\"job\" failed 6 of 10 times");
-    assertThat(polls(7, 3).reasons()).isEmpty();
-    assertThat(polls(1, 2).reasons()).isEmpty();
+    assertThat(polls(4, 6).notices()).containsExactly("\"job\" failed 6 of 10 times");
+    assertThat(polls(7, 3).notices()).isEmpty();
+    assertThat(polls(1, 2).notices()).isEmpty();
   }
 }

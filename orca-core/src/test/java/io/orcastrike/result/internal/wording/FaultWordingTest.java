@@ -47,7 +47,7 @@ class FaultWordingTest {
           new Fault.Unbalanced(),
           new Fault.DronesLost(List.of("north"), 9, 6, true),
           new Fault.ThresholdNotPassed(SLOW),
-          new Fault.DefaultExceeded(SLOW, false, false),
+          new Fault.DefaultExceeded(SLOW, false),
           new Fault.ThresholdsOmitted(List.of("p95 < 5 ms")),
           new Fault.NothingMeasured(),
           new Fault.StepFailed(PAY, 9, 15, RESET, Optional.of(SINCE)),

@@ -27,6 +27,7 @@ final class ChatText {
             .formatted(mark(report.verdict()), plain(report.info().plan()), report.verdict()));
     add(lines, "", report.reasons().stream().map(Notice::toString).toList());
     add(lines, "failed: ", failedThresholds(report));
+    add(lines, "warning: ", report.warnings().stream().map(Notice::toString).toList());
     lines.add(facts(report.measured(), report.iterationTotals()));
     report.measured().requests().stream()
         .filter(request -> request.p99().isPresent())

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes GitHub Actions commands that annotate a job with a run's outcome. */
 public final class GitHubAnnotations {
@@ -36,8 +35,7 @@ public final class GitHubAnnotations {
       String title = "Orca: %s: %s".formatted(plan, answer.verdict());
       all.add(command("error", title, String.join("\n", answer.lines())));
     }
-    List<Notice> beside = hasPassed ? report.reasons() : List.of();
-    for (Notice warning : Stream.concat(beside.stream(), report.notes().stream()).toList()) {
+    for (Notice warning : report.warnings()) {
       all.add(warning(report, warning.toString()));
     }
     deliveries.warnings().forEach(text -> all.add(warning(report, text)));

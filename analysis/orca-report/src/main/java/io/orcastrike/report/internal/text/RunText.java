@@ -96,7 +96,7 @@ public record RunText(RunReport report, Deliveries deliveries) implements Summar
 
   /** Adds the warnings that do not belong beside the verdict, and remarks on passed thresholds. */
   private void addNotes(TextPage page, List<String> others) {
-    List<String> all = new ArrayList<>(report.notes().stream().map(Notice::toString).toList());
+    List<String> all = new ArrayList<>(report.warnings().stream().map(Notice::toString).toList());
     all.addAll(deliveries.warnings());
     all.addAll(others);
     report.thresholds().stream()

@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.core.ReportNotices.notices;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,11 +90,11 @@ abstract class Cases {
     return report;
   }
 
-  /** Asserts that the run passes, with just these kinds of warnings beside its verdict. */
+  /** Asserts that the run passes, with just these kinds of warnings. */
   RunReport assertPasses(int drones, Notice.Kind... warnings) throws Exception {
     RunReport report = assertVerdict(drones, Verdict.PASSED);
-    assertThat(report.reasons().stream().map(Notice::kind).distinct())
-        .as("%s", report.reasons())
+    assertThat(notices(report).stream().map(Notice::kind).distinct())
+        .as("%s", report.warnings())
         .containsExactlyInAnyOrder(warnings);
     return report;
   }
@@ -106,14 +107,14 @@ abstract class Cases {
   }
 
   void assertFailsOrWarns(int drones) throws Exception {
-    assertThat(assertVerdict(drones, Verdict.PASSED, Verdict.FAILED).reasons())
+    assertThat(notices(assertVerdict(drones, Verdict.PASSED, Verdict.FAILED)))
         .extracting(Notice::kind)
         .containsAnyOf(Notice.Kind.THRESHOLD, Notice.Kind.DEFAULT_THRESHOLD, Notice.Kind.TARGET);
   }
 
-  /** Returns all that stands beside the verdict, to look for names and figures in. */
+  /** Returns the reasons and warnings, to look for names and figures in. */
   static String reasons(RunReport report) {
-    return report.reasons().toString();
+    return notices(report).toString();
   }
 
   static List<ThresholdResult> failed(RunReport report) {

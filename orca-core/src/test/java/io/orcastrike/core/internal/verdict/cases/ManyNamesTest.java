@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -50,14 +51,14 @@ class ManyNamesTest extends Cases {
     callEachOnce(NONE, NONE);
     plan.threshold(EACH_QUICK).threshold(errorRate().eachRequest().below(0.01));
 
-    assertThat(assertPasses(drones).faults(Fault.TooManyNames.class)).hasSize(1);
+    assertThat(assertPasses(drones, Notice.Kind.TEST).faults(Fault.TooManyNames.class)).hasSize(1);
   }
 
   @Case
   void passesWithTwoMergedFailures(int drones) throws Exception {
     callEachOnce(NONE, number -> number > LAST - 2);
 
-    assertPasses(drones);
+    assertPasses(drones, Notice.Kind.TEST);
   }
 
   @Case

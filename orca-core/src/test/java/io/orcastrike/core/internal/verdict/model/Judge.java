@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict.model;
 
+import static io.orcastrike.core.ReportNotices.notices;
+
 import io.orcastrike.core.internal.verdict.model.Truth.Grade;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -79,7 +81,7 @@ public final class Judge {
       best = Collections.min(List.of(best, run.undisturbedTruth().mild().grade()));
       worst = run.hasFault() ? Collections.max(List.of(worst, idle.grade())) : idle.grade();
     }
-    List<Notice.Kind> kinds = report.reasons().stream().map(Notice::kind).toList();
+    List<Notice.Kind> kinds = notices(report).stream().map(Notice::kind).toList();
     boolean isWarned = kinds.contains(Notice.Kind.DEFAULT_THRESHOLD);
     boolean isClear = (best == Grade.FAILED) == (worst == Grade.FAILED);
     Grade passed = isWarned ? Grade.WARNING : Grade.PASSED;
@@ -91,9 +93,7 @@ public final class Judge {
           default -> false;
         };
     String notices =
-        Stream.concat(report.reasons().stream(), report.warnings().stream())
-            .map(Notice::toString)
-            .collect(Collectors.joining("\n"));
+        notices(report).stream().map(Notice::toString).collect(Collectors.joining("\n"));
     boolean isNoticed = isWarned || kinds.contains(Notice.Kind.TARGET);
     boolean hasPassed = report.verdict() == Verdict.PASSED;
     Optional<String> problem;
@@ -122,7 +122,7 @@ public final class Judge {
         isNoticed,
         problem,
         "%s: %s%n  broke %s, at worst %s%n  %s"
-            .formatted(report.verdict(), report.reasons(), mild.broken(), harsh.broken(), run));
+            .formatted(report.verdict(), notices(report), mild.broken(), harsh.broken(), run));
   }
 
   /** Returns the first impossible or contradictory statement in a text. */

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict.model;
 
+import static io.orcastrike.core.ReportNotices.notices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.RandomCases;
@@ -27,7 +28,7 @@ class JudgeTest {
   @ParameterizedTest
   @ValueSource(longs = {88, 1077})
   void warnsOfAPollThatTimesOutAlthoughItsRequestsSucceed(long seed) {
-    assertThat(ModelRun.of(seed).report().reasons())
+    assertThat(notices(ModelRun.of(seed).report()))
         .anyMatch(each -> each.text().matches(".* group. failed [\\d,]+ of [\\d,]+ times"));
   }
 
