@@ -31,19 +31,20 @@ public sealed interface ArrivalRate extends LoadProfile permits ArrivalRateData 
   /** Ramps linearly to the target rate. */
   @CheckReturnValue
   default ArrivalRate rampTo(Rate target, Duration duration) {
-    return then(new Stage(target.perSecond(), duration));
+    return then(target, new Stage(target.perSecond(), duration));
   }
 
   /** Holds the current rate. */
   @CheckReturnValue
   default ArrivalRate hold(Duration duration) {
-    return then(new Stage(rateReached(), duration));
+    return then(start(), new Stage(rateReached(), duration));
   }
 
   /** Jumps to a rate, keeps it for a time, and jumps back. */
   @CheckReturnValue
   default ArrivalRate spike(Rate peak, Duration duration) {
     return then(
+        peak,
         new Stage(peak.perSecond(), Duration.ZERO),
         new Stage(peak.perSecond(), duration),
         new Stage(rateReached(), Duration.ZERO));
@@ -66,7 +67,7 @@ public sealed interface ArrivalRate extends LoadProfile permits ArrivalRateData 
       steps[2 * i] = new Stage(target, Duration.ZERO);
       steps[2 * i + 1] = new Stage(target, each);
     }
-    return then(steps);
+    return then(increment, steps);
   }
 
   /** Spaces arrivals randomly, keeping the same average rate. */
@@ -145,9 +146,11 @@ public sealed interface ArrivalRate extends LoadProfile permits ArrivalRateData 
     return Stage.reached(start().perSecond(), stages());
   }
 
-  private ArrivalRate then(Stage... more) {
+  /** The start carries the unit in which the author gave the latest rate. */
+  private ArrivalRate then(Rate latest, Stage... more) {
+    Rate start = new Rate(start().perSecond(), latest.unit());
     return new ArrivalRateData(
-        start(), Stage.append(stages(), more), spacing(), maxInFlight(), whenFull(), bounds());
+        start, Stage.append(stages(), more), spacing(), maxInFlight(), whenFull(), bounds());
   }
 
   private ArrivalRate with(Bounds changed) {

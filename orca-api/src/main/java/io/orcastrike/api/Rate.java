@@ -1,33 +1,58 @@
 package io.orcastrike.api;
 
 import io.orcastrike.api.internal.Formats;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A number of events per unit of time. It is validated by the plan that uses it, which reports
- * where a bad rate is.
+ * where a bad rate is. Two rates are equal if they are the same per second, whatever their units.
  *
  * <p>Immutable.
+ *
+ * @param unit the unit in which results show the rate: seconds, minutes or hours
  */
-public record Rate(double perSecond) {
+public record Rate(double perSecond, ChronoUnit unit) {
+  /**
+   * Creates a rate.
+   *
+   * @throws IllegalArgumentException if the unit is not seconds, minutes or hours
+   */
+  public Rate {
+    if (!List.of(ChronoUnit.SECONDS, ChronoUnit.MINUTES, ChronoUnit.HOURS).contains(unit)) {
+      throw new IllegalArgumentException("unit must be seconds, minutes or hours, was " + unit);
+    }
+  }
 
   /** Returns a rate per second. */
   public static Rate perSecond(double times) {
-    return new Rate(times);
+    return new Rate(times, ChronoUnit.SECONDS);
   }
 
   /** Returns a rate per minute. */
   public static Rate perMinute(double times) {
-    return new Rate(times / 60);
+    return new Rate(times / 60, ChronoUnit.MINUTES);
   }
 
   /** Returns a rate per hour. */
   public static Rate perHour(double times) {
-    return new Rate(times / 3600);
+    return new Rate(times / 3600, ChronoUnit.HOURS);
   }
 
   /** Returns this rate times a factor. */
   public Rate times(double factor) {
-    return new Rate(perSecond * factor);
+    return new Rate(perSecond * factor, unit);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Rate rate && Double.compare(perSecond, rate.perSecond) == 0;
+  }
+
+  @Override
+  public int hashCode() {
+    return Double.hashCode(perSecond);
   }
 
   @Override

@@ -23,6 +23,7 @@ import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.LibraryResolver;
+import io.orcastrike.result.Launch;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.Probe;
@@ -41,7 +42,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -158,7 +158,7 @@ public final class Orca {
     Duration maxLag = Duration.ZERO;
     Clock clock = Clock.system();
     JvmWarmUp jvmWarmUp = JvmWarmUp.CODE;
-    LongFunction<String> command = usedSeed -> "";
+    Launch launch = Launch.by(Launch.Tool.LIBRARY);
     String note = "";
     String traceUrl = "";
     double scale = 1;
@@ -196,7 +196,7 @@ public final class Orca {
       copy.maxLag = maxLag;
       copy.clock = clock;
       copy.jvmWarmUp = jvmWarmUp;
-      copy.command = command;
+      copy.launch = launch;
       copy.note = note;
       copy.traceUrl = traceUrl;
       copy.scale = scale;
@@ -363,13 +363,10 @@ public final class Orca {
       return this;
     }
 
-    /**
-     * Sets the command line that the result offers for repeating the run.
-     *
-     * @param ofSeed returns the command for the run's seed, without any credentials
-     */
-    public Builder command(LongFunction<String> ofSeed) {
-      command = ofSeed;
+    /** Sets how the run was started, so that its result can name the next step for that tool. */
+    @Experimental
+    public Builder launch(Launch how) {
+      launch = how;
       return this;
     }
 
@@ -510,7 +507,7 @@ public final class Orca {
               new PlanOverrides(
                   chosenSeed, scale, pauseScale, maxDuration, steady, thresholds, only))
           .tags(tags)
-          .command(command.apply(chosenSeed))
+          .launch(launch)
           .note(note)
           .traceUrl(traceUrl)
           .maxLag(maxLag)

@@ -33,6 +33,10 @@ public interface RunInfo {
    */
   List<String> load();
 
+  /** Returns the highest load that the plan asks for after its warm-up, with the run's scale. */
+  @Experimental
+  Load peak();
+
   /** Returns the exact files, with their SHA-256. */
   List<LockedFile> lock();
 
@@ -60,8 +64,9 @@ public interface RunInfo {
   /** Returns the tags as given, for finding runs again. */
   Map<String, String> tags();
 
-  /** Returns the command line that repeats the run, if it was started from one. */
-  Optional<String> command();
+  /** Returns how the run was started. */
+  @Experimental
+  Launch launch();
 
   /** Returns free text, as given. */
   String note();

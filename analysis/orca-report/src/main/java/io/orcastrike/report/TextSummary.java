@@ -3,8 +3,10 @@ package io.orcastrike.report;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.html.ReportPage;
-import io.orcastrike.report.internal.table.Answer;
-import io.orcastrike.report.internal.table.CapacityAnswer;
+import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.CapacityAnswer;
+import io.orcastrike.report.internal.answer.Line;
+import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
 import io.orcastrike.report.internal.text.RunText;
@@ -15,12 +17,15 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The result of a run, a comparison or a capacity search as text, as the command line prints it.
+ * The result of a run, a comparison or a capacity search as text, as the command line prints it:
+ * {@link #brief} is the answer alone, and {@link #text} puts all tables before it.
  *
  * <pre>{@code
- * System.out.print(TextSummary.of(run.await(), run.deliveries()).text());
+ * System.out.print(TextSummary.of(run.await(), run.deliveries()).brief());
  * }</pre>
  *
  * <p>The text is for people, and its layout may change. By default it has no colors and only ASCII
@@ -31,12 +36,10 @@ public final class TextSummary {
   private boolean color;
   private boolean unicode;
   private boolean truncate;
-  private boolean outcomeLast;
+
   private List<String> warnings = List.of();
   private List<Path> files = List.of();
-  private String explanation = "";
-  private String repeatCommand = "";
-  private String nextStep = "";
+  private List<Line> next = List.of();
 
   private TextSummary(Summary subject) {
     this.subject = subject;
@@ -47,7 +50,7 @@ public final class TextSummary {
     return of(report, Deliveries.NONE);
   }
 
-  /** Returns the summary of a run: the load, the verdict and its causes, and then the figures. */
+  /** Returns the summary of a run. */
   public static TextSummary of(RunReport report, Deliveries deliveries) {
     return new TextSummary(new RunText(report, deliveries));
   }
@@ -62,8 +65,8 @@ public final class TextSummary {
   @Experimental
   public static TextSummary of(CapacityFinder.Result found) {
     return new TextSummary(
-        new CapacityText(
-            new CapacityAnswer(found.search(), found.best(), found.failed()), found.warnings()));
+            new CapacityText(new CapacityAnswer(found.search(), found.best(), found.failed())))
+        .warnings(found.warnings());
   }
 
   /** Sets whether the text has ANSI colors. */
@@ -78,28 +81,16 @@ public final class TextSummary {
     return this;
   }
 
-  /**
-   * Sets whether sentences are wrapped at 80 columns instead of 100, and long messages shortened.
-   */
+  /** Sets whether the first line is wrapped and the tables are shortened, to fit 80 columns. */
   @Experimental
   public TextSummary truncate(boolean enabled) {
     truncate = enabled;
     return this;
   }
 
-  /**
-   * Sets whether the sections are in reverse order, the outcome last, since a terminal shows only
-   * the last lines.
-   */
-  @Experimental
-  public TextSummary outcomeLast(boolean enabled) {
-    outcomeLast = enabled;
-    return this;
-  }
-
-  /** Sets warnings to show after those of the result. */
+  /** Adds warnings to those of the result. */
   public TextSummary warnings(List<String> others) {
-    warnings = List.copyOf(others);
+    warnings = Stream.concat(warnings.stream(), others.stream()).toList();
     return this;
   }
 
@@ -109,60 +100,46 @@ public final class TextSummary {
     return this;
   }
 
-  /** Sets an extra section, whose first line is its title. */
+  /**
+   * Sets what to do next, in place of the answer's own step.
+   *
+   * @param advice a sentence that introduces the command
+   */
   @Experimental
-  public TextSummary explanation(String section) {
-    explanation = section;
+  public TextSummary nextStep(String advice, String command) {
+    next = List.of(Line.text(advice), Line.command(command));
     return this;
   }
 
-  /** Sets the command that repeats the run. */
-  public TextSummary repeatCommand(String command) {
-    repeatCommand = command;
-    return this;
-  }
-
-  /** Sets what to do next, in place of the answer's advice. Its lines are printed as they are. */
-  public TextSummary nextStep(String advice) {
-    nextStep = advice;
-    return this;
-  }
-
-  /** Returns the whole summary, ending with a line break. */
+  /** Returns all tables and then the answer, ending with a line break. */
   public String text() {
-    TextPage page = outcome();
-    page.labelled("Repeat", repeatCommand.isEmpty() ? List.of() : List.of(repeatCommand));
-    subject.addDetails(page, warnings);
-    if (!explanation.isEmpty()) {
-      List<String> lines = explanation.lines().toList();
-      page.title(lines.getFirst());
-      page.add(lines.subList(1, lines.size()));
-    }
-    if (outcomeLast) {
-      page.reverse();
-    }
-    return page.text();
+    TextPage page = new TextPage(capabilities());
+    subject.addDetails(page);
+    return joined(page.lines()) + brief();
+  }
+
+  /** Returns only the answer and the report's path, ending with a line break. */
+  public String brief() {
+    Answer answer = subject.answer().withWarnings(warnings);
+    AnswerText text = new AnswerText(capabilities());
+    return joined(text.lines(next.isEmpty() ? answer : answer.withNext(next)))
+        + joined(text.lines(List.of(files())));
   }
 
   /** Names the page, which the other files lie beside, or else all files. */
-  private void addFiles(TextPage page) {
+  private Answer.Part files() {
     List<Path> reports = files.stream().filter(file -> file.endsWith(ReportPage.NAME)).toList();
-    page.labelled(
+    return new Answer.Part(
         reports.isEmpty() ? "Files" : "Report",
-        (reports.isEmpty() ? files : reports).stream().map(Path::toString).toList());
+        (reports.isEmpty() ? files : reports)
+            .stream().map(file -> Line.path(file.toString())).toList());
   }
 
-  /** Returns only the outcome, such as a run's verdict with its reasons, and the files. */
-  public String brief() {
-    return outcome().text();
+  private TerminalCapabilities capabilities() {
+    return new TerminalCapabilities(truncate, color, unicode);
   }
 
-  private TextPage outcome() {
-    TextPage page =
-        new TextPage(new TerminalCapabilities(truncate, color, unicode), nextStep.isEmpty());
-    subject.addOutcome(page);
-    page.labelled(Answer.NEXT, nextStep.lines().toList());
-    addFiles(page);
-    return page;
+  private static String joined(List<String> lines) {
+    return lines.stream().map(line -> line + System.lineSeparator()).collect(Collectors.joining());
   }
 }

@@ -1,5 +1,7 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.result.Launch;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.RunInfo;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -17,6 +19,7 @@ public record RunInfoData(
     List<String> targets,
     String test,
     List<String> load,
+    Load peak,
     List<LockedFile> lock,
     Instant startedAt,
     Duration planned,
@@ -26,7 +29,7 @@ public record RunInfoData(
     List<String> only,
     Map<String, String> parameters,
     Map<String, String> tags,
-    Optional<String> command,
+    Launch launch,
     String note,
     Optional<String> traceUrl,
     Duration maxLag,
@@ -53,6 +56,8 @@ public record RunInfoData(
         .runId(runId)
         .plan(plan)
         .test("")
+        .peak(Load.NONE)
+        .launch(Launch.by(Launch.Tool.LIBRARY))
         .startedAt(Instant.EPOCH)
         .planned(Duration.ZERO)
         .scale(1)

@@ -14,7 +14,7 @@ public enum LoadUnit {
 
   /** Returns a load with its unit: {@code 220/s}, {@code 300 users}. */
   public String text(double load) {
-    return this == USERS ? Formats.plural((long) load, "user") : new Rate(load).toString();
+    return this == USERS ? Formats.plural((long) load, "user") : Rate.perSecond(load).toString();
   }
 
   /** Returns a load for a sentence: {@code 220 arrivals a second}, {@code 300 users}. */

@@ -3,9 +3,11 @@ package io.orcastrike.report.file;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
-import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.ThresholdRow;
+import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -34,24 +36,24 @@ public final class JUnitXml implements OutcomeSink {
 
   @Override
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
-    AtomicFile.write(
-        folder.resolve("junit.xml"), text(new Answer(report, deliveries), Optional.empty()));
+    AtomicFile.write(folder.resolve("junit.xml"), text(report, deliveries, Optional.empty()));
   }
 
   /** Writes the file with one more test case, which fails if a baseline rejects the run. */
   public static void write(Path folder, RunReport report, Comparison comparison)
       throws IOException {
     AtomicFile.write(
-        folder.resolve("junit.xml"), text(new Answer(report), Optional.of(comparison)));
+        folder.resolve("junit.xml"), text(report, Deliveries.NONE, Optional.of(comparison)));
   }
 
   /** Returns the document. */
   static String text(RunReport report) {
-    return text(new Answer(report), Optional.empty());
+    return text(report, Deliveries.NONE, Optional.empty());
   }
 
-  private static String text(Answer answer, Optional<Comparison> comparison) {
-    RunReport report = answer.report();
+  private static String text(
+      RunReport report, Deliveries deliveries, Optional<Comparison> comparison) {
+    Verdict outcome = deliveries.outcome(report);
     StringBuilder cases = new StringBuilder();
     int failures = 0;
     int errors = 0;
@@ -63,12 +65,17 @@ public final class JUnitXml implements OutcomeSink {
       }
       addCase(cases, report, threshold.expression(), "0.000", problem(threshold));
     }
-    if (answer.outcome() == Verdict.FAILED) {
+    if (outcome == Verdict.FAILED) {
       failures++;
-    } else if (answer.outcome() != Verdict.PASSED) {
+    } else if (outcome != Verdict.PASSED) {
       errors++;
     }
-    addCase(cases, report, "verdict", seconds(report), problem(answer));
+    addCase(
+        cases,
+        report,
+        "verdict",
+        seconds(report),
+        problem(RunAnswer.of(report, deliveries), outcome));
     if (comparison.isPresent()) {
       String problem = problem(comparison.get());
       failures += problem.isEmpty() ? 0 : 1;
@@ -126,26 +133,11 @@ public final class JUnitXml implements OutcomeSink {
         : element("failure", "baseline", message);
   }
 
-  private static String problem(Answer answer) {
-    String text = String.join("\n", answer.lines());
-    return switch (answer.outcome()) {
-      case PASSED ->
-          answer.report().reasons().isEmpty()
-              ? ""
-              : "<system-out>%s</system-out>".formatted(Xml.escape(text));
-      case FAILED -> element("failure", "verdict", text);
-      case INTERNAL_ERROR,
-          USAGE,
-          NO_QUORUM,
-          NOT_PREPARED,
-          NOT_COMPLETED,
-          INVALID,
-          INCONCLUSIVE,
-          INTERRUPTED,
-          TERMINATED,
-          UNKNOWN ->
-          element("error", "verdict", text);
-    };
+  private static String problem(Answer answer, Verdict outcome) {
+    String text = AnswerText.plain(answer);
+    return outcome == Verdict.PASSED
+        ? "<system-out>%s</system-out>".formatted(Xml.escape(text))
+        : element(outcome == Verdict.FAILED ? "failure" : "error", "verdict", text);
   }
 
   /** Returns run details as properties, since some build servers reject them as attributes. */

@@ -4,7 +4,9 @@ import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.wrapped;
 
+import io.orcastrike.report.internal.answer.Figures;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
+import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.ConnectionTables;
@@ -14,7 +16,6 @@ import io.orcastrike.report.internal.table.LedgerTable;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.report.internal.table.ThresholdTable;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
 import java.util.List;
@@ -27,17 +28,20 @@ record MarkdownTables(RunReport report) {
   private static final int MAX_STATEMENT = 200;
   private static final int MAX_CONNECTIONS = 10;
 
-  static String thresholds(ThresholdTable thresholds) {
-    String rest = thresholds.rest().isEmpty() ? "" : "\n" + thresholds.rest() + "\n";
-    return table(
-            thresholds.table(
-                each ->
-                    switch (each.state()) {
-                      case PASSED -> "✅";
-                      case FAILED, NO_DATA -> "❌";
-                      case UNDECIDED, INCONCLUSIVE -> "⚠️";
-                    }))
-        + rest;
+  static <R> String figures(Figures<R> figures) {
+    String table = table(figures.marked(MarkdownTables::mark));
+    return table.isEmpty() || figures.note().isEmpty()
+        ? table
+        : table + wrapped("\n(" + plain(figures.note()) + ")");
+  }
+
+  /** Returns a status's icon. Icons differ in shape as well as colour. */
+  static String mark(StatusStyle style) {
+    return switch (style) {
+      case GOOD -> "✅";
+      case BAD -> "❌";
+      case DOUBTFUL -> "⚠️";
+    };
   }
 
   String places() {

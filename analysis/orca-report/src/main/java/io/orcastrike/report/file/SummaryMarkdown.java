@@ -9,17 +9,17 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.CapacityAnswer;
+import io.orcastrike.report.internal.answer.ComparisonAnswer;
+import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.answer.Line;
+import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
-import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.table.Answer;
-import io.orcastrike.report.internal.table.CapacityAnswer;
-import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.ComparisonTables;
-import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.report.internal.table.ThresholdTable;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
@@ -38,11 +38,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Writes {@code summary.md}, a readable summary of the result. The verdict and its causes come
- * first.
+ * Writes {@code summary.md}, a readable summary of the result. It shows the answer, and folds the
+ * tables away.
  */
 @Experimental
 public final class SummaryMarkdown implements OutcomeSink {
@@ -74,12 +73,7 @@ public final class SummaryMarkdown implements OutcomeSink {
    */
   public static String text(
       CapacitySearchResult search, Optional<RunReport> best, Optional<EarlyEnd> failed) {
-    CapacityAnswer answer = new CapacityAnswer(search, best, failed);
-    StringBuilder document =
-        new StringBuilder(
-            "## %s %s %s\n\n"
-                .formatted(mark(answer.style()), answer.outcome(), plain(answer.headline())));
-    addParts(document, answer.parts());
+    StringBuilder document = begin(new CapacityAnswer(search, best, failed).answer());
     Table<Capacity.Trial> trials =
         Table.of(search.capacity().trials()).text("trial", trial -> Formats.words(trial.outcome()));
     return document
@@ -113,14 +107,8 @@ public final class SummaryMarkdown implements OutcomeSink {
       Deliveries deliveries,
       String advice) {
     ComparisonAnswer answer = new ComparisonAnswer(before, after, comparison);
-    String heading = mark(answer.style()) + " Orca: ";
-    StringBuilder document =
-        new StringBuilder(
-            "## " + heading + answer.outcome() + " " + plain(answer.headline()) + "\n\n");
-    addParts(document, answer.parts());
+    StringBuilder document = begin(answer.answer());
     document.append(advice.isEmpty() ? "" : "\n" + advice + "\n");
-    document.append(MarkdownTables.table(ComparisonTables.deciding(comparison)));
-    addParts(document.append(answer.conclusions().isEmpty() ? "" : "\n"), answer.conclusions());
     addParagraph(document, answer.notes().stream().map(MarkdownFormatter::plain).toList());
     document.append(
         folded(
@@ -129,8 +117,7 @@ public final class SummaryMarkdown implements OutcomeSink {
     if (after.verdict() != Verdict.PASSED) {
       return document + "\n" + text(after, deliveries);
     }
-    addTexts(
-        document, "", new Answer(after).warnings().stream().map(Answer.Part::toString).toList());
+
     return document + folded("The run", "\n" + text(after, deliveries));
   }
 
@@ -153,9 +140,33 @@ public final class SummaryMarkdown implements OutcomeSink {
     }
   }
 
+  private static StringBuilder begin(Answer answer) {
+    StringBuilder document =
+        new StringBuilder(
+            "## %s %s: %s\n"
+                .formatted(
+                    MarkdownTables.mark(answer.style()),
+                    answer.outcome(),
+                    plain(answer.headline())));
+    addParts(document, answer.opening());
+    answer.figures().forEach(figures -> document.append(MarkdownTables.figures(figures)));
+    addParts(document, answer.conclusions());
+    return document;
+  }
+
   private static void addParts(StringBuilder to, List<Answer.Part> parts) {
-    parts.forEach(
-        part -> to.append(wrapped("- **%s:** %s\n".formatted(part.label(), lines(part.texts())))));
+    to.append(parts.isEmpty() ? "" : "\n");
+    for (Answer.Part part : parts) {
+      String lines =
+          part.lines().stream().map(SummaryMarkdown::line).collect(Collectors.joining("\\\n  "));
+      to.append("- **%s:** %s\n".formatted(part.label(), lines));
+    }
+  }
+
+  private static String line(Line line) {
+    return line.kind() == Line.Kind.TEXT
+        ? wrapped(plain(line.text())).stripTrailing()
+        : MarkdownFormatter.inlineCode(line.text());
   }
 
   private static String folded(String title, String body) {
@@ -178,73 +189,32 @@ public final class SummaryMarkdown implements OutcomeSink {
   /** Returns the document. */
   public static String text(RunReport report, Deliveries deliveries) {
     MarkdownTables tables = new MarkdownTables(report);
-    StringBuilder document = new StringBuilder();
-    Answer answer = new Answer(report, deliveries);
-    document.append(
-        "## %s %s %s\n\n"
-            .formatted(
-                mark(StatusStyle.of(answer.outcome())),
-                answer.verdict(),
-                plain(answer.headline())));
-    addParts(document, answer.facts());
-    document.append(MarkdownTables.thresholds(answer.thresholds())).append('\n');
-    addParts(document, answer.conclusions());
-    addTexts(document, "Evidence", answer.evidence());
-    addTexts(
-        document,
-        "Notes",
-        Stream.concat(
-                report.warnings().stream().map(Notice::toString), deliveries.warnings().stream())
-            .toList());
-    document
-        .append(tables.places())
-        .append(
-            answer.thresholds().others().isEmpty()
-                ? ""
-                : folded(
-                    "All thresholds",
-                    MarkdownTables.thresholds(ThresholdTable.all(report, MAX_FIGURES))))
+    StringBuilder details = new StringBuilder(tables.requests());
+    addParagraph(details, StepTable.notes(report));
+    details
+        .append(MarkdownTables.figures(new LimitFigures(report).all(MAX_FIGURES)))
         .append(tables.ledgers())
-        .append(tables.requests());
-    addParagraph(document, StepTable.notes(report));
-    document.append(tables.errors()).append(tables.connections()).append(tables.costs());
-    addTexts(document, "Sinks", deliveries.sinks().stream().map(Delivery::description).toList());
-    if (!report.drones().isEmpty()) {
-      document.append(
-          wrapped(
-              "\nValidity: %s; %s.\n"
-                  .formatted(
-                      report.validity().description(), RunTables.generators(report.drones()))));
-    }
-    document.append(
-        "\nRun `%s` of `%s`, seed %s, Orca %s\n"
+        .append(tables.errors())
+        .append(tables.places())
+        .append(tables.connections())
+        .append(tables.costs());
+    addTexts(details, "Warnings", report.warnings().stream().map(Notice::toString).toList());
+    addTexts(details, "Sinks", deliveries.sinks().stream().map(Delivery::description).toList());
+    return begin(RunAnswer.of(report, deliveries))
+        + folded("All figures", details.toString())
+        + "\nRun `%s` of `%s`, seed %s, Orca %s\n"
             .formatted(
                 MarkdownFormatter.code(report.info().runId()),
                 MarkdownFormatter.code(report.info().test()),
                 report.info().seed(),
-                plain(report.info().orcaVersion())));
-    return document.toString();
-  }
-
-  /** Joins texts within one item of a list. */
-  private static String lines(List<String> texts) {
-    return texts.stream().map(MarkdownFormatter::plain).collect(Collectors.joining("\\\n  "));
-  }
-
-  /** Returns a status's icon. Icons differ in shape as well as colour. */
-  private static String mark(StatusStyle style) {
-    return switch (style) {
-      case GOOD -> "✅";
-      case BAD -> "❌";
-      case DOUBTFUL -> "⚠️";
-    };
+                plain(report.info().orcaVersion()));
   }
 
   private static void addTexts(StringBuilder to, String title, List<String> texts) {
     if (texts.isEmpty()) {
       return;
     }
-    to.append(title.isEmpty() ? "\n" : "\n%s:\n\n".formatted(title));
+    to.append("\n%s:\n\n".formatted(title));
     texts.stream().limit(MAX_TEXTS).forEach(line -> to.append(wrapped("- " + plain(line))));
     if (texts.size() > MAX_TEXTS) {
       to.append("- and %s more in result.json\n".formatted(texts.size() - MAX_TEXTS));

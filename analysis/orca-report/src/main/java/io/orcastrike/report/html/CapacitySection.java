@@ -3,12 +3,12 @@ package io.orcastrike.report.html;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.LoadUnit;
+import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.chart.Axis;
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.ChartedLimit;
 import io.orcastrike.report.internal.chart.SvgChart;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
@@ -34,12 +34,7 @@ final class CapacitySection {
             "quiet")
         .end();
     html.begin("div", "class", "opening");
-    html.begin("section", "class", "answer " + answer.style().styled(), "id", "verdict");
-    html.element("h2", "How much can it handle?", "class", "asked").begin("p", "class", "said");
-    answer.style().write(html, 26);
-    html.element("strong", answer.outcome() + ": " + capacity.conclusion()).end().begin("dl");
-    answer.parts().forEach(part -> html.term(part.label(), part.texts()));
-    html.end().end();
+    AnswerSection.write(html, "verdict", answer.answer());
     List<Capacity.Trial> trials =
         capacity.trials().stream()
             .sorted(Comparator.comparingDouble(Capacity.Trial::load))

@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.ComparisonTables.Row;
 import io.orcastrike.report.internal.table.Table;
@@ -16,18 +16,7 @@ final class ComparisonSection {
   static void write(HtmlWriter html, ComparisonAnswer answer) {
     Comparison comparison = answer.comparison();
     html.begin("section", "id", "comparison");
-    html.begin("div", "class", "answer " + answer.style().styled());
-    html.element("h2", "What changed?", "class", "asked").begin("p", "class", "said");
-    answer.style().write(html, 26);
-    html.element("strong", answer.outcome() + " " + answer.headline()).end();
-    html.begin("dl");
-    answer.parts().forEach(part -> html.term(part.label(), part.texts()));
-    html.end().end();
-    Table<Row> deciding = ComparisonTables.deciding(comparison);
-    HtmlTable.write(html, "changes-table", "Main figures", deciding, ComparisonSection::style);
-    answer
-        .conclusions()
-        .forEach(part -> html.element("p", part.label() + ": " + String.join(" ", part.texts())));
+    AnswerSection.write(html, "change", answer.answer());
     answer.notes().forEach(note -> html.element("p", note, "class", "quiet", "dir", "auto"));
     Table<Row> all = ComparisonTables.all(comparison, MAX_ROWS);
     if (!all.rows().isEmpty()) {

@@ -1,12 +1,9 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.table.Answer;
-import io.orcastrike.report.internal.table.ThresholdRow;
-import io.orcastrike.report.internal.table.ThresholdTable;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
@@ -38,7 +35,7 @@ final class HeaderSection {
     html.element("p", subtitle(), "class", "quiet", "dir", "auto");
     html.end();
     html.begin("div", "class", "opening");
-    verdict(warnings);
+    AnswerSection.write(html, "verdict", RunAnswer.of(report, deliveries).withWarnings(warnings));
     OverviewSection.write(html, report);
     html.end();
     writeEvidence();
@@ -67,44 +64,6 @@ final class HeaderSection {
                 .replaceAll("[TZ]", " ")
                 .trim(),
             Formats.clock(report.elapsed().toSeconds()));
-  }
-
-  private void verdict(List<String> warnings) {
-    Answer answer = new Answer(report, deliveries);
-    StatusStyle tone = StatusStyle.of(answer.outcome());
-    html.begin("section", "class", "answer " + tone.styled(), "id", "verdict");
-    html.element("h2", "Did it pass?", "class", "asked").begin("p", "class", "said");
-    tone.write(html, 26);
-    html.begin("span").element("strong", answer.verdict()).text(" ");
-    html.element("span", answer.headline(), "dir", "auto").end().end();
-    parts(answer.facts());
-    ThresholdTable thresholds = answer.thresholds();
-    HtmlTable.write(
-        html,
-        "deciding",
-        "The thresholds that decided the verdict",
-        thresholds.table(
-            each ->
-                switch (new ThresholdRow(each).tone()) {
-                  case GOOD -> "✓";
-                  case BAD -> "✗";
-                  case DOUBTFUL -> "?";
-                }),
-        each -> new String[] {"class", new ThresholdRow(each).tone().styled()});
-    if (!thresholds.rest().isEmpty()) {
-      html.element("p", thresholds.rest(), "class", "quiet");
-    }
-    if (!warnings.isEmpty()) {
-      parts(List.of(new Answer.Part("Warning", warnings)));
-    }
-    parts(answer.conclusions());
-    html.end();
-  }
-
-  private void parts(List<Answer.Part> parts) {
-    html.begin("dl");
-    parts.forEach(part -> html.term(part.label(), part.texts()));
-    html.end();
   }
 
   private void findings() {

@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import static io.orcastrike.report.internal.format.Commands.quote;
 
+import io.orcastrike.report.internal.answer.NextSteps;
 import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
@@ -17,7 +18,8 @@ final class RerunSection {
         "The same test, parameters and seed produce the same iterations in the same order.",
         "class",
         "quiet");
-    info.command()
+    new NextSteps(info)
+        .repeatCommand()
         .ifPresentOrElse(
             command -> html.element("pre", command, "dir", "ltr"),
             () ->
@@ -38,7 +40,10 @@ final class RerunSection {
 
   /** Returns the command that repeats one iteration. */
   static String command(RunInfo info, String iteration) {
-    return Commands.repeat(test(info), quote("orca-out/" + info.runId()), quote(iteration));
+    return new NextSteps(info)
+        .iterationCommand(iteration)
+        .orElseGet(
+            () -> Commands.repeat(test(info), quote("orca-out/" + info.runId()), quote(iteration)));
   }
 
   private static String test(RunInfo info) {

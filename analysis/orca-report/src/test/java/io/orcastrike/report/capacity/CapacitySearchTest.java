@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
-import io.orcastrike.report.internal.table.CapacityAnswer;
+import io.orcastrike.report.internal.answer.CapacityAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -13,7 +13,9 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunInfo;
@@ -199,7 +201,8 @@ final class RandomReports {
         .scale(random.nextDouble() * 10)
         .parameters(map(this::text))
         .tags(map(this::text))
-        .command(maybe(this::text))
+        .peak(Load.NONE.with(2.5, 3))
+        .launch(Launch.by(Launch.Tool.MAVEN).map(any -> text()))
         .note(text())
         .traceUrl(Optional.of(text()))
         .maxLag(Duration.ofNanos(random.nextLong(1L << 52)))

@@ -13,6 +13,7 @@ import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -142,7 +143,9 @@ class ReportPageTest {
             .info(
                 RunInfoData.toBuilder(REPORT.info())
                     .test("my tests/Shop.java")
-                    .command(Optional.of("orca run 'my tests/Shop.java'"))
+                    .launch(
+                        new Launch(
+                            Launch.Tool.COMMAND_LINE, "orca run 'my tests/Shop.java'", "", "", ""))
                     .lock(List.of(new LockedFile("Shop.java", "0".repeat(64))))
                     .build())
             .build();

@@ -2,17 +2,25 @@ package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Stage;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Load;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.DoubleStream;
 
 /** Describes a plan's load in words, such as {@code 300 users for 10 minutes}. */
 public final class LoadDescription {
+  /** In seconds: enough to be on one side of a step, and too little to move along a ramp. */
+  private static final double INSTANT = 1e-6;
+
   private LoadDescription() {}
 
   /** Describes each workload. If there are several, each description begins with its name. */
@@ -21,6 +29,51 @@ public final class LoadDescription {
     return plan.schedules().stream()
         .map(each -> (isNamed ? each.workload().name() + ": " : "") + of(each))
         .toList();
+  }
+
+  /** Returns the highest measured load. It changes evenly, so it peaks at the edge of a stage. */
+  public static Load peak(RunPlan plan) {
+    List<Schedule> all = plan.schedules().stream().filter(Schedule::starts).toList();
+    double[] edges =
+        all.stream()
+            .flatMapToDouble(LoadDescription::edges)
+            .flatMap(edge -> DoubleStream.of(edge - INSTANT, edge + INSTANT))
+            .toArray();
+    List<Schedule> open = all.stream().filter(Schedule::hasArrivals).toList();
+    List<Schedule> closed = all.stream().filter(each -> !each.hasArrivals()).toList();
+    ChronoUnit unit = open.isEmpty() ? ChronoUnit.SECONDS : unit(open.getFirst());
+    return new Load(new Rate(highest(open, edges), unit), Math.round(highest(closed, edges)));
+  }
+
+  private static DoubleStream edges(Schedule schedule) {
+    List<Stage> stages =
+        switch (schedule.profile()) {
+          case Users users -> users.stages();
+          case ArrivalRate rate -> rate.stages();
+          case Iterations fixed -> List.of();
+        };
+    DoubleStream.Builder edges =
+        DoubleStream.builder().add(schedule.warmUpEnd() / 1e9).add(schedule.end() / 1e9);
+    double time = schedule.start() / 1e9;
+    for (Stage stage : stages) {
+      time += seconds(stage.duration());
+      edges.add(time);
+    }
+    return edges.build();
+  }
+
+  private static double highest(List<Schedule> workloads, double[] times) {
+    DoubleUnaryOperator level =
+        time ->
+            workloads.stream()
+                .filter(each -> time > each.warmUpEnd() / 1e9 && time < each.end() / 1e9)
+                .mapToDouble(each -> each.targetAt(time))
+                .sum();
+    return DoubleStream.of(times).map(level).max().orElse(0);
+  }
+
+  private static ChronoUnit unit(Schedule arrivals) {
+    return ((ArrivalRate) arrivals.profile()).start().unit();
   }
 
   private static String of(Schedule schedule) {
@@ -66,7 +119,7 @@ public final class LoadDescription {
         .formatted(
             levels.getMin() < levels.getMax() ? "up to " : "",
             schedule.hasArrivals()
-                ? arrivals(peak)
+                ? new Load(new Rate(peak, unit(schedule)), 0)
                 : Formats.plural(Math.min(schedule.users(), (long) Math.ceil(peak)), "user"),
             words(end.compareTo(warmUp) > 0 ? end.minus(warmUp) : Duration.ZERO));
   }
@@ -74,13 +127,6 @@ public final class LoadDescription {
   private static String pausing(Users.Pause pause) {
     String from = pause.min().equals(pause.max()) ? "" : Formats.duration(pause.min()) + " to ";
     return ", pausing " + from + Formats.duration(pause.max());
-  }
-
-  private static String arrivals(double perSecond) {
-    String count = Formats.number(perSecond < 1 ? 60 * perSecond : perSecond);
-    return "%s %s a %s"
-        .formatted(
-            count, count.equals("1") ? "arrival" : "arrivals", perSecond < 1 ? "minute" : "second");
   }
 
   private static String start(Workload workload) {

@@ -5,6 +5,7 @@ import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SetUpRows;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.LockedFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import java.util.regex.Pattern;
  *
  * @param test the address at which drones find the test
  * @param lock its exact files
- * @param command the command line that repeats the run; empty if none
+ * @param launch how the run was started
  * @param traceUrl the template of links to traces; empty if none
  * @param min how many drones must join
  * @param max how many may
@@ -33,7 +34,7 @@ public record RunSettings(
     Map<String, String> parameters,
     PlanOverrides overrides,
     Map<String, String> tags,
-    String command,
+    Launch launch,
     String note,
     String traceUrl,
     Duration maxLag,
@@ -58,11 +59,13 @@ public record RunSettings(
     shown.replaceAll((name, value) -> Addresses.maskPasswords(value));
     return RunSettingsBuilder.builder(this)
         .parameters(shown)
-        .command(
-            WORD.matcher(command)
-                .replaceAll(
-                    word -> Matcher.quoteReplacement(Addresses.maskPasswords(word.group()))))
+        .launch(launch.map(RunSettings::masked))
         .build();
+  }
+
+  private static String masked(String command) {
+    return WORD.matcher(command)
+        .replaceAll(word -> Matcher.quoteReplacement(Addresses.maskPasswords(word.group())));
   }
 
   /**

@@ -18,22 +18,9 @@ public record ThresholdWords(ThresholdResult result) {
             .windowEnd()
             .map(
                 end ->
-                    " in a window of "
+                    " in the worst "
                         + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
             .orElse("");
-  }
-
-  /** Says, without figures, how a threshold did not pass. */
-  public String outcome() {
-    if (result.state() != State.FAILED) {
-      return result.description() + " could not be judged";
-    }
-    return switch (result.kind()) {
-      case FINAL_CHECK -> "the " + result.description() + " failed";
-      case LEDGER -> "there were " + result.description();
-      default ->
-          result.description() + " was too " + (result.comparison().isMinimum() ? "low" : "high");
-    };
   }
 
   /** Returns the rule, such as {@code p95: limit 1 s}. */
@@ -43,14 +30,12 @@ public record ThresholdWords(ThresholdResult result) {
 
   /** Returns the measured figure with its limit. */
   public String breach() {
-    double observed = result.observed().orElse(0);
-    String text = result.observed().isEmpty() ? observed() : value(observed, observed >= 1_000);
-    return "%s was %s, %s".formatted(figure(), text, limit());
+    return "%s was %s, %s".formatted(figure(), observed(), limit());
   }
 
   /** Returns the limit, such as {@code limit 1 s}. */
   public String limit() {
-    return side() + bound(result.bound() >= 1_000);
+    return side() + bound();
   }
 
   /** Returns the limit with any window and period, such as {@code default limit 5%}. */
@@ -64,7 +49,7 @@ public record ThresholdWords(ThresholdResult result) {
   }
 
   /** Returns the limit for a column with that title. */
-  public String limitCell(boolean inSeconds) {
+  public String limitCell() {
     if (result.kind() == Threshold.Kind.FINAL_CHECK) {
       return "";
     }
@@ -78,14 +63,7 @@ public record ThresholdWords(ThresholdResult result) {
           case BELOW -> result.observed().equals(OptionalDouble.of(result.bound())) ? "below " : "";
           case AT_MOST -> "";
         };
-    return side + bound(inSeconds) + (isDefault() ? " by default" : "");
-  }
-
-  /** Returns a value with enough digits to tell it from the bound. */
-  public String value(double value, boolean inSeconds) {
-    return result.unit() == Threshold.Unit.MILLISECONDS && inSeconds
-        ? Formats.apart(value / 1e3, result.bound() / 1e3) + " s"
-        : value(value);
+    return side + bound() + (isDefault() ? " by default" : "");
   }
 
   /**
@@ -97,6 +75,9 @@ public record ThresholdWords(ThresholdResult result) {
     if (unit == Threshold.Unit.SHARE
         && !Formats.percent(value).equals(Formats.percent(result.bound()))) {
       return Formats.percent(value);
+    }
+    if (unit == Threshold.Unit.MILLISECONDS && value >= 1_000) {
+      return Formats.apart(value / 1e3, result.bound() / 1e3) + " s";
     }
     double scale = unit == Threshold.Unit.SHARE ? 100 : 1;
     String number = Formats.apart(value * scale, result.bound() * scale);
@@ -153,7 +134,8 @@ public record ThresholdWords(ThresholdResult result) {
     return amount + (result.comparison().isMinimum() ? " below the limit" : " over the limit");
   }
 
-  private String bound(boolean inSeconds) {
+  private String bound() {
+    boolean inSeconds = result.bound() >= 1_000;
     return switch (result.unit()) {
       case MILLISECONDS ->
           Formats.number(result.bound() / (inSeconds ? 1e3 : 1), MAX_DIGITS)

@@ -27,6 +27,7 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -185,7 +186,7 @@ class LeaderJournalTest {
     ClassPathLoader loader = new ClassPathLoader(Tiny::new);
     RunSettings options =
         RunSettingsBuilder.builder()
-            .command("orca run shop.jar")
+            .launch(Launch.by(Launch.Tool.JUNIT))
             .test(loader.name())
             .parameters(Map.of("rate", "5"))
             .overrides(new PlanOverrides(7, 1, Optional.empty()))

@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.TargetMetric;
 import java.time.Duration;
@@ -33,7 +34,13 @@ final class Messages {
         new JournalEntry.RunStarted(
             "run",
             RunSettingsBuilder.builder()
-                .command("orca run shop.jar")
+                .launch(
+                    new Launch(
+                        Launch.Tool.COMMAND_LINE,
+                        "orca run shop.jar",
+                        "orca find shop.jar",
+                        "orca check shop.jar",
+                        "out"))
                 .test(HOSTILE)
                 .lock(List.of(new LockedFile("a.jar", "ab".repeat(32))))
                 .parameters(Map.of("a", HOSTILE))

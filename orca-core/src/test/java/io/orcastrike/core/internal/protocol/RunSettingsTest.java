@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.Launch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ class RunSettingsTest {
 
   private static String masked(String command) {
     RunSettings any = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
-    return RunSettingsBuilder.builder(any).command(command).build().masked().command();
+    Launch launch = any.launch().map(each -> command);
+    return RunSettingsBuilder.builder(any).launch(launch).build().masked().launch().run();
   }
 }

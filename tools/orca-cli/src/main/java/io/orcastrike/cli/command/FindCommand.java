@@ -36,6 +36,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.file.CapacityJson;
 import io.orcastrike.report.internal.text.CapacityText;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
@@ -204,7 +205,10 @@ public final class FindCommand implements Callable<Integer> {
       Orca.Builder builder = where.run();
       load.applyTo(builder, test);
       probes.applyTo(builder, console);
-      return builder.secrets(new TestEnvironment(console.environment())).clock(console.clock());
+      return builder
+          .launch(new Launch(Launch.Tool.COMMAND_LINE, next(), "", "", ""))
+          .secrets(new TestEnvironment(console.environment()))
+          .clock(console.clock());
     } catch (CliException e) {
       throw new OptionException(e);
     }
@@ -293,7 +297,7 @@ public final class FindCommand implements Callable<Integer> {
       console.printSummary(summary.brief());
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      console.printSummary(summary.repeatCommand(next()).text());
+      console.printSummary(common.verbose ? summary.text() : summary.brief());
     }
   }
 

@@ -281,28 +281,9 @@ public final class KubernetesCommand {
                 .sorted()
                 .toList();
       }
-      String next =
-          "orca kubernetes run %s --drones %s --image %s%s%s"
-              .formatted(
-                  ShellQuoting.quote(test),
-                  drones,
-                  image,
-                  option("--context", context)
-                      + option("--namespace", namespace)
-                      + option("--secret", secret)
-                      + option("--pod-requests", requests)
-                      + option("--pod-limits", limits)
-                      + maven.flags()
-                      + probes.flags(),
-                  load.flags(report.info().seed()));
-      String repeat = RepeatHint.text(report, ShellQuoting.quote(test) + maven.flags(), folder);
+
       console.printSummary(
-          console
-              .styled(TextSummary.of(report, contents.deliveries()))
-              .explanation(repeat)
-              .files(files)
-              .repeatCommand(next)
-              .text());
+          console.styled(TextSummary.of(report, contents.deliveries())).files(files).brief());
     }
   }
 }

@@ -22,6 +22,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.PublishedBuild;
+import io.orcastrike.result.Launch;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
 import java.nio.file.Path;
@@ -154,23 +155,21 @@ public final class LeadCommand implements Callable<Integer> {
     led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));
     int exitCode =
         new Runner(console.whole(common.verbose), output, baseline)
-            .repeatableWith(ShellQuoting.quote(test) + maven.flags())
-            .run(builder.command(this::command), test);
+            .run(builder.launch(launch()), test);
     if (fetchWithin != null && output.out != null) {
       ResultsPickup.await(console.directory().resolve(output.out), fetchWithin, console);
     }
     return exitCode;
   }
 
-  private String command(long seed) {
-    return "orca lead "
-        + ShellQuoting.quote(test)
-        + swarms.flags()
-        + maven.flags()
-        + probes.flags()
-        + output.sinks.flags()
-        + baseline.flags()
-        + team.flags()
-        + load.flags(seed);
+  private Launch launch() {
+    String named = ShellQuoting.quote(test);
+    String same = named + swarms.flags() + maven.flags() + probes.flags() + team.flags();
+    return new Launch(
+        Launch.Tool.COMMAND_LINE,
+        "orca lead " + same + output.sinks.flags() + baseline.flags() + load.flags(),
+        "orca find " + same + load.flags(),
+        "orca check " + named + maven.flags(),
+        output.out == null ? "" : ShellQuoting.quote(output.out.toString()));
   }
 }

@@ -16,6 +16,7 @@ import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.source.TestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
+import io.orcastrike.result.Launch;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -113,19 +114,18 @@ public final class RunCommand implements Callable<Integer> {
     try (HttpLog log =
         httpLog == null ? null : HttpLog.open(console.directory().resolve(httpLog))) {
       return new Runner(console.whole(common.verbose), output, baseline)
-          .repeatableWith(ShellQuoting.quote(test) + maven.flags())
-          .run(builder.command(this::command), test);
+          .run(builder.launch(launch()), test);
     }
   }
 
-  private String command(long seed) {
-    return "orca run "
-        + ShellQuoting.quote(test)
-        + drones.flags()
-        + maven.flags()
-        + probes.flags()
-        + output.sinks.flags()
-        + baseline.flags()
-        + load.flags(seed);
+  private Launch launch() {
+    String named = ShellQuoting.quote(test);
+    String same = named + drones.flags() + maven.flags() + probes.flags();
+    return new Launch(
+        Launch.Tool.COMMAND_LINE,
+        "orca run " + same + output.sinks.flags() + baseline.flags() + load.flags(),
+        "orca find " + same + load.flags(),
+        "orca check " + named + maven.flags(),
+        output.out == null ? "" : ShellQuoting.quote(output.out.toString()));
   }
 }

@@ -33,7 +33,6 @@ final class Runner {
   private final OutputOptions output;
   private final Optional<BaselineCheck> baseline;
 
-  private Optional<String> testArguments = Optional.empty();
   private boolean isBrief;
 
   Runner(Console console, OutputOptions output) {
@@ -56,16 +55,6 @@ final class Runner {
             .map(folder -> new BaselineCheck(console, output, folder, options, settings));
   }
 
-  /**
-   * Makes the summary show the command that repeats an iteration.
-   *
-   * @param testArguments what {@code orca check} needs to find the test, quoted for a shell
-   */
-  Runner repeatableWith(String testArguments) {
-    this.testArguments = Optional.of(testArguments);
-    return this;
-  }
-
   /** Leaves the tables out of the summary, unless there was trouble writing the files. */
   Runner brief() {
     isBrief = true;
@@ -83,8 +72,7 @@ final class Runner {
    * @param builder the run's builder; this method adds the sinks
    * @param test as named on the command line
    * @param next supplies the command to type next, or an empty string for the general advice
-   * @param explainer supplies an explanation for the summary, unless {@link #repeatableWith} was
-   *     called
+   * @param explainer supplies an explanation for the summary
    * @return the exit code
    */
   int run(
@@ -125,10 +113,7 @@ final class Runner {
         if (baseline.isEmpty()) { // otherwise the comparison is the summary
           files.appendToJob(report, deliveries);
         }
-        String explanation =
-            testArguments
-                .map(given -> RepeatHint.text(report, given, files.named(report.info().runId())))
-                .orElseGet(() -> explainer.apply(report));
+        String explanation = explainer.apply(report);
         printResult(report, deliveries, files, next(report, deliveries, files, next), explanation);
         Path folder = files.folder(report.info().runId());
         return baseline
@@ -172,17 +157,11 @@ final class Runner {
           console
               .styled(TextSummary.of(report, deliveries))
               .warnings(files.warnings())
-              .explanation(explanation)
-              .files(files.written(report.info().runId()))
-              .repeatCommand(report.info().command().orElse(""))
-              .nextStep(next);
-      if (output.quiet) {
-        console.printSummary(summary.brief());
-      } else if (isBrief && files.warnings().isEmpty()) {
-        console.printSummary(summary.brief() + (explanation.isEmpty() ? "" : "\n" + explanation));
-      } else {
-        console.printSummary(summary.text());
+              .files(files.written(report.info().runId()));
+      if (!next.isEmpty()) {
+        summary.nextStep("Try this:", next);
       }
+      console.printSummary((explanation.isEmpty() ? "" : explanation + "\n") + summary.brief());
     }
     if (GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotations(report, deliveries).forEach(console.screen()::verbatim);

@@ -117,14 +117,9 @@ public final class LoadOptions {
         remedy);
   }
 
-  /** Returns the flags that make the same load with the same seed. */
-  public String flags(long usedSeed) {
-    return flags() + " --seed " + usedSeed;
-  }
-
-  /** Returns the flags that make the same load. */
+  /** Returns the flags that make the same load, apart from its scale and its seed. */
   public String flags() {
-    return Flags.of(this, new LoadOptions(), "--tag", "--note", "--trace-url", "--seed");
+    return Flags.of(this, new LoadOptions(), "--tag", "--note", "--trace-url", "--seed", "--scale");
   }
 
   /** Returns all of them, as a command elsewhere takes them. */

@@ -82,8 +82,7 @@ public record Console(
     return summary
         .color(capabilities.color())
         .unicode(capabilities.unicode())
-        .truncate(capabilities.terminal())
-        .outcomeLast(capabilities.terminal());
+        .truncate(capabilities.terminal());
   }
 
   /** Prints a result for people. Text from a target in it cannot pose as a CI command. */

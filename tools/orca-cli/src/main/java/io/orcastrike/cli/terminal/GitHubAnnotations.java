@@ -1,7 +1,9 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.table.Answer;
+import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Notice;
@@ -31,9 +33,9 @@ public final class GitHubAnnotations {
     String plan = report.info().plan();
     boolean hasPassed = deliveries.outcome(report) == Verdict.PASSED;
     if (!hasPassed) {
-      Answer answer = new Answer(report, deliveries);
-      String title = "Orca: %s: %s".formatted(plan, answer.verdict());
-      all.add(command("error", title, String.join("\n", answer.lines())));
+      Answer answer = RunAnswer.of(report, deliveries);
+      String title = "Orca: %s: %s".formatted(plan, answer.outcome());
+      all.add(command("error", title, AnswerText.plain(answer)));
     }
     for (Notice warning : report.warnings()) {
       all.add(warning(report, warning.toString()));

@@ -14,9 +14,10 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.LoadUnit;
-import io.orcastrike.report.internal.table.Answer;
+import io.orcastrike.report.internal.answer.Breach;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -241,7 +242,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   private static List<String> diagnosis(RunReport report) {
     if (!report.findings().isEmpty()) {
-      return new Answer(report).findings();
+      return report.findings().stream().map(Finding::text).toList();
     }
     return report.warnings().stream()
         .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
@@ -270,27 +271,16 @@ public record TrialEvaluator(Plan plan, Journey journey) {
     if (!limits.isEmpty() && report.verdict() != Verdict.FAILED) {
       return String.join("; ", limits);
     }
-    return new Answer(report)
-        .mainReason()
-        .map(
-            reason ->
-                reason.kind() == Notice.Kind.THRESHOLD
-                    ? inWords(reason, report)
-                    : reason.toString())
+    return Breach.all(report).stream()
+        .map(Breach::clause)
+        .findFirst()
+        .or(() -> report.reasons().stream().map(Notice::toString).findFirst())
         .orElse("");
   }
 
   private static boolean isLimitOfOrca(Fault fault) {
     return fault instanceof Fault.LoadNotGenerated
         || (fault instanceof Fault.ArrivalsDropped drops && drops.defaultLimit().isPresent());
-  }
-
-  private static String inWords(Notice reason, RunReport report) {
-    return report.thresholds().stream()
-        .filter(each -> reason.faults().isEmpty() && each.expression().equals(reason.subject()))
-        .map(each -> new ThresholdWords(each).outcome())
-        .findFirst()
-        .orElse(reason.text());
   }
 
   private static List<String> disturbances(RunReport report) {

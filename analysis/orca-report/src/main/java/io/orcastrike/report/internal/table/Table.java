@@ -82,12 +82,17 @@ public final class Table<R> {
         last.title(), last.kind(), row -> isBlank.test(row) ? Cell.BLANK : last.cell(row));
   }
 
-  Table<R> column(String title, Kind kind, Function<R, Cell> cells) {
+  public Table<R> column(String title, Kind kind, Function<R, Cell> cells) {
     columns.add(new Column<>(title, kind, cells));
     return this;
   }
 
-  Table<R> name(String title, Function<R, String> name) {
+  public Table<R> columns(List<Column<R>> more) {
+    columns.addAll(more);
+    return this;
+  }
+
+  public Table<R> name(String title, Function<R, String> name) {
     return column(title, Kind.NAME, row -> new Cell.Text(name.apply(row)));
   }
 
@@ -100,7 +105,7 @@ public final class Table<R> {
     return text(title, row -> constant.apply(row).name().toLowerCase(Locale.ROOT));
   }
 
-  Table<R> number(String title, ToDoubleFunction<R> value, DoubleFunction<String> format) {
+  public Table<R> number(String title, ToDoubleFunction<R> value, DoubleFunction<String> format) {
     return column(
         title,
         Kind.NUMBER,
@@ -110,7 +115,7 @@ public final class Table<R> {
         });
   }
 
-  Table<R> count(String title, ToLongFunction<R> count) {
+  public Table<R> count(String title, ToLongFunction<R> count) {
     return column(title, Kind.NUMBER, row -> count(count.applyAsLong(row)));
   }
 

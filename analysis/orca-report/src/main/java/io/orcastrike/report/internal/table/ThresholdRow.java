@@ -11,17 +11,6 @@ import java.util.StringJoiner;
 /** The state of a threshold and when it failed, as every output shows them. */
 public record ThresholdRow(ThresholdResult result) {
 
-  /**
-   * Returns when it failed, such as {@code 00:41 (120/s) to the end} or {@code 00:10 (20 users) to
-   * 00:14; recovered}; empty if that is not known.
-   */
-  public String period() {
-    return result
-        .period()
-        .map(it -> start(it) + end(it).orElse(hadLoad(it) ? " to the end" : " and later"))
-        .orElse("");
-  }
-
   /** Returns the beginning of a period with its load, such as {@code 00:41 (120/s)}. */
   public static String start(FailurePeriod period) {
     StringJoiner load = new StringJoiner(" and ", " (", ")").setEmptyValue("");
@@ -32,11 +21,6 @@ public record ThresholdRow(ThresholdResult result) {
       load.add(Formats.plural(period.users(), "user"));
     }
     return Formats.clock(period.from().toSeconds()) + load;
-  }
-
-  /** Timeouts can begin after the load has ended. */
-  private static boolean hadLoad(FailurePeriod period) {
-    return period.arrivalRate() > 0 || period.users() > 0;
   }
 
   private static Optional<String> end(FailurePeriod period) {

@@ -1,16 +1,11 @@
 package io.orcastrike.report.internal.text;
 
-import java.util.List;
+import io.orcastrike.report.internal.answer.Answer;
 
-/** What a summary says of a run, a comparison or a capacity search. */
+/** The answer of a run, a comparison or a capacity search, and the tables behind it. */
 public interface Summary {
-  /** Adds the outcome, which is all that a brief summary says. */
-  void addOutcome(TextPage page);
+  Answer answer();
 
-  /**
-   * Adds the rest.
-   *
-   * @param warnings of the caller, to follow the subject's own
-   */
-  void addDetails(TextPage page, List<String> warnings);
+  /** Adds the tables, which a brief summary leaves out. */
+  void addDetails(TextPage page);
 }

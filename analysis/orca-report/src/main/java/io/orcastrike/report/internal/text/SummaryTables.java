@@ -30,18 +30,11 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   private static final int MAX_NAME = 36;
 
   List<String> latency() {
-    List<String> lines =
-        new ArrayList<>(
-            TextTable.layOut(
-                StepTable.brief(report.measured(), MAX_STEPS),
-                capabilities,
-                MAX_NAME,
-                row ->
-                    StatusStyle.isHighErrorRate(row.errorRate())
-                        ? TextStyle.BAD
-                        : TextStyle.PLAIN));
-    lines.addAll(SummaryHead.texts(StepTable.notes(report), TextStyle.DIM, capabilities));
-    return lines;
+    return TextTable.layOut(
+        StepTable.brief(report.measured(), MAX_STEPS),
+        capabilities,
+        MAX_NAME,
+        row -> StatusStyle.isHighErrorRate(row.errorRate()) ? TextStyle.BAD : TextStyle.PLAIN);
   }
 
   /** Leaves out the requests that always failed, since the errors have all their statuses. */

@@ -31,6 +31,11 @@ public record TerminalCapabilities(boolean terminal, boolean color, boolean unic
     return terminal ? 80 : TextPage.COLUMNS;
   }
 
+  /** Returns a copy that wraps as a terminal does. */
+  TerminalCapabilities narrow() {
+    return new TerminalCapabilities(true, color, unicode);
+  }
+
   /** Returns a copy that never truncates text. */
   public TerminalCapabilities whole() {
     return new TerminalCapabilities(false, color, unicode);

@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.table;
+package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
@@ -7,6 +7,7 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -50,25 +51,20 @@ public record CapacityAnswer(
     return result.capacity();
   }
 
-  /** Returns the parts that have something to say. */
-  public List<Answer.Part> parts() {
-    return Stream.of(
-            new Answer.Part(
-                "Target", shown.map(run -> new Answer(run).targets()).orElse(List.of())),
-            new Answer.Part(
-                "Load", shown.map(run -> new Answer(run).selection()).orElse(List.of())),
-            new Answer.Part("Limits", first(limits())),
-            new Answer.Part("Trials", trials()),
-            new Answer.Part("Why", why()),
-            new Answer.Part(
-                "Cause",
-                LowestFailure.of(capacity())
-                    .map(each -> each.lines().stream().limit(1).toList())
-                    .orElse(List.of())),
-            new Answer.Part("Warning", first(warnings())),
-            new Answer.Part("Next", next()))
-        .filter(part -> !part.texts().isEmpty())
-        .toList();
+  public Answer answer() {
+    return new Answer(
+        style(),
+        outcome(),
+        headline(),
+        shown.map(run -> RunAnswer.subject(run.info())).orElse(List.of()),
+        List.of(),
+        Stream.concat(trials().stream(), why().stream()).toList(),
+        LowestFailure.of(capacity()).stream()
+            .map(each -> Line.text(each.lines().getFirst()))
+            .toList(),
+        warnings(),
+        "",
+        next().stream().map(Line::text).toList());
   }
 
   /** Says which run ended the search. */

@@ -1,10 +1,10 @@
-package io.orcastrike.report.internal.table;
+package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.table.Answer.Part;
+import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
@@ -60,36 +60,23 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
     return comparison.reasons().stream().findFirst().filter(text -> text.length() <= MAX_HEADLINE);
   }
 
-  /** Returns the parts that have something to say: the warnings, the load and what changed. */
-  public List<Part> parts() {
-    List<String> load = new ArrayList<>(first(after.info().load()));
-    if (!before.info().load().equals(after.info().load())) {
-      first(before.info().load()).forEach(earlier -> load.add("before: " + earlier));
-    }
-    return Stream.of(
-            new Part("Warning", warnings()),
-            new Part("Verdict", verdicts()),
-            new Part("Target", after.info().targets()),
-            new Part("Load", load),
-            new Part("Against", List.of(Formats.plural(comparison.runsBefore(), "earlier run"))),
-            new Part(
-                mainReason().isPresent() ? "Also" : "Why",
-                comparison.reasons().stream().skip(mainReason().isPresent() ? 1 : 0).toList()))
-        .filter(part -> !part.texts().isEmpty())
-        .toList();
-  }
-
-  /** Returns what the probes found, and what to do next. These parts follow the table. */
-  public List<Part> conclusions() {
-    return Stream.of(new Part("Finding", finding()), new Part(Answer.NEXT, next()))
-        .filter(part -> !comparison.accepted() && !part.texts().isEmpty())
-        .toList();
-  }
-
-  /** A finding explains the later run's times. It need not be what has changed. */
-  private List<String> finding() {
-    List<String> causes = isSlower() ? new Answer(after).causes() : List.of();
-    return causes.stream().limit(1).map("in the later run, "::concat).toList();
+  public Answer answer() {
+    return new Answer(
+        style(),
+        outcome(),
+        headline(),
+        RunAnswer.of(after).tested(),
+        List.of(
+            new Figures<>(
+                "changes", ComparisonTables.deciding(comparison), row -> Optional.empty(), "")),
+        Stream.concat(
+                verdicts().stream(),
+                comparison.reasons().stream().skip(mainReason().isPresent() ? 1 : 0))
+            .toList(),
+        isSlower() ? RunAnswer.of(after).cause() : List.of(),
+        warnings(),
+        "",
+        next().stream().map(Line::text).toList());
   }
 
   private boolean isSlower() {
@@ -125,7 +112,7 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
     } else if (comparison.outcome() == Outcome.WORSE && comparison.runsAfter() == 1) {
       next.add("If you did not expect this, repeat the run once to rule out chance.");
     }
-    new Advice(after).useProbes().filter(any -> isSlower()).ifPresent(next::add);
+
     if (isSlower() && after.profiles().stream().anyMatch(each -> !each.stacks().isEmpty())) {
       next.add("To see where the time goes, open the flame graph in the later run's report.");
     }
@@ -146,7 +133,7 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
   }
 
   private static String verdict(RunReport run) {
-    return new Answer(run).verdict();
+    return Formats.words(run.verdict());
   }
 
   private static List<String> first(List<String> texts) {

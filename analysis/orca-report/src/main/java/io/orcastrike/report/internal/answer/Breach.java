@@ -1,0 +1,257 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Remark;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.ThresholdWords;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** A limit that is a reason why a run did not pass. */
+public record Breach(RunReport report, ThresholdResult limit) {
+  /** What a limit is about. */
+  public enum Topic {
+    ERRORS("has errors at", "had too many errors"),
+    SPEED("is too slow for", "was too slow"),
+    DATA("has wrong data at", "had wrong data"),
+    /** Such as a throughput, which errors or slow responses can make fail too. */
+    OTHER("misses a limit at", "missed a limit");
+
+    private final String always;
+    private final String sometimes;
+
+    Topic(String always, String sometimes) {
+      this.always = always;
+      this.sometimes = sometimes;
+    }
+
+    static Topic of(Threshold.Kind kind) {
+      return switch (kind) {
+        case ERROR_RATE, FAILED_TIME, LOST_CONNECTIONS -> ERRORS;
+        case LATENCY, SLOWDOWN, DROPPED -> SPEED;
+        case CHECK_RATE, LEDGER, FINAL_CHECK -> DATA;
+        default -> OTHER;
+      };
+    }
+  }
+
+  /** Failed limits first, and among them the one that is furthest beyond its bound. */
+  static final Comparator<ThresholdResult> WORST_FIRST =
+      Comparator.comparing((ThresholdResult each) -> each.state() == State.PASSED)
+          .thenComparing(ThresholdResult::state)
+          .thenComparing(each -> Topic.of(each.kind()) == Topic.OTHER)
+          .thenComparingDouble(
+              each ->
+                  each.state() == State.FAILED
+                      ? each.margin().orElse(Double.NEGATIVE_INFINITY)
+                      : 0);
+
+  /** Returns the breaches of a run. The first is the one that its first line names. */
+  public static List<Breach> all(RunReport report) {
+    return report.faults(Fault.ThresholdNotPassed.class).stream()
+        .map(Fault.ThresholdNotPassed::threshold)
+        .sorted(WORST_FIRST)
+        .map(each -> new Breach(report, each))
+        .toList();
+  }
+
+  /**
+   * Says what went wrong in a failed run, and when: the worst breach, and the worst of another
+   * topic.
+   */
+  static String headline(List<Breach> all) {
+    Breach first = all.getFirst();
+    Optional<String> second =
+        all.stream()
+            .filter(
+                each ->
+                    each.hasFailed()
+                        && each.topic() != first.topic()
+                        && each.topic() != Topic.OTHER)
+            .findFirst()
+            .map(each -> ", and " + each.clause());
+    return first.lead() + ": " + first.clause() + second.orElse("");
+  }
+
+  private String lead() {
+    String plan = report.info().plan();
+    if (!hasFailed()) {
+      return plan + " could not be judged";
+    }
+    if (new Cause(report).wasUnreachable()) {
+      return (report.info().targets().size() > 1 ? "a server of " : "")
+          + plan
+          + " could not be reached";
+    }
+    Optional<Period> period = period().filter(it -> !it.isWholeRun());
+    return plan
+        + " "
+        + period
+            .flatMap(Period::stall)
+            .map(stall -> silence(report, stall))
+            .or(() -> period.map(it -> topic().sometimes + " " + it.textWithLoad()))
+            .orElse(topic().always + " " + report.info().peak());
+  }
+
+  /** Says what a stalled service did. Its other workloads may have got answers. */
+  static String silence(RunReport report, Fault.Stall stall) {
+    return "answered %s for %s, from %s"
+        .formatted(
+            report.workloads().size() > 1 ? "no request of " + quote(stall.workload()) : "nothing",
+            Formats.time(stall.length()),
+            Period.clock(stall.since()));
+  }
+
+  /** Says in a few words how much was wrong, such as {@code p95 of "book" was 3.3 s, limit 1 s}. */
+  public String clause() {
+    ThresholdResult worst = worst();
+    if (!hasFailed()) {
+      return worst.description()
+          + (worst.state() == State.NO_DATA ? " has no data" : " is uncertain");
+    }
+    return fault().flatMap(this::clause).orElseGet(this::figure);
+  }
+
+  private Optional<String> clause(Fault fault) {
+    Stats all = report.measured();
+    return Optional.ofNullable(
+        switch (fault) {
+          case Fault.StepFailed it
+              when worst().faults().size() > 1 || it.place().step().isEmpty() ->
+              of(all.failed(), all.count()) + " requests failed" + commonStatus(it);
+          case Fault.StepFailed it ->
+              "%s %s requests failed%s"
+                  .formatted(
+                      of(it.failed(), it.total()), quote(it.place().step()), commonStatus(it));
+          case Fault.IterationsFailed it ->
+              "%s iterations%s failed"
+                  .formatted(
+                      of(it.failed(), it.total()),
+                      it.place().scenario().isEmpty() ? "" : " of " + quote(it.place().scenario()));
+          case Fault.ArrivalsDropped it ->
+              of(it.dropped(), it.planned()) + " arrivals could not start";
+          case Fault.IterationsInterrupted it ->
+              "%s iterations of %s were cut off"
+                  .formatted(of(it.interrupted(), it.total()), quote(it.scenario()));
+          case Fault.TooSlow it -> null;
+          default -> FaultWording.ALONE.notice(fault).text();
+        });
+  }
+
+  /** Names the status of the most frequent failures, if most or all failures had it. */
+  private String commonStatus(Fault.StepFailed first) {
+    OptionalInt status = first.cause().map(Fault.Cause::status).orElse(OptionalInt.empty());
+    if (status.isEmpty()) {
+      return "";
+    }
+    long alike =
+        worst().faults().stream()
+            .flatMap(
+                each -> each instanceof Fault.StepFailed it ? it.cause().stream() : Stream.empty())
+            .filter(cause -> cause.status().equals(status))
+            .mapToLong(cause -> cause.count().orElse(0))
+            .sum();
+    long failed = worst().faults().size() > 1 ? report.measured().failed() : first.failed();
+    String with = " with status " + status.getAsInt();
+    return alike == failed ? with : 2 * alike > failed ? ", most" + with : "";
+  }
+
+  private String figure() {
+    ThresholdResult worst = worst();
+    return switch (worst.kind()) {
+      case FINAL_CHECK -> "the " + worst.description() + " failed";
+      case LEDGER -> "the number of %s was %s".formatted(worst.description(), worst.observedText());
+      default -> new ThresholdWords(worst).breach();
+    };
+  }
+
+  /** Returns what neither its figure nor the cause of the run says; may be empty. */
+  String explanation() {
+    boolean isTold =
+        limit.state() == State.UNDECIDED
+            || limit.bestCase().isPresent()
+            || limit.kind() == Threshold.Kind.ERROR_RATE
+            || fault()
+                .filter(
+                    it ->
+                        it instanceof Fault.TooSlow
+                            || it instanceof Fault.StepFailed
+                            || it instanceof Fault.IterationsFailed)
+                .isPresent()
+            || worst().remark().filter(Remark.FewValues.class::isInstance).isPresent()
+            || worst().explanation().equals(clause());
+    return isTold ? "" : worst().explanation();
+  }
+
+  /** Tells whether a warning would only repeat this breach. */
+  boolean covers(Fault warning) {
+    return switch (warning) {
+      case Fault.Stall it -> period().flatMap(Period::stall).equals(Optional.of(it));
+      case Fault.Slowdown it -> hasFailed(Topic.SPEED);
+      case Fault.StepFailed it -> hasFailed(Topic.ERRORS);
+      case Fault.IterationsFailed it -> hasFailed(Topic.ERRORS);
+      default -> limit.faults().contains(warning);
+    };
+  }
+
+  /** Returns the names of the requests that broke it. */
+  Stream<String> requests() {
+    if (!hasFailed()) {
+      return Stream.empty();
+    }
+    Stream<String> judged =
+        Stream.concat(Stream.of(limit), limit.requests().stream())
+            .filter(each -> each.state() == State.FAILED)
+            .flatMap(each -> each.step().stream());
+    Stream<String> failed =
+        limit.faults().stream()
+            .flatMap(
+                each ->
+                    each instanceof Fault.StepFailed it
+                        ? Stream.of(it.place().step())
+                        : Stream.empty());
+    return Stream.concat(judged, failed);
+  }
+
+  public Topic topic() {
+    return Topic.of(limit.kind());
+  }
+
+  public Optional<Period> period() {
+    return Period.of(report, limit);
+  }
+
+  /** Returns the result that decided it: for a limit on each request, that of the worst. */
+  public ThresholdResult worst() {
+    return limit.requests().stream().findFirst().orElse(limit);
+  }
+
+  Optional<Fault> fault() {
+    return worst().faults().stream().findFirst();
+  }
+
+  boolean hasFailed() {
+    return limit.state() == State.FAILED;
+  }
+
+  boolean hasFailed(Topic topic) {
+    return hasFailed() && topic() == topic;
+  }
+
+  private static String of(long part, long total) {
+    return Formats.count(part) + " of " + Formats.count(total);
+  }
+
+  static String quote(String name) {
+    return '"' + name + '"';
+  }
+}

@@ -1,0 +1,300 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Says why the limits of a run failed, and what to do about it. */
+final class Cause {
+  private static final int MAX_ERRORS = 2;
+  private static final int MAX_QUOTE = 400;
+  private static final Set<String> UNREACHABLE =
+      Set.of(
+          ConnectException.class.getName(),
+          NoRouteToHostException.class.getName(),
+          UnknownHostException.class.getName());
+
+  private final RunReport report;
+  private final List<Breach> failed;
+  private final NextSteps steps;
+
+  Cause(RunReport report) {
+    this.report = report;
+    failed = Breach.all(report).stream().filter(Breach::hasFailed).toList();
+    steps = new NextSteps(report.info());
+  }
+
+  /** Returns the causes of the errors and of the slow responses, those of the worse first. */
+  List<Line> lines() {
+    List<Line> errors = ofErrors();
+    List<Line> slowness = isSlow() ? ofSlowness() : List.of();
+    boolean isSlowFirst = !failed.isEmpty() && failed.getFirst().topic() == Breach.Topic.SPEED;
+    return Stream.of(isSlowFirst ? slowness : errors, isSlowFirst ? errors : slowness)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Tells whether {@link #lines} has a warning in it. */
+  boolean includes(Fault warning) {
+    return warning instanceof Fault.PoolWait ? isSlow() : hasErrors() && isOfErrors(warning);
+  }
+
+  private static boolean isOfErrors(Fault fault) {
+    return fault instanceof Fault.FewUsersFailed || fault instanceof Fault.OneDroneFailed;
+  }
+
+  private boolean hasErrors() {
+    return failed.stream().anyMatch(each -> each.topic() == Breach.Topic.ERRORS);
+  }
+
+  /** Timeouts are slow responses. A low throughput is one too, unless errors explain it. */
+  private boolean isSlow() {
+    Stats all = report.measured();
+    if (hasErrors() && 2 * all.timeouts() > all.failed() && !neverSucceeded()) {
+      return true;
+    }
+    return failed.stream()
+        .anyMatch(
+            each ->
+                each.topic() == Breach.Topic.SPEED
+                    || (each.limit().kind() == Threshold.Kind.THROUGHPUT && !hasErrors()));
+  }
+
+  private List<Line> ofErrors() {
+    List<Line> lines = new ArrayList<>();
+    for (ErrorGroup error : errors()) {
+      String step = error.key().step();
+      lines.add(
+          Line.text(
+              "%s failed: %s"
+                  .formatted(
+                      step.isEmpty()
+                          ? "The test's code" + at(error.key().place())
+                          : Breach.quote(step),
+                      TextClipper.text(error.message(), MAX_QUOTE))));
+      if (!error.response().isBlank()) {
+        lines.add(Line.text("One response was:"));
+        lines.add(
+            Line.quote(
+                TextClipper.text(error.response().strip().replaceAll("\\s+", " "), MAX_QUOTE)));
+      }
+    }
+    warnings(it -> hasErrors() && isOfErrors(it))
+        .forEach(each -> lines.add(Line.sentence(each.text())));
+    return lines;
+  }
+
+  private static String at(String place) {
+    return place.isEmpty() ? "" : " at " + place;
+  }
+
+  /** Returns the most frequent kinds of errors in the requests that broke a limit on errors. */
+  private List<ErrorGroup> errors() {
+    Set<Fault.Place> places = new HashSet<>();
+    for (Breach each : failed) {
+      each.worst().faults().forEach(fault -> place(fault).ifPresent(places::add));
+    }
+    Duration start = report.rates().warmUpEnd().orElse(Duration.ZERO);
+    Set<List<Object>> kinds = new HashSet<>();
+    return report.errors().stream()
+        .filter(each -> each.lastAt().toSeconds() >= start.toSeconds())
+        .filter(each -> places.stream().anyMatch(place -> isIn(each.key(), place)))
+        .filter(each -> kinds.add(List.of(each.key().type(), each.key().status())))
+        .limit(MAX_ERRORS)
+        .toList();
+  }
+
+  private static Optional<Fault.Place> place(Fault fault) {
+    return switch (fault) {
+      case Fault.StepFailed it -> Optional.of(it.place());
+      case Fault.IterationsFailed it -> Optional.of(it.place());
+      case Fault.Hang it -> Optional.of(it.place());
+      default -> Optional.empty();
+    };
+  }
+
+  private static boolean isIn(ErrorKey error, Fault.Place place) {
+    return error.scenario().equals(place.scenario()) && error.step().equals(place.step());
+  }
+
+  private List<Line> ofSlowness() {
+    List<Notice> pool = warnings(Fault.PoolWait.class::isInstance);
+    if (!pool.isEmpty()) {
+      return List.of(Line.sentence(pool.getFirst().text()));
+    }
+    List<Finding> findings = findings(report);
+    if (findings.isEmpty()) {
+      return List.of(Line.sentence(whyUnknown()));
+    }
+    List<Line> lines = new ArrayList<>(evidence(findings.getFirst()));
+    findings.stream()
+        .skip(1)
+        .forEach(
+            each ->
+                lines.add(Line.sentence("also, " + each.text().lines().findFirst().orElse(""))));
+    return lines;
+  }
+
+  /** Returns the findings, but not that the machine was shared, which is for Trust to say. */
+  static List<Finding> findings(RunReport report) {
+    return report.findings().stream()
+        .filter(each -> each.kind() != Finding.Kind.CPU_CONTENTION)
+        .toList();
+  }
+
+  /** The first line of a finding names the culprit, and the others are its evidence. */
+  private static List<Line> evidence(Finding finding) {
+    List<String> lines = finding.text().lines().toList();
+    Line culprit = Line.sentence(lines.getFirst());
+    return lines.size() == 1
+        ? List.of(culprit)
+        : List.of(
+            culprit,
+            Line.sentence("Evidence: " + String.join("; ", lines.subList(1, lines.size()))));
+  }
+
+  private String whyUnknown() {
+    String reason =
+        report.faults(Fault.CauseUnknown.class).stream()
+            .map(Fault.CauseUnknown::reason)
+            .findFirst()
+            .orElse(
+                wasProbed() ? "the probes found nothing" : "Orca did not look inside the service");
+    return (hasErrors() ? "why it was slow is not known: " : "not known: ") + reason;
+  }
+
+  private boolean wasProbed() {
+    return report.probes().stream().anyMatch(ProbeResult::hasData);
+  }
+
+  /** Tells whether nothing succeeded, and every error was a failure to connect. */
+  boolean wasUnreachable() {
+    return neverSucceeded()
+        && !report.errors().isEmpty()
+        && report.errors().stream().allMatch(each -> UNREACHABLE.contains(each.key().type()));
+  }
+
+  private boolean neverSucceeded() {
+    return report.measured().succeeded() + report.warmUp().succeeded() == 0;
+  }
+
+  /** Returns the step against a known cause, or else against the worst breach. */
+  Optional<List<Line>> remedy() {
+    if (failed.isEmpty()) {
+      return Breach.all(report).isEmpty()
+          ? Optional.empty()
+          : Optional.of(NextSteps.say("make sure that the test records what this limit names"));
+    }
+    Breach worst = failed.getFirst();
+    return knownRemedy()
+        .or(
+            () ->
+                switch (worst.limit().kind()) {
+                  case LEDGER ->
+                      Optional.of(NextSteps.say("look for those ids in the service's log"));
+                  case CHECK_RATE -> Optional.of(steps.checkOnce());
+                  case LOST_CONNECTIONS ->
+                      Optional.of(
+                          NextSteps.say(
+                              "look in the service's log for a restart, a timeout or a limit on"
+                                  + " connections"));
+                  case ERROR_RATE, FAILED_TIME -> Optional.of(againstErrors(worst));
+                  default -> Optional.of(worst).filter(any -> isSlow()).map(this::againstSlowness);
+                });
+  }
+
+  /** Returns the step against what was measured to be the cause, if anything was. */
+  Optional<List<Line>> knownRemedy() {
+    return NextSteps.firstAdvice(warnings(this::includes))
+        .or(
+            () ->
+                findings(report).stream()
+                    .filter(any -> isSlow())
+                    .findFirst()
+                    .map(each -> NextSteps.say(Remedies.of(each.kind()))));
+  }
+
+  private List<Line> againstErrors(Breach worst) {
+    Optional<ErrorGroup> commonest = errors().stream().findFirst();
+    Stats all = report.measured();
+    if (neverSucceeded() && (wasUnreachable() || 2 * all.timeouts() > all.failed())) {
+      // A firewall that drops packets looks like a service that hangs.
+      return NextSteps.say("check the address in the test, and that the service is running");
+    }
+    Duration since =
+        worst
+            .period()
+            .flatMap(Period::from)
+            .or(() -> commonest.map(ErrorGroup::firstAt))
+            .orElse(Duration.ZERO);
+    if (2 * all.timeouts() > all.failed()) {
+      return againstSlowness(worst);
+    }
+    int status = commonest.map(each -> each.key().status()).orElse(0);
+    if (status == 429) {
+      return NextSteps.say(
+          "the service limits the rate of requests. Raise or lift that limit for the test");
+    }
+    if (status == 401 || status == 403) {
+      return NextSteps.say(
+          "check how the test logs in, and whether its token expires during the run");
+    }
+    // Unless the server or the network failed, one iteration shows what is wrong.
+    return commonest
+        .filter(each -> status / 100 != 5 && !UNREACHABLE.contains(each.key().type()))
+        .flatMap(each -> each.examples().stream().findFirst())
+        .flatMap(example -> steps.repeat(example.id()))
+        .orElseGet(() -> steps.readLog(since));
+  }
+
+  private List<Line> againstSlowness(Breach worst) {
+    Optional<Period> period = worst.period();
+    Optional<Duration> coldUntil =
+        period.filter(it -> it.from().isEmpty() && it.recovered()).flatMap(Period::until);
+    return coldUntil
+        .map(NextSteps::warmUp)
+        .or(() -> NextSteps.firstAdvice(warnings(Fault.Disturbance.class::isInstance)))
+        .or(
+            () ->
+                period
+                    .filter(it -> it.stall().isPresent())
+                    .flatMap(Period::from)
+                    .map(steps::readLog))
+        .orElseGet(() -> wasProbed() ? steps.search() : steps.probe());
+  }
+
+  /** Returns when a fault of the service began, if that is known. */
+  static Optional<Duration> since(Fault fault) {
+    return switch (fault) {
+      case Fault.StepFailed it -> it.since();
+      case Fault.IterationsFailed it -> it.since();
+      case Fault.Slowdown it -> Optional.of(it.since());
+      case Fault.Stall it -> Optional.of(it.since());
+      default -> Optional.empty();
+    };
+  }
+
+  private List<Notice> warnings(Predicate<Fault> selected) {
+    return report.warnings().stream()
+        .filter(each -> each.faults().stream().anyMatch(selected))
+        .toList();
+  }
+}

@@ -1,0 +1,24 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.Table;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A table of an {@link Answer}. Its first column names the rows.
+ *
+ * @param title what it shows, in a word or two
+ * @param status whether a row is good or bad; empty if it was not judged
+ * @param note follows the table; may be empty
+ */
+public record Figures<R>(
+    String title, Table<R> table, Function<R, Optional<StatusStyle>> status, String note) {
+
+  /** Returns the table with an output's mark for each status in front. */
+  public Table<R> marked(Function<StatusStyle, String> mark) {
+    return Table.of(table.rows())
+        .name("", row -> status.apply(row).map(mark).orElse(""))
+        .columns(table.columns());
+  }
+}

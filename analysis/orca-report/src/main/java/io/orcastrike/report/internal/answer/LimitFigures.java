@@ -1,0 +1,115 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.Cell;
+import io.orcastrike.report.internal.table.Column;
+import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ThresholdWords;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The table of a run's limits: the author's, and any default that did not pass. */
+public record LimitFigures(RunReport report) {
+  private static final int MAX_ROWS = 8;
+
+  /** Returns each limit once, the worst first. */
+  static Figures<?> of(RunReport report) {
+    LimitFigures limits = new LimitFigures(report);
+    Stream<ThresholdResult> shown =
+        report.thresholds().stream()
+            .filter(each -> each.origin() == Origin.PLAN || limits.isBreach(each))
+            .filter(any -> report.measured().count() > 0 || limits.isBreach(any));
+    return limits.figures(shown, MAX_ROWS, limits::wasJudged);
+  }
+
+  /** Returns the limits in detail: one on each request has a row for each. */
+  public Figures<?> all(int max) {
+    Stream<ThresholdResult> all =
+        report.thresholds().stream()
+            .filter(each -> each.origin() == Origin.PLAN || each.state() != State.PASSED)
+            .flatMap(
+                each -> each.requests().isEmpty() ? Stream.of(each) : each.requests().stream());
+    return figures(all, max, any -> true);
+  }
+
+  private boolean isBreach(ThresholdResult limit) {
+    return report.faults(Fault.ThresholdNotPassed.class).stream()
+        .anyMatch(each -> each.threshold().expression().equals(limit.expression()));
+  }
+
+  /** Without the planned load, a limit that held proves nothing, and neither does a slow time. */
+  private boolean wasJudged(ThresholdResult limit) {
+    return isBreach(limit)
+        || (report.verdict() != Verdict.USAGE
+            && report.faults(Fault.LoadNotGenerated.class).isEmpty());
+  }
+
+  private Figures<ThresholdResult> figures(
+      Stream<ThresholdResult> limits, int max, Predicate<ThresholdResult> isJudged) {
+    List<ThresholdResult> all =
+        limits
+            .sorted(
+                Comparator.comparing((ThresholdResult each) -> !isJudged.test(each))
+                    .thenComparing(Breach.WORST_FIRST))
+            .toList();
+    List<ThresholdResult> shown = all.stream().limit(max).toList();
+    Table<ThresholdResult> table =
+        Table.of(shown)
+            .name("limit on", each -> new ThresholdWords(each).figure())
+            .column(
+                "measured",
+                Column.Kind.NUMBER,
+                each -> new Cell.Figure(isJudged.test(each) ? measured(each) : "not judged", 0))
+            .column(
+                "limit",
+                Column.Kind.NUMBER,
+                each -> new Cell.Figure(new ThresholdWords(each).limitCell(), 0));
+    Function<ThresholdResult, String> when =
+        each ->
+            Period.of(report, each).filter(any -> isJudged.test(each)).map(Period::text).orElse("");
+    if (shown.stream().anyMatch(each -> !when.apply(each).isEmpty())) {
+      table.text("failed", when);
+    }
+    return new Figures<>(
+        "limits",
+        table,
+        each -> Optional.of(isJudged.test(each) ? status(each) : StatusStyle.DOUBTFUL),
+        rest(all.subList(shown.size(), all.size())));
+  }
+
+  public static StatusStyle status(ThresholdResult limit) {
+    return switch (limit.state()) {
+      case PASSED -> StatusStyle.GOOD;
+      case FAILED, NO_DATA -> StatusStyle.BAD;
+      case UNDECIDED, INCONCLUSIVE -> StatusStyle.DOUBTFUL;
+    };
+  }
+
+  private static String measured(ThresholdResult limit) {
+    if (limit.kind() == Threshold.Kind.FINAL_CHECK) {
+      return Formats.words(limit.state()).toLowerCase(Locale.ROOT);
+    }
+    return limit.observedText();
+  }
+
+  private static String rest(List<ThresholdResult> others) {
+    long passed = others.stream().filter(each -> each.state() == State.PASSED).count();
+    return others.isEmpty()
+        ? ""
+        : "%s in the report, of which %s passed"
+            .formatted(Formats.plural(others.size(), "more limit"), Formats.count(passed));
+  }
+}

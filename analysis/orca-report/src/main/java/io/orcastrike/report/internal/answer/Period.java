@@ -1,0 +1,100 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.FailurePeriod;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Load;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * When a limit failed, as the first line and the table of limits both say it.
+ *
+ * @param from empty if it failed from the start of the measured load
+ * @param until empty if it failed to the end
+ * @param load what the plan asked for when it began
+ * @param stall a stall that explains the whole period
+ */
+public record Period(
+    Optional<Duration> from,
+    Optional<Duration> until,
+    boolean recovered,
+    Load load,
+    Optional<Fault.Stall> stall) {
+
+  /** A request counts when it ends, so a failure of the whole run can begin a little late. */
+  private static final Duration SLACK = Duration.ofSeconds(3);
+
+  /** Returns the period of a limit that failed, if it has one that began under load. */
+  public static Optional<Period> of(RunReport report, ThresholdResult limit) {
+    return limit
+        .period()
+        .filter(any -> limit.state() == State.FAILED)
+        .flatMap(it -> of(report, it));
+  }
+
+  private static Optional<Period> of(RunReport report, FailurePeriod failed) {
+    Duration start = report.rates().warmUpEnd().orElse(Duration.ZERO);
+    Duration end = loadEnd(report);
+    // The requests of a stall count when it is over, but the trouble began with the stall.
+    Optional<Fault.Stall> stall =
+        report.faults(Fault.Stall.class).stream()
+            .filter(it -> isNear(end(it), Collections.min(List.of(failed.from(), end))))
+            .findFirst();
+    Duration from = stall.map(Fault.Stall::since).orElse(failed.from());
+    if (from.compareTo(end) >= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Period(
+            Optional.of(from).filter(it -> !isNear(it, start)),
+            failed.until().filter(it -> !isNear(it, end)),
+            failed.recovered(),
+            report.info().peak().with(failed.arrivalRate(), failed.users()),
+            stall.filter(it -> isNear(end(it), failed.until().orElse(end)))));
+  }
+
+  static Duration loadEnd(RunReport report) {
+    return report.rates().warmUpEnd().orElse(Duration.ZERO).plus(report.rates().loadTime());
+  }
+
+  private static Duration end(Fault.Stall stall) {
+    return stall.since().plus(stall.length());
+  }
+
+  private static boolean isNear(Duration one, Duration other) {
+    return one.minus(other).abs().compareTo(SLACK) <= 0;
+  }
+
+  boolean isWholeRun() {
+    return from.isEmpty() && until.isEmpty();
+  }
+
+  /** Returns it for a table, such as {@code from 00:14 to the end}. */
+  String text() {
+    return isWholeRun() ? "all through the run" : text("");
+  }
+
+  /**
+   * Returns it for a sentence, such as {@code from 00:10 (20 users) to 00:14, and then recovered}.
+   */
+  String textWithLoad() {
+    return text(load.equals(Load.NONE) ? "" : " (" + load + ")")
+        + (recovered ? ", and then recovered" : "");
+  }
+
+  private String text(String atStart) {
+    String end = until.map(Period::clock).orElse("the end");
+    return from.map(it -> "from %s%s to %s".formatted(clock(it), atStart, end))
+        .orElse("until " + end);
+  }
+
+  static String clock(Duration sinceStart) {
+    return Formats.clock(sinceStart.toSeconds());
+  }
+}

@@ -1,0 +1,37 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.result.Finding;
+
+/** What to do about each kind of finding. The guide to diagnosis says more about each. */
+final class Remedies {
+  private Remedies() {}
+
+  static String of(Finding.Kind kind) {
+    return switch (kind) {
+      case CPU -> "make the named method cheaper, for example by caching its result";
+      case CPU_CONTENTION -> "move Orca and other programs to another machine";
+      case CPU_THROTTLING -> "raise the container's CPU limit";
+      case GARBAGE_COLLECTION -> "give the service a larger heap, or allocate less in each request";
+      case HEAP -> "give the service a larger heap. If that fills up too, look for a leak";
+      case LOCK -> "move slow work out of the locked block";
+      case DEADLOCK -> "take the locks in the same order everywhere";
+      case CONNECTION_POOL ->
+          "shorten the transactions. If they are already short, enlarge the pool";
+      case CONNECTION_LEAK -> "close each connection with try-with-resources";
+      case THREAD_POOL ->
+          "speed up what the pool's threads do. If they mostly wait, enlarge the pool";
+      case CARRIER_THREAD -> "replace synchronized around blocking calls with a ReentrantLock";
+      case FUTURE -> "find the task that the named line waits for, and the executor that runs it";
+      case SEMAPHORE -> "release permits or pooled objects sooner, or allow more of them";
+      case QUEUE -> "speed up the queue's consumers, or add some";
+      case HTTP_CALL -> "test the other service by itself, or call it less often";
+      case NETWORK_IO -> "make fewer or cheaper calls from the named line";
+      case FILE_IO -> "cache what you read, and write in batches";
+      case LOGGING -> "log less, or use an asynchronous appender";
+      case SLEEP -> "look for a retry or a polling loop at the named line";
+      case STATEMENT -> "read the statement's plan with explain analyze. Often an index is missing";
+      case DATABASE_LOCK -> "commit the transaction that holds the lock sooner";
+      case OTHER -> "compare that measurement's chart in the report with the response times";
+    };
+  }
+}

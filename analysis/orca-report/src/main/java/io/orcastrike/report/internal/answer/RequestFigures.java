@@ -1,0 +1,157 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.Statistic;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.chart.ChartedLimit;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The table of a run's requests, the worst first. */
+final class RequestFigures {
+  private static final int MAX_ROWS = 10;
+
+  private final RunReport report;
+  private final boolean hasTimes;
+
+  /** The requests that broke a limit, the worst first. */
+  private final List<String> blamed;
+
+  /** The limit on a percentile that is closest to failing, or furthest beyond. */
+  private final Optional<ChartedLimit> tightest;
+
+  private record Row(String name, Stats stats) {}
+
+  RequestFigures(RunReport report, List<Breach> breaches, boolean hasTimes) {
+    this.report = report;
+    this.hasTimes = hasTimes;
+    blamed = breaches.stream().flatMap(Breach::requests).distinct().toList();
+    tightest =
+        report.thresholds().stream()
+            .filter(each -> each.margin().isPresent())
+            .sorted(Comparator.comparingDouble(each -> each.margin().orElseThrow()))
+            .flatMap(each -> ChartedLimit.of(each).stream())
+            .filter(
+                each ->
+                    each.statistic() instanceof Statistic.Percentile(double percent)
+                        && percent != 50)
+            .findFirst();
+  }
+
+  Figures<?> figures() {
+    List<Row> all =
+        rows()
+            .sorted(
+                Comparator.comparingInt(
+                        (Row row) -> isBlamed(row) ? blamed.indexOf(row.name) : blamed.size())
+                    .thenComparingLong(row -> -row.stats.failed())
+                    .thenComparing(
+                        row -> percentile(row).orElse(Duration.ZERO), Comparator.reverseOrder()))
+            .toList();
+    Table<Row> table =
+        Table.of(all.stream().limit(MAX_ROWS).toList())
+            .text("request", Row::name)
+            .count("count", row -> row.stats.count())
+            .count("failed", row -> row.stats.failed());
+    boolean showsTimes = hasTimes && report.measured().succeeded() > 0;
+    if (showsTimes) {
+      addTime(table, "median", row -> row.stats.p50());
+      addTime(table, title(), this::percentile);
+      addTime(table, "max", row -> row.stats.max());
+    }
+    return new Figures<>(
+        "requests",
+        table,
+        row -> Optional.of(StatusStyle.BAD).filter(any -> isBlamed(row)),
+        note(all.size(), showsTimes));
+  }
+
+  /** Returns the requests of each name, and those of each scenario that have none. */
+  private Stream<Row> rows() {
+    Stream<Row> unnamed =
+        report.measured().children().stream()
+            .flatMap(
+                scenario ->
+                    scenario.children().stream()
+                        .filter(each -> each.kind() == Stats.Kind.UNNAMED)
+                        .map(
+                            each ->
+                                new Row(
+                                    scenario.name()
+                                        + (scenario.requests().isEmpty()
+                                            ? ""
+                                            : " (between requests)"),
+                                    each)));
+    return Stream.concat(
+            report.measured().requests().stream().map(each -> new Row(each.name(), each)), unnamed)
+        .filter(row -> row.stats.count() > 0);
+  }
+
+  private boolean isBlamed(Row row) {
+    return blamed.contains(row.stats.name());
+  }
+
+  private String title() {
+    return "p" + Formats.exact(percent()) + (windows().isEmpty() ? "" : " at worst");
+  }
+
+  private double percent() {
+    return tightest.map(each -> each.times().percentile().orElseThrow()).orElse(95.0);
+  }
+
+  /** If each request was judged in windows, the column shows its worst window as judged. */
+  private Optional<Duration> percentile(Row row) {
+    if (windows().isEmpty()) {
+      return row.stats.percentile(percent());
+    }
+    return windows().stream()
+        .filter(each -> each.step().equals(Optional.of(row.name)))
+        .findFirst()
+        .flatMap(ThresholdResult::observedTime);
+  }
+
+  private List<ThresholdResult> windows() {
+    return tightest
+        .filter(each -> each.coversAllRequests() && each.result().windowEnd().isPresent())
+        .map(each -> each.threshold().requests())
+        .orElse(List.of());
+  }
+
+  private static void addTime(
+      Table<Row> table, String title, Function<Row, Optional<Duration>> time) {
+    table.number(
+        title,
+        row -> Formats.toMillis(time.apply(row)),
+        millis -> Formats.threeDigits(millis) + (Double.isNaN(millis) ? "" : " ms"));
+  }
+
+  /** Gives the total, to which a limit on all failed requests refers. */
+  private String note(int rows, boolean showsTimes) {
+    Stats all = report.measured();
+    StringJoiner note = new StringJoiner("; ");
+    if (rows > MAX_ROWS) {
+      note.add(Formats.plural(rows - MAX_ROWS, "more name") + " in the report");
+    }
+    if (rows > 1 && (all.failed() > 0 || rows > MAX_ROWS)) {
+      note.add(
+          "%s of %s failed in all"
+              .formatted(Formats.count(all.failed()), Formats.count(all.count())));
+    }
+    if (all.interrupted() > 0) {
+      note.add(Formats.count(all.interrupted()) + " could not be sent");
+    }
+    if (showsTimes && all.failed() > 0) {
+      note.add("the times are of those that succeeded");
+    }
+    return note.toString();
+  }
+}

@@ -1,0 +1,152 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ThresholdWords;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says how far the result of a run can be trusted, and whose machine was busy. */
+record Trust(RunReport report) {
+  /** A run that started less than this share of its iterations has visibly less load. */
+  private static final double ALL_SENT = 0.99;
+
+  /** Tells whether a notice is about the measurement, and not about the service or the test. */
+  static boolean isDoubt(Notice notice) {
+    return notice.kind() != Notice.Kind.THRESHOLD
+        && notice.faults().stream().anyMatch(Trust::isDoubt);
+  }
+
+  private static boolean isDoubt(Fault fault) {
+    return wasLate(fault)
+        || fault instanceof Fault.Disturbance
+        || fault instanceof Fault.DroneShortage
+        || fault instanceof Fault.CpuLimited
+        || fault instanceof Fault.ArrivalsDropped
+        || fault instanceof Fault.DronesLost
+        || fault instanceof Fault.DataMissing
+        || fault instanceof Fault.FailuresHidden;
+  }
+
+  private static boolean wasLate(Fault fault) {
+    return fault instanceof Fault.Lag
+        || fault instanceof Fault.ThresholdsUndecided
+        || (fault instanceof Fault.LoadNotGenerated && !(fault instanceof Fault.DroneShortage));
+  }
+
+  boolean isUsable() {
+    return switch (report.verdict()) {
+      case INVALID, INCONCLUSIVE, USAGE, INTERNAL_ERROR, UNKNOWN -> false;
+      default -> report.validity() != Validity.NO_LOAD;
+    };
+  }
+
+  boolean isReliable() {
+    return isUsable() && report.validity() == Validity.AS_PLANNED && doubts().isEmpty();
+  }
+
+  /** Tells whether the times say something about the service. */
+  boolean hasTimes() {
+    return report.faults(Fault.LoadNotGenerated.class).stream().noneMatch(Trust::wasLate);
+  }
+
+  String text() {
+    String level = isReliable() ? "Reliable. " : isUsable() ? "Rough. " : "Unusable. ";
+    return level + details();
+  }
+
+  /** Returns the sentences that follow the first word. */
+  String details() {
+    List<String> clauses = new ArrayList<>(doubts().stream().map(Notice::text).toList());
+    report.thresholds().stream()
+        .filter(each -> hasTimes() && !new ThresholdWords(each).bestCase().isEmpty())
+        .limit(1)
+        .forEach(
+            each -> clauses.add(each.description() + " " + new ThresholdWords(each).bestCase()));
+    if (clauses.isEmpty()) {
+      clauses.add(general());
+    } else if (!hasTimes()) {
+      clauses.add("the times may be mostly Orca's own delay, so they are not shown");
+    } else if (report.validity() != Validity.PARTIAL
+        && report.faults().stream()
+            .anyMatch(it -> it instanceof Fault.Disturbance || it instanceof Fault.Lag)) {
+      clauses.add(consequence());
+    }
+    return clauses.stream()
+        .filter(each -> !each.isEmpty())
+        .map(each -> Line.sentence(each).text())
+        .collect(Collectors.joining(" "));
+  }
+
+  /** A busy machine makes times longer, and never shorter. */
+  private String consequence() {
+    if (report.verdict() == Verdict.PASSED) {
+      return "the times may be too high, but the limits held anyway";
+    }
+    return isUsable() ? "the times may be too high" : "";
+  }
+
+  private String general() {
+    return switch (report.validity()) {
+      case AS_PLANNED ->
+          isUsable() ? "Orca sent the whole load on time" : "the figures cannot be judged";
+      case LATE, UNDECIDED -> "Orca's machine was busy";
+      case NOT_AS_PLANNED -> "the load was not the one in the plan";
+      case INCOMPLETE -> "data is missing";
+      case PARTIAL -> "the figures cover only part of the planned load";
+      case NO_LOAD -> "no load was sent";
+      case UNKNOWN -> "this version of Orca cannot read the whole result";
+    };
+  }
+
+  /** Notices with the same advice describe the same trouble, so the first stands for all. */
+  private List<Notice> doubts() {
+    Set<String> seen = new HashSet<>();
+    return Stream.concat(report.reasons().stream(), report.warnings().stream())
+        .filter(Trust::isDoubt)
+        .filter(each -> seen.add(each.advice().orElse(each.text())))
+        .toList();
+  }
+
+  /** Says in a few words why an invalid run has no result. */
+  String shortfall() {
+    if (sent() < ALL_SENT) {
+      return "Orca could send only %s of the load"
+          .formatted(Formats.percent(Math.floor(100 * sent()) / 100));
+    }
+    return report.faults(Fault.ThresholdsUndecided.class).isEmpty()
+        ? "Orca could not send the load as planned"
+        : "Orca's own delays may be why a limit failed";
+  }
+
+  private double sent() {
+    IterationTotals totals = report.iterationTotals();
+    long due = totals.started() + totals.dropped().total();
+    return due == 0 ? 1 : (double) totals.started() / due;
+  }
+
+  /** Returns the step that would remove the main doubt. */
+  Optional<List<Line>> remedy() {
+    List<Notice> doubts = doubts();
+    List<Notice> limited =
+        doubts.stream()
+            .filter(each -> each.faults().getFirst() instanceof Fault.CpuLimited)
+            .toList();
+    boolean wasTooLate = !isUsable() && report.faults().stream().anyMatch(Trust::wasLate);
+    if (wasTooLate && limited.isEmpty()) {
+      // Half of what Orca could send leaves it some headroom.
+      return Optional.of(new NextSteps(report.info()).lowerLoad(Math.max(sent(), 0.01) / 2));
+    }
+    return NextSteps.firstAdvice(limited.isEmpty() ? doubts : limited);
+  }
+}

@@ -1,0 +1,43 @@
+package io.orcastrike.result;
+
+import io.orcastrike.api.Experimental;
+import java.util.function.UnaryOperator;
+
+/**
+ * How a run was started, so that its result can name the next step in the terms of that tool.
+ * Commands are quoted for a shell and have no credentials. Each is empty if the tool has none.
+ *
+ * <p>Immutable.
+ *
+ * @param tool what started the run
+ * @param run the command that starts it again, without its scale and its seed
+ * @param search the command that searches for the capacity of the same test
+ * @param check the command that tries single iterations of the same test
+ * @param folder the run's folder, quoted for a shell; empty for {@code orca-out/<run id>}
+ */
+@Experimental
+public record Launch(Tool tool, String run, String search, String check, String folder) {
+  /** What can start a run. Later versions may add tools. */
+  @Experimental
+  public enum Tool {
+    /** The command line, whose options look like {@code --scale 0.5}. */
+    COMMAND_LINE,
+    /** The Maven plugin, whose options look like {@code -Dorca.scale=0.5}. */
+    MAVEN,
+    /** A JUnit test. */
+    JUNIT,
+    /** Any other program. */
+    LIBRARY
+  }
+
+  /** Returns the launch by a tool that has no commands. */
+  public static Launch by(Tool tool) {
+    return new Launch(tool, "", "", "", "");
+  }
+
+  /** Returns a copy in which each text has been changed, for example to mask secrets. */
+  public Launch map(UnaryOperator<String> change) {
+    return new Launch(
+        tool, change.apply(run), change.apply(search), change.apply(check), change.apply(folder));
+  }
+}
