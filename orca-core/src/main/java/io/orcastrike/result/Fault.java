@@ -427,6 +427,14 @@ public sealed interface Fault {
   record TargetPausedByDumps(String source, double share) implements Disturbance {}
 
   /**
+   * The probes could not tell why the service was slow, or not with certainty.
+   *
+   * @param reason why not, in words
+   */
+  @Experimental
+  record CauseUnknown(String reason) implements Fault {}
+
+  /**
    * A drone, a probe or the test reported a problem. The message alone never changes the verdict.
    *
    * @param text as it was reported

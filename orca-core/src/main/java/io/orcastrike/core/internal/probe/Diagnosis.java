@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public record Diagnosis(
     List<Finding> findings,
     List<Profile> profiles,
-    List<Fault.Message> warnings,
+    List<Fault> warnings,
     List<Fault> disturbances) {
   private static final int MAX_FINDINGS = 3;
 
@@ -51,25 +51,23 @@ public record Diagnosis(
     List<Finding> findings = findings(seconds, series, dumps, databases);
     List<Profile> profiles =
         dumps.stream().filter(DumpHistory::sawLoad).map(one -> profile(one, seconds)).toList();
-    List<String> warnings = new ArrayList<>(Leaks.of(load, series));
+    List<Fault> warnings = new ArrayList<>();
+    Leaks.of(load, series)
+        .forEach(text -> warnings.add(new Fault.Message(Notice.Kind.DIAGNOSIS, text)));
     if (!seconds.slow().isEmpty()) {
       Set<String> silent = silent(seconds, series);
-      List<String> tooFew = tooFewDumps(dumps, seconds, silent);
-      warnings.addAll(tooFew);
+      List<String> unknown = tooFewDumps(dumps, seconds, silent);
       if (!silent.isEmpty()) {
-        warnings.add(
-            seconds.when()
-                + ", no data came from "
-                + String.join(" or ", silent)
-                + (findings.isEmpty() ? ", so the cause is unknown" : ""));
-      } else if (findings.isEmpty() && tooFew.isEmpty()) {
-        warnings.add(seconds.when() + ", nothing stood out in the target");
+        unknown.add("no data came from " + String.join(" or ", silent) + " " + seconds.when());
+      } else if (findings.isEmpty() && unknown.isEmpty()) {
+        unknown.add("nothing stood out in the service " + seconds.when());
       }
+      unknown.stream().map(Fault.CauseUnknown::new).forEach(warnings::add);
     }
     return new Diagnosis(
         findings,
         profiles,
-        warnings.stream().map(text -> new Fault.Message(Notice.Kind.DIAGNOSIS, text)).toList(),
+        warnings,
         seconds.slow().isEmpty() ? List.of() : Conditions.disturbances(series, profiles, seconds));
   }
 
@@ -114,10 +112,10 @@ public record Diagnosis(
       int dumps = one.of(RequestTime.slowSeconds(one, seconds)).size();
       if (wasSampled && dumps < RequestTime.MIN_SAMPLES && !silent.contains(one.source())) {
         warnings.add(
-            ("%s: the slow seconds have %s, too few to be sure of the cause. The longer a dump"
-                    + " pauses the JVM, the later Orca takes the next, so run longer, and on a"
-                    + " machine with idle processors")
-                .formatted(one.source(), Formats.plural(dumps, "thread dump")));
+            ("the slow seconds have %s of %s, too few to be sure. The longer a dump pauses the JVM,"
+                    + " the later Orca takes the next, so run longer, and on a machine with idle"
+                    + " processors")
+                .formatted(Formats.plural(dumps, "thread dump"), one.source()));
       }
     }
     return warnings;

@@ -315,6 +315,7 @@ public record FaultWording(int drones) {
               Kind.PROBE,
               "Orca's thread dumps paused the target for %s of the time",
               percent(it.share()));
+      case Fault.CauseUnknown it -> say(Kind.DIAGNOSIS, "%s", it.reason());
       case Fault.Message it -> say(it.topic(), "%s", it.text());
       case Fault.Unknown it ->
           say(Kind.OTHER, "a fault that this version of Orca does not know: %s", it.kind());

@@ -96,11 +96,10 @@ class RequestTimeTest {
         .series("jvm", SHARE, "CPU of the process", s -> 0.12);
 
     assertThat(texts(target)).isEmpty();
-    assertThat(target.diagnosis(true).warnings())
-        .extracting(Fault.Message::text)
+    assertThat(warnings())
         .singleElement()
         .asString()
-        .isEqualTo("while p95 was above 2 s, nothing stood out in the target");
+        .isEqualTo("nothing stood out in the service while p95 was above 2 s");
   }
 
   @Test
@@ -122,7 +121,7 @@ class RequestTimeTest {
     assertThat(warnings())
         .singleElement()
         .asString()
-        .contains("2 thread dumps, too few", "run longer");
+        .contains("2 thread dumps of", "too few", "run longer");
   }
 
   @Test
@@ -142,13 +141,13 @@ class RequestTimeTest {
         .sessions(s -> Map.of());
 
     assertThat(warnings())
-        .containsExactly(
-            "while p95 was above 2 s, no data came from pid 7 or shop:8080, so the cause is"
-                + " unknown");
+        .containsExactly("no data came from pid 7 or shop:8080 while p95 was above 2 s");
   }
 
   private List<String> warnings() {
-    return target.diagnosis(true).warnings().stream().map(Fault.Message::text).toList();
+    return target.diagnosis(true).warnings().stream()
+        .map(each -> ((Fault.CauseUnknown) each).reason())
+        .toList();
   }
 
   @Test

@@ -121,7 +121,7 @@ class PlannedLoadTest {
     assertThat(warnings(1, 0, 8, 0, 9))
         .containsExactly(
             "2 of the 20 users of workload \"load\" had 17 of its 18 errors (user 4, user 2); check"
-                + " those users' data, such as passwords");
+                + " the data of the users who failed, such as their passwords");
   }
 
   @Test
