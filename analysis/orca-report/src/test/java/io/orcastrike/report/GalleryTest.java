@@ -13,12 +13,16 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
@@ -38,6 +42,7 @@ import java.net.ConnectException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,6 +60,45 @@ class GalleryTest {
 
   private final SimulatedRun run = new SimulatedRun();
   private final Plan.Builder plan = Plan.named("shop");
+  private Launch launch =
+      new Launch(
+          Launch.Tool.COMMAND_LINE,
+          "orca run Shop.java",
+          "orca find Shop.java",
+          "orca check Shop.java",
+          "out");
+
+  /** An error response, as an HTTP client reports it. */
+  private static final class Refusal extends IOException implements ResponseDetails {
+    private static final long serialVersionUID = 1L;
+    private static final Map<Integer, String> RESPONSES =
+        Map.of(
+            401, "Unauthorized\n{\"error\":\"token expired\"}",
+            404, "Not Found\nno such order",
+            429, "Too Many Requests",
+            500,
+                "Internal Server Error\n"
+                    + "{\"error\":\"duplicate key value violates unique constraint"
+                    + " booking_seat_key\"}",
+            502, "Bad Gateway");
+    private final int status;
+
+    Refusal(String step, int status) {
+      super("http %s from POST /%s".formatted(status, step));
+      this.status = status;
+      setStackTrace(new StackTraceElement[0]); // or a screen would name a line of this file
+    }
+
+    @Override
+    public int status() {
+      return status;
+    }
+
+    @Override
+    public String responseText() {
+      return "HTTP/1.1 %s %s".formatted(status, RESPONSES.get(status));
+    }
+  }
 
   @Test
   void passes() throws Exception {
@@ -82,7 +126,7 @@ class GalleryTest {
             it -> {
               call(it, "catalog", 40);
               if (it.number() % 20 == 0) {
-                call(it, "pay", 90, it.number() % 100 < 60 ? "status 500" : "");
+                call(it, "pay", 90, it.number() % 100 < 60 ? 500 : 200);
               }
             })
         .threshold(errorRate().below(0.05));
@@ -133,13 +177,105 @@ class GalleryTest {
             it -> {
               call(it, "catalog", 40);
               if (it.number() % 20 == 0) {
-                call(it, "pay", 90, "status 500");
+                call(it, "pay", 90, 500);
               }
             })
         .threshold(QUICK)
         .threshold(FEW_ERRORS);
 
     assertAnswer("failed-status", report());
+  }
+
+  @Test
+  void isSlowAndFailing() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "catalog", 2_400);
+              call(it, "pay", 90, it.number() % 5 == 0 ? 500 : 200);
+            })
+        .threshold(p95().eachRequest().below(ofMillis(500)))
+        .threshold(FEW_ERRORS);
+    RunReportDataBuilder report = report();
+
+    assertAnswer("failed-slow-and-failing", report);
+    Gallery.assertVerboseIs("verbose", TextSummary.of(report.drones(List.of()).build()));
+  }
+
+  @Test
+  void isInvalidWithABrokenLimit() throws Exception {
+    run.throttle(ofMillis(900), ofMillis(2_150), ofSeconds(30));
+    buyers()
+        .scenario("buy", it -> call(it, "pay", 1_500, it.number() % 3 == 0 ? 500 : 200))
+        .threshold(QUICK)
+        .threshold(FEW_ERRORS);
+
+    assertAnswer("invalid-with-broken-limits", report());
+  }
+
+  @Test
+  void recoversFromAColdStart() throws Exception {
+    buyers()
+        .scenario("buy", it -> call(it, "product", run.millis() < 12_000 ? 710 : 10))
+        .threshold(p95().eachRequest().below(ofMillis(500)));
+
+    assertAnswer("failed-cold-start", report());
+  }
+
+  @Test
+  void failsOnAStall() throws Exception {
+    plan.load("clerks", users(5).hold(ofSeconds(30)))
+        .scenario("work", it -> call(it, "search", run.millis() / 1_000 == 14 ? 7_000 : 200))
+        .threshold(Metric.p99().eachRequest().below(ofSeconds(1)).over(ofSeconds(10)));
+
+    assertAnswer("failed-stall", report());
+  }
+
+  @Test
+  void keepsTheUnitOfTheLoad() throws Exception {
+    plan.load("readers", LoadProfile.arrivalRate(Rate.perHour(18_000)).hold(ofSeconds(30)))
+        .scenario("read", it -> call(it, "article", 1_900))
+        .threshold(p95().below(ofSeconds(1)));
+
+    assertAnswer("failed-per-hour", report());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "failed-deployment, 502, 10, 13, 1",
+    "failed-expired-token, 401, 12, 99, 1",
+    "failed-rate-limit, 429, 0, 99, 3",
+    "failed-not-found, 404, 0, 99, 4"
+  })
+  void explainsAStatus(String name, int status, int from, int until, int every) throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              long second = run.millis() / 1_000;
+              boolean fails = second >= from && second < until && it.number() % every == 0;
+              call(it, it.number() % 2 == 0 ? "orders" : "cart", 40, fails ? status : 200);
+            })
+        .threshold(FEW_ERRORS);
+
+    assertAnswer(name, report());
+  }
+
+  @Test
+  void writesTheNextStepForJUnit() throws Exception {
+    launch = Launch.by(Launch.Tool.JUNIT);
+    buyers().scenario("buy", it -> call(it, "log in", 2_400)).threshold(QUICK);
+
+    assertAnswer("failed-under-junit", report());
+  }
+
+  @Test
+  void writesTheNextStepForMaven() throws Exception {
+    launch = new Launch(Launch.Tool.MAVEN, "mvn orca:run", "", "mvn orca:check", "target/orca");
+    buyers().scenario("buy", it -> call(it, "log in", 2_400)).threshold(QUICK);
+
+    assertAnswer("failed-under-maven", report());
   }
 
   @Test
@@ -153,7 +289,7 @@ class GalleryTest {
                     (Iteration.Action)
                         () -> {
                           throw new ConnectException(
-                              "cannot connect to https://shop.example: connection refused");
+                              "cannot connect to http://localhost:8080: connection refused");
                         }))
         .threshold(QUICK);
 
@@ -162,7 +298,8 @@ class GalleryTest {
 
     List<String> targets = List.of("https://shop.example", "https://login.example");
     report.info(RunInfoData.toBuilder(report.build().info()).targets(targets).build());
-    assertThat(TextSummary.of(report.build()).text()).contains("a server could not be reached");
+    assertThat(TextSummary.of(report.build()).text())
+        .contains("a server of shop could not be reached");
   }
 
   @Test
@@ -289,11 +426,18 @@ class GalleryTest {
     buyers().scenario("buy", it -> call(it, "log in", 2_400)).threshold(QUICK);
     TargetMetric threads = new TargetMetric("shop", "threads", TargetMetric.Kind.WAITING, "");
     String text =
-        "38 threads were using the CPU in BCrypt.key, called from Login.authorize (line 60).";
+        """
+        Tickets.chargeCard (line 52) held a lock while sleeping
+        called from Tickets.handle (line 34)
+        26 threads were waiting for a lock (HashMap)
+        while p95 was above 2 s\
+        """;
 
     assertAnswer(
         "failed-with-cause",
-        report().findings(List.of(FindingData.builder(text, threads, 1).build())));
+        report()
+            .findings(
+                List.of(FindingData.builder(text, threads, 1).kind(Finding.Kind.LOCK).build())));
   }
 
   @Test
@@ -371,16 +515,16 @@ class GalleryTest {
   }
 
   private void call(Iteration it, String step, long millis) throws Exception {
-    call(it, step, millis, "");
+    call(it, step, millis, 200);
   }
 
-  private void call(Iteration it, String step, long millis, String error) throws Exception {
+  private void call(Iteration it, String step, long millis, int status) throws Exception {
     it.step(
         step,
         () -> {
           run.sleep(millis);
-          if (!error.isEmpty()) {
-            throw new IOException(error);
+          if (status != 200) {
+            throw new Refusal(step, status);
           }
         });
   }
@@ -392,7 +536,9 @@ class GalleryTest {
         .info(
             RunInfoData.toBuilder(report.info())
                 .startedAt(Instant.parse("2027-01-04T10:15:00Z"))
-                .targets(List.of("https://shop.example"))
+                .targets(List.of("http://localhost:8080"))
+                .seed(42)
+                .launch(launch)
                 .build());
   }
 

@@ -98,9 +98,7 @@ class GoldenTest {
         file,
         Console.styled(TextSummary.of(report), LOOKS.get(capabilities))
             .warnings(List.of("a file could not be written"))
-            .explanation("why\n  because")
             .files(List.of(Path.of("out/result.json")))
-            .repeatCommand("orca run shop.jar --seed 42")
             .text()
             .replace(System.lineSeparator(), "\n"));
   }

@@ -297,7 +297,8 @@ class CapacitySearchTest {
     Capacity found = search.conclude(List.of(), trials);
     return found.conclusion()
         + new CapacityAnswer(Capacities.result(search, found), Optional.empty(), Optional.empty())
-            .parts();
+            .answer()
+            .conclusions();
   }
 
   @Test

@@ -209,9 +209,7 @@ class SummaryTest {
   private static String text(RunReport report, TerminalCapabilities capabilities) {
     return Console.styled(TextSummary.of(report), capabilities)
         .warnings(List.of("a file could not be written"))
-        .explanation("why\n  because")
         .files(List.of(Path.of("out/result.json")))
-        .repeatCommand("orca run shop.jar --seed 42")
         .text();
   }
 }

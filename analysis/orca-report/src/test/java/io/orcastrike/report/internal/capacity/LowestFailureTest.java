@@ -14,7 +14,6 @@ import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.html.ReportPage;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.report.internal.text.CapacityText;
@@ -61,13 +60,13 @@ class LowestFailureTest {
             SearchOutcome.NEVER_PASSED,
             capacity,
             List.of());
-    TextPage page = new TextPage(new TerminalCapabilities(false, false, false), true);
+    TextPage page = new TextPage(new TerminalCapabilities(false, false, false));
 
-    new CapacityText(new CapacityAnswer(result, Optional.empty(), Optional.empty()), List.of())
-        .addDetails(page, List.of());
+    new CapacityText(new CapacityAnswer(result, Optional.empty(), Optional.empty()))
+        .addDetails(page);
 
-    assertThat(page.text().lines())
-        .containsSequence("why 220/s failed (trial 2)", "  Seen     <pool>", "  Seen     lock", "");
+    assertThat(page.lines())
+        .containsSequence("why 220/s failed (trial 2)", "  <pool>", "  lock", "");
     assertThat(ReportPage.of(SampleReports.passed()).capacity(result, Optional.empty()).html())
         .satisfies(inOrder("Why 220/s failed (trial 2)", "&lt;pool&gt;"));
   }
@@ -94,7 +93,6 @@ class LowestFailureTest {
             .build();
 
     assertThat(trial(220, report).diagnosis()).containsExactly("pool");
-    assertThat(new Answer(report).evidence()).isEmpty();
   }
 
   @Test

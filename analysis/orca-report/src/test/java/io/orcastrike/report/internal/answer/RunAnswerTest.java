@@ -1,0 +1,382 @@
+package io.orcastrike.report.internal.answer;
+
+import static io.orcastrike.report.internal.table.Nodes.request;
+import static io.orcastrike.report.internal.table.Nodes.run;
+import static io.orcastrike.report.internal.table.Nodes.scenario;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.file.JUnitXml;
+import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.text.AnswerText;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Launch;
+import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.RunReportDataBuilder;
+import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.testkit.SampleReports;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the gallery cannot show: that all outputs agree, and the edges of the rules. */
+class RunAnswerTest {
+  private static final String LOAD = "300 users for 10 minutes, after a warm-up of 1 minute";
+
+  private static final String ENDED_EARLY = "but it ended early, at 00:20";
+
+  private static final TargetMetric METRIC =
+      new TargetMetric("shop", "pending", TargetMetric.Kind.WAITING, "");
+
+  @TempDir Path folder;
+
+  @Test
+  void everyOutputGivesTheSameAnswer() throws IOException {
+    RunReport report = failingAndSlow().build();
+    Answer answer = RunAnswer.of(report);
+    List<String> said = new ArrayList<>(List.of(answer.outcome(), answer.headline(), LOAD));
+    said.addAll(
+        List.of("pay", "15", "failed requests", "100%", "1%", "p95 of all requests", "0.5 ms"));
+    for (Answer.Part part : answer.conclusions()) {
+      said.add(part.label());
+      part.lines().forEach(line -> said.add(line.text()));
+    }
+
+    assertThat(answer.conclusions())
+        .map(Answer.Part::label)
+        .containsExactly("Cause", "Trust", "Next");
+    assertThat(outputs(report))
+        .allSatisfy(
+            (name, text) ->
+                assertThat(
+                        text.replace("&quot;", "\"")
+                            .replace("&#39;", "'")
+                            .replace("&#10;", " ")
+                            .replaceAll("\\s+", " "))
+                    .as(name)
+                    .containsSubsequence(said));
+  }
+
+  @Test
+  void leavesALongWarningOutOfTheHeadline() {
+    String name = "a long name ".repeat(8);
+    Answer answer = answer(passed().faults(List.of(new Fault.NoSteps(name))));
+
+    assertThat(answer.outcome()).isEqualTo("PASSED, with a warning");
+    assertThat(answer.style()).isEqualTo(StatusStyle.DOUBTFUL);
+    assertThat(answer.headline()).doesNotContain(name);
+    assertThat(answer.warnings()).singleElement().asString().contains(name);
+  }
+
+  @Test
+  void leavesAProblemOfTheDronesToTrust() {
+    List<Fault> faults = new ArrayList<>(failed("errorRate < 1%").build().faults());
+    faults.add(new Fault.DroneShortage("d1", Fault.Resource.MEMORY, 3));
+    Answer answer = answer(failed("errorRate < 1%").faults(faults));
+
+    assertThat(answer.trust()).isEqualTo("Rough. d1 ran out of memory 3 times.");
+    assertThat(answer.why()).isEmpty();
+    assertThat(answer.warnings()).isEmpty();
+  }
+
+  @Test
+  void countsTheReasonsThatDoNotFit() {
+    List<Fault> faults =
+        Stream.of("a", "b", "c", "d", "e", "f", "g").<Fault>map(Fault.RunFailed::new).toList();
+
+    assertThat(part(passed().verdict(Verdict.NOT_COMPLETED).faults(faults), "Why"))
+        .containsExactly("b", "c", "d", "e", "and 2 more");
+  }
+
+  @Test
+  void blamesErrorsForALowThroughput() {
+    ThresholdResult errors = failedBy("errorRate < 1%", payFailed());
+    ThresholdResult throughput = threshold("throughput > 100/s", State.FAILED);
+    RunReportDataBuilder failing =
+        failed(throughput, errors).measured(run(scenario("buy", pay(500)))).errors(errors(500));
+
+    assertThat(part(failing, "Cause")).containsExactly("\"pay\" failed: no payment");
+    assertThat(next(failing)).singleElement().asString().contains("the service's log");
+  }
+
+  @Test
+  void repeatsAnIterationUnlessTheServerOrTheNetworkFailed() {
+    assertThat(next(failingAndSlow().errors(errors(200))))
+        .endsWith("orca check Shop.java --from out --iteration buyers:7");
+    assertThat(next(failingAndSlow().errors(errors(0))))
+        .singleElement()
+        .asString()
+        .contains("the service's log");
+  }
+
+  @Test
+  void suspectsTheAddressIfEveryRequestTimedOut() {
+    Stats hanging = StatsData.builder(Stats.Kind.REQUEST, "pay").failed(15).timeouts(15).build();
+
+    assertThat(next(failed("errorRate < 1%").measured(run(scenario("buy", hanging)))))
+        .singleElement()
+        .asString()
+        .startsWith("Check the address");
+  }
+
+  @Test
+  void suggestsAProbeUnlessOneHadData() {
+    RunReportDataBuilder slow = failed("p95 < 1 ms");
+
+    assertThat(next(slow.probes(List.of(new ProbeResult("JvmProbe", false)))))
+        .endsWith("orca run Shop.java --jvm http://localhost:8080");
+    assertThat(next(slow.probes(List.of(new ProbeResult("JvmProbe", true)))))
+        .endsWith("orca find Shop.java");
+  }
+
+  @Test
+  void doesNotGiveASharedMachineAsTheCause() {
+    Finding shared =
+        FindingData.builder("others used the CPU", METRIC, 1)
+            .kind(Finding.Kind.CPU_CONTENTION)
+            .build();
+
+    assertThat(part(failed("p95 < 1 ms").findings(List.of(shared)), "Cause"))
+        .singleElement()
+        .asString()
+        .startsWith("Not known");
+  }
+
+  @Test
+  void lowersTheScaleThatTheRunHad() {
+    RunReportDataBuilder invalid =
+        passed().verdict(Verdict.INVALID).faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
+    invalid.info(RunInfoData.toBuilder(invalid.build().info()).scale(0.2).build());
+
+    assertThat(next(invalid)).endsWith("orca run Shop.java --scale 0.1");
+  }
+
+  @Test
+  void saysThatTheLoadEndedEarly() {
+    Fault aborted = new Fault.EndedByThreshold("errorRate < 1%");
+    IterationTotals unreached =
+        IterationTotalsBuilder.builder()
+            .planned(9)
+            .notReached(9)
+            .dropped(IterationTotals.Dropped.ZERO)
+            .build();
+
+    assertThat(answer(failingAndSlow()).tested()).endsWith(LOAD);
+    assertThat(
+            List.of(
+                passed().verdict(Verdict.INTERRUPTED).validity(Validity.PARTIAL),
+                passed().iterationTotals(unreached)))
+        .allSatisfy(run -> assertThat(answer(run).tested()).endsWith(LOAD, ENDED_EARLY));
+    assertThat(
+            answer(failed("errorRate < 1%").faults(List.of(aborted)).validity(Validity.PARTIAL))
+                .tested())
+        .endsWith(LOAD, ENDED_EARLY + ", because a limit failed");
+  }
+
+  @Test
+  void keepsHostileNamesHarmless() throws IOException {
+    String hostile = "evil<script>\u001b[2J\n## PASSED";
+    List<String> texts = List.of(hostile);
+    RunReport report =
+        failingAndSlow()
+            .info(
+                RunInfoData.toBuilder(SampleReports.passed().info())
+                    .plan(hostile)
+                    .load(texts)
+                    .targets(texts)
+                    .build())
+            .faults(List.of(new Fault.RunFailed(hostile), new Fault.NoSteps(hostile)))
+            .findings(List.of(FindingData.builder(hostile, METRIC, 1).build()))
+            .build();
+
+    Map<String, String> outputs = outputs(report);
+
+    assertThat(outputs.values())
+        .allSatisfy(text -> assertThat(text).contains("evil").doesNotContain("\u001b"));
+    assertThat(List.of("summary.md", "junit.xml", "report.html"))
+        .allSatisfy(name -> assertThat(outputs.get(name)).doesNotContain("evil<script>"));
+    assertThat(List.of(outputs.get("text"), outputs.get("summary.md"), onTerminal(report)))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .doesNotContain("\u001b")
+                    .doesNotContainPattern("(?m)^ {0,3}## PASSED"));
+  }
+
+  @Test
+  void endsTheTextWithTheAnswer() {
+    TextSummary summary = TextSummary.of(failingAndSlow().build());
+
+    assertThat(summary.text()).containsOnlyOnce("FAILED  shop").endsWith(summary.brief());
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void breaksALongCommandSoThatAShellReadsTheSameWords() throws Exception {
+    String command =
+        "printf '%s\\n' --param 'note=it'\\''s a -b c -d e'"
+            + " --param target=http://localhost:8080".repeat(4);
+    List<String> lines =
+        new AnswerText(TerminalCapabilities.PLAIN)
+            .lines(List.of(new Answer.Part("", List.of(Line.command(command)))));
+
+    assertThat(lines).hasSizeGreaterThan(2).allMatch(line -> line.length() <= 80);
+    assertThat(output(String.join("\n", lines)))
+        .contains("it's a -b c -d e")
+        .isEqualTo(output(command));
+  }
+
+  private static String output(String script) throws IOException {
+    try (InputStream output = new ProcessBuilder("sh", "-c", script).start().getInputStream()) {
+      return new String(output.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  private Map<String, String> outputs(RunReport report) throws IOException {
+    new JUnitXml(folder).ended(report);
+    return Map.of(
+        "text", TextSummary.of(report).text(),
+        "summary.md", SummaryMarkdown.text(report),
+        "junit.xml", Files.readString(folder.resolve("junit.xml")),
+        "report.html", ReportPage.of(report).html());
+  }
+
+  private static String onTerminal(RunReport report) {
+    return TextSummary.of(report).truncate(true).text();
+  }
+
+  private static Answer answer(RunReportDataBuilder report) {
+    return RunAnswer.of(report.build());
+  }
+
+  private static List<String> next(RunReportDataBuilder report) {
+    return part(report, "Next");
+  }
+
+  private static List<String> part(RunReportDataBuilder report, String label) {
+    return answer(report).conclusions().stream()
+        .filter(part -> part.label().equals(label))
+        .flatMap(part -> part.lines().stream().map(Line::text))
+        .toList();
+  }
+
+  private static RunReportDataBuilder passed() {
+    RunReport sample = SampleReports.passed();
+    return RunReportData.toBuilder(sample)
+        .info(
+            RunInfoData.toBuilder(sample.info())
+                .load(List.of(LOAD))
+                .targets(List.of("http://localhost:8080"))
+                .launch(
+                    new Launch(
+                        Launch.Tool.COMMAND_LINE,
+                        "orca run Shop.java",
+                        "orca find Shop.java",
+                        "orca check Shop.java",
+                        "out"))
+                .planned(Duration.ofMinutes(11))
+                .build())
+        .thresholds(List.of(threshold("p95 < 500 ms", State.PASSED)))
+        .faults(List.of());
+  }
+
+  private static RunReportDataBuilder failed(String rule) {
+    return failed(threshold(rule, State.FAILED));
+  }
+
+  private static RunReportDataBuilder failed(ThresholdResult... thresholds) {
+    return passed()
+        .verdict(Verdict.FAILED)
+        .thresholds(List.of(thresholds))
+        .faults(Stream.of(thresholds).<Fault>map(Fault.ThresholdNotPassed::new).toList());
+  }
+
+  /** Returns a run with six requests and two failed thresholds. */
+  private static RunReportDataBuilder failingAndSlow() {
+    return failed(
+            failedBy("errorRate < 1%", payFailed()),
+            failedBy("p95 < 0.5 ms", new Fault.TooSlow(Duration.ofMillis(1))))
+        .measured(
+            run(
+                scenario("browse", request("home", 1), request("search", 1), request("item", 1)),
+                scenario("buy", request("login", 1), request("cart", 1), pay(500))))
+        .errors(errors(500));
+  }
+
+  private static ThresholdResult failedBy(String rule, Fault cause) {
+    return ThresholdResultData.toBuilder(threshold(rule, State.FAILED))
+        .faults(List.of(cause))
+        .build();
+  }
+
+  private static Fault payFailed() {
+    Fault.Cause cause = new Fault.Cause(OptionalInt.of(500), "", OptionalLong.of(15));
+    return new Fault.StepFailed(
+        new Fault.Place("buy", "pay", false), 15, 15, Optional.of(cause), Optional.empty());
+  }
+
+  /** Returns a request that always failed with a status, or without a response if that is 0. */
+  private static Stats pay(int status) {
+    return StatsData.builder(Stats.Kind.REQUEST, "pay")
+        .failed(15)
+        .statuses(status == 0 ? Map.of() : Map.of(String.valueOf(status), 15L))
+        .build();
+  }
+
+  private static List<ErrorGroup> errors(int status) {
+    String type = status == 0 ? "java.net.ConnectException" : "java.io.IOException";
+    ErrorKey key = new ErrorKey("buy", "pay", type, status, "");
+    return List.of(
+        new ErrorGroupData(
+            key,
+            15,
+            1,
+            9,
+            List.of("no payment"),
+            "",
+            List.of(new ErrorGroup.Example("buyers", 7, 7, ""))));
+  }
+
+  private static ThresholdResult threshold(String rule, State state) {
+    return ThresholdResultData.builder(Threshold.parse(rule), Origin.PLAN, state)
+        .observed(OptionalDouble.of(1))
+        .build();
+  }
+}
