@@ -12,6 +12,7 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -159,16 +160,18 @@ public final class SampleReportBuilder {
 
   /** Returns the report. */
   public RunReport build() {
-    RunInfo info =
-        RunInfoData.builder("20260101-000000-7f3a", plan)
-            .startedAt(Instant.parse("2026-01-01T00:00:00Z"))
-            .planned(Duration.ofSeconds(SECONDS))
-            .tags(tags)
-            .build();
+
     Stats measured = new StatsTree(series()).measured(SECONDS);
     IterationTotals totals = totals(measured.iterations());
     double seconds = SECONDS;
     OptionalDouble rate = OptionalDouble.of(totals.started() / seconds);
+    RunInfo info =
+        RunInfoData.builder("20260101-000000-7f3a", plan)
+            .startedAt(Instant.parse("2026-01-01T00:00:00Z"))
+            .planned(Duration.ofSeconds(SECONDS))
+            .peak(Load.NONE.with(rate.orElseThrow(), 0))
+            .tags(tags)
+            .build();
     return RunReportData.builder(info, verdict)
         .validity(
             switch (verdict) {

@@ -13,6 +13,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.Progress;
@@ -204,6 +205,7 @@ public final class SampleReports {
           .targets(List.of(name))
           .test(name)
           .load(List.of("10 users for %s seconds".formatted(seconds)))
+          .peak(Load.NONE.with(0, 10))
           .lock(List.of(new LockedFile(name, "ab".repeat(32))))
           .startedAt(Instant.parse("2026-01-01T00:00:00Z"))
           .planned(Duration.ofSeconds(seconds))

@@ -11,6 +11,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
@@ -63,6 +64,7 @@ public final class Examples {
           .startedAt(Instant.parse("2026-11-22T15:00:00Z"))
           .planned(Duration.ofMinutes(5))
           .load(List.of("2,000 arrivals a second for 4 minutes, after a warm-up of 1 minute"))
+          .peak(Load.NONE.with(2_000, 0))
           .seed(42)
           .drones(List.of("d1", "d2"))
           .orcaVersion("0.1")

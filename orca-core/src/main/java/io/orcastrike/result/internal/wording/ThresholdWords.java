@@ -13,14 +13,16 @@ public record ThresholdWords(ThresholdResult result) {
 
   /** Returns the figure that is limited, with its window. */
   public String figure() {
-    return result.description()
-        + result
-            .windowEnd()
-            .map(
-                end ->
-                    " in the worst "
-                        + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
-            .orElse("");
+    return result.description() + window();
+  }
+
+  /** Returns what follows the name of a figure that was judged in windows; otherwise empty. */
+  public String window() {
+    Duration start = result.windowStart().orElse(Duration.ZERO);
+    return result
+        .windowEnd()
+        .map(end -> " (worst %s)".formatted(Formats.duration(end.minus(start))))
+        .orElse("");
   }
 
   /** Returns the rule, such as {@code p95: limit 1 s}. */

@@ -187,6 +187,7 @@ public final class SimulatedRun {
     RunInfo info =
         RunInfoData.builder("run", plan.plan().name())
             .load(LoadDescription.of(plan))
+            .peak(LoadDescription.peak(plan))
             .planned(plan.duration())
             .drones(names)
             .build();

@@ -87,25 +87,24 @@ public record Breach(RunReport report, ThresholdResult limit) {
     if (!hasFailed()) {
       return plan + " could not be judged";
     }
-    if (new Cause(report).wasUnreachable()) {
+    if (new Failures(report).wasUnreachable()) {
       return (report.info().targets().size() > 1 ? "a server of " : "")
           + plan
           + " could not be reached";
     }
     Optional<Period> period = period().filter(it -> !it.isWholeRun());
-    return plan
-        + " "
-        + period
-            .flatMap(Period::stall)
-            .map(stall -> silence(report, stall))
-            .or(() -> period.map(it -> topic().sometimes + " " + it.textWithLoad()))
-            .orElse(topic().always + " " + report.info().peak());
+    return period
+        .flatMap(Period::stall)
+        .map(stall -> silence(report, stall))
+        .or(() -> period.map(it -> plan + " " + topic().sometimes + " " + it.textWithLoad()))
+        .orElse(plan + " " + topic().always + " " + report.info().peak());
   }
 
   /** Says what a stalled service did. Its other workloads may have got answers. */
   static String silence(RunReport report, Fault.Stall stall) {
-    return "answered %s for %s, from %s"
+    return "%s answered %s for %s, from %s"
         .formatted(
+            report.info().plan(),
             report.workloads().size() > 1 ? "no request of " + quote(stall.workload()) : "nothing",
             Formats.time(stall.length()),
             Period.clock(stall.since()));
@@ -139,9 +138,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
                       it.place().scenario().isEmpty() ? "" : " of " + quote(it.place().scenario()));
           case Fault.ArrivalsDropped it ->
               of(it.dropped(), it.planned()) + " arrivals could not start";
-          case Fault.IterationsInterrupted it ->
-              "%s iterations of %s were cut off"
-                  .formatted(of(it.interrupted(), it.total()), quote(it.scenario()));
+
           case Fault.TooSlow it -> null;
           default -> FaultWording.ALONE.notice(fault).text();
         });

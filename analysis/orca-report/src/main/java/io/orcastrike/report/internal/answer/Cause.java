@@ -9,10 +9,6 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,19 +22,16 @@ import java.util.stream.Stream;
 final class Cause {
   private static final int MAX_ERRORS = 2;
   private static final int MAX_QUOTE = 400;
-  private static final Set<String> UNREACHABLE =
-      Set.of(
-          ConnectException.class.getName(),
-          NoRouteToHostException.class.getName(),
-          UnknownHostException.class.getName());
 
   private final RunReport report;
   private final List<Breach> failed;
+  private final Failures failures;
   private final NextSteps steps;
 
   Cause(RunReport report) {
     this.report = report;
     failed = Breach.all(report).stream().filter(Breach::hasFailed).toList();
+    failures = new Failures(report);
     steps = new NextSteps(report.info());
   }
 
@@ -67,8 +60,8 @@ final class Cause {
 
   /** Timeouts are slow responses. A low throughput is one too, unless errors explain it. */
   private boolean isSlow() {
-    Stats all = report.measured();
-    if (hasErrors() && 2 * all.timeouts() > all.failed() && !neverSucceeded()) {
+
+    if (hasErrors() && failures.mostlyTimedOut() && !failures.neverSucceeded()) {
       return true;
     }
     return failed.stream()
@@ -185,17 +178,6 @@ final class Cause {
     return report.probes().stream().anyMatch(ProbeResult::hasData);
   }
 
-  /** Tells whether nothing succeeded, and every error was a failure to connect. */
-  boolean wasUnreachable() {
-    return neverSucceeded()
-        && !report.errors().isEmpty()
-        && report.errors().stream().allMatch(each -> UNREACHABLE.contains(each.key().type()));
-  }
-
-  private boolean neverSucceeded() {
-    return report.measured().succeeded() + report.warmUp().succeeded() == 0;
-  }
-
   /** Returns the step against a known cause, or else against the worst breach. */
   Optional<List<Line>> remedy() {
     if (failed.isEmpty()) {
@@ -233,36 +215,33 @@ final class Cause {
   }
 
   private List<Line> againstErrors(Breach worst) {
-    Optional<ErrorGroup> commonest = errors().stream().findFirst();
-    Stats all = report.measured();
-    if (neverSucceeded() && (wasUnreachable() || 2 * all.timeouts() > all.failed())) {
-      // A firewall that drops packets looks like a service that hangs.
+    // A firewall that drops packets looks like a service that hangs.
+    if (failures.wasUnreachable() || (failures.neverSucceeded() && failures.mostlyTimedOut())) {
       return NextSteps.say("check the address in the test, and that the service is running");
     }
+    if (failures.mostlyTimedOut()) {
+      return againstSlowness(worst);
+    }
+    Optional<ErrorGroup> commonest = errors().stream().findFirst();
+    int status = commonest.map(each -> each.key().status()).orElse(0);
     Duration since =
         worst
             .period()
             .flatMap(Period::from)
             .or(() -> commonest.map(ErrorGroup::firstAt))
             .orElse(Duration.ZERO);
-    if (2 * all.timeouts() > all.failed()) {
-      return againstSlowness(worst);
-    }
-    int status = commonest.map(each -> each.key().status()).orElse(0);
-    if (status == 429) {
-      return NextSteps.say(
-          "the service limits the rate of requests. Raise or lift that limit for the test");
-    }
-    if (status == 401 || status == 403) {
-      return NextSteps.say(
-          "check how the test logs in, and whether its token expires during the run");
-    }
-    // Unless the server or the network failed, one iteration shows what is wrong.
-    return commonest
-        .filter(each -> status / 100 != 5 && !UNREACHABLE.contains(each.key().type()))
-        .flatMap(each -> each.examples().stream().findFirst())
-        .flatMap(example -> steps.repeat(example.id()))
-        .orElseGet(() -> steps.readLog(since));
+    return switch (status) {
+      case 429 -> NextSteps.say("the service limits the rate of requests. Allow more for the test");
+      case 401, 403 ->
+          NextSteps.say("check how the test logs in, and whether its token expires during the run");
+      // Unless the server or the network failed, one iteration shows what is wrong.
+      default ->
+          commonest
+              .filter(each -> status / 100 != 5 && !Failures.couldNotConnect(each))
+              .flatMap(each -> each.examples().stream().findFirst())
+              .flatMap(example -> steps.repeat(example.id()))
+              .orElseGet(() -> steps.readLog(since));
+    };
   }
 
   private List<Line> againstSlowness(Breach worst) {

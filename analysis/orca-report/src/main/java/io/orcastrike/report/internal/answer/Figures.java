@@ -18,7 +18,7 @@ public record Figures<R>(
   /** Returns the table with an output's mark for each status in front. */
   public Table<R> marked(Function<StatusStyle, String> mark) {
     return Table.of(table.rows())
-        .name("", row -> status.apply(row).map(mark).orElse(""))
+        .name("", row -> status.apply(row).map(mark).orElse(" "))
         .columns(table.columns());
   }
 }

@@ -81,7 +81,7 @@ public record LimitFigures(RunReport report) {
         each ->
             Period.of(report, each).filter(any -> isJudged.test(each)).map(Period::text).orElse("");
     if (shown.stream().anyMatch(each -> !when.apply(each).isEmpty())) {
-      table.text("failed", when);
+      table.text("when", when);
     }
     return new Figures<>(
         "limits",

@@ -8,6 +8,7 @@ import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -101,7 +102,9 @@ final class RequestFigures {
   }
 
   private String title() {
-    return "p" + Formats.exact(percent()) + (windows().isEmpty() ? "" : " at worst");
+    return "p"
+        + Formats.exact(percent())
+        + windows().stream().findFirst().map(each -> new ThresholdWords(each).window()).orElse("");
   }
 
   private double percent() {

@@ -33,6 +33,7 @@ public final class RunAnswer {
   private final Deliveries deliveries;
   private final String plan;
   private final List<Breach> breaches;
+  private final Cause cause;
   private final Trust trust;
 
   /** The reasons for the verdict that are neither limits nor doubts. */
@@ -45,6 +46,7 @@ public final class RunAnswer {
     this.deliveries = deliveries;
     plan = report.info().plan();
     breaches = Breach.all(report);
+    cause = new Cause(report);
     trust = new Trust(report);
     reasons = report.reasons().stream().filter(this::isOtherReason).toList();
     warnings = report.warnings().stream().filter(this::bearsOnVerdict).toList();
@@ -80,7 +82,7 @@ public final class RunAnswer {
             new RequestFigures(report, breaches, trust.hasTimes()).figures(),
             LimitFigures.of(report)),
         why.filter(isUntold).distinct().toList(),
-        new Cause(report).lines(),
+        cause.lines(),
         warned.stream().filter(isUntold).toList(),
         trust.text(),
         outcome == report.verdict() ? next() : NextSteps.SOLVE_IT);
@@ -114,6 +116,9 @@ public final class RunAnswer {
   }
 
   private String passed() {
+    if (!warnings.isEmpty() && warnings.getFirst().faults().getFirst() instanceof Fault.Stall) {
+      return text(warnings.getFirst());
+    }
     String served =
         "%s served %s within %s limits"
             .formatted(plan, report.info().peak(), hasOwnLimits() ? "its" : "Orca's default");
@@ -173,7 +178,7 @@ public final class RunAnswer {
         warning.kind() == Notice.Kind.TARGET || warning.kind() == Notice.Kind.DEFAULT_THRESHOLD;
     return !Trust.isDoubt(warning)
         && !(fault instanceof Fault.CauseUnknown)
-        && !new Cause(report).includes(fault)
+        && !cause.includes(fault)
         && (!isOfService || trust.isUsable())
         && breaches.stream().noneMatch(each -> each.covers(fault));
   }
@@ -195,7 +200,7 @@ public final class RunAnswer {
 
   private String text(Notice warning) {
     return warning.faults().getFirst() instanceof Fault.Stall stall
-        ? "it " + Breach.silence(report, stall)
+        ? Breach.silence(report, stall)
         : warning.text();
   }
 
@@ -211,7 +216,7 @@ public final class RunAnswer {
     NextSteps steps = new NextSteps(report.info());
     return switch (report.verdict()) {
       case PASSED -> afterPass(steps);
-      case FAILED -> new Cause(report).remedy().orElseGet(() -> advice(NextSteps.SOLVE_IT));
+      case FAILED -> cause.remedy().orElseGet(() -> advice(NextSteps.SOLVE_IT));
       case INVALID -> trust.remedy().orElse(NextSteps.SOLVE_IT);
       case INCONCLUSIVE, NOT_COMPLETED -> advice(NextSteps.SOLVE_IT);
       case USAGE, NOT_PREPARED -> steps.checkTest();

@@ -99,7 +99,7 @@ record Trust(RunReport report) {
   private String general() {
     return switch (report.validity()) {
       case AS_PLANNED ->
-          isUsable() ? "Orca sent the whole load on time" : "the figures cannot be judged";
+          isUsable() ? "Orca generated the whole load on time" : "the figures cannot be judged";
       case LATE, UNDECIDED -> "Orca's machine was busy";
       case NOT_AS_PLANNED -> "the load was not the one in the plan";
       case INCOMPLETE -> "data is missing";
@@ -114,6 +114,7 @@ record Trust(RunReport report) {
     Set<String> seen = new HashSet<>();
     return Stream.concat(report.reasons().stream(), report.warnings().stream())
         .filter(Trust::isDoubt)
+        .filter(each -> hasTimes() || !(each.faults().getFirst() instanceof Fault.Lag))
         .filter(each -> seen.add(each.advice().orElse(each.text())))
         .toList();
   }
@@ -124,9 +125,13 @@ record Trust(RunReport report) {
       return "Orca could send only %s of the load"
           .formatted(Formats.percent(Math.floor(100 * sent()) / 100));
     }
-    return report.faults(Fault.ThresholdsUndecided.class).isEmpty()
-        ? "Orca could not send the load as planned"
-        : "Orca's own delays may be why a limit failed";
+    return report.faults(Fault.DroneFrozen.class).stream()
+        .map(it -> "Orca stood still for %s of the time".formatted(Formats.percent(it.share())))
+        .findFirst()
+        .orElse(
+            report.faults(Fault.ThresholdsUndecided.class).isEmpty()
+                ? "Orca could not send the load as planned"
+                : "Orca's own delays may be why a limit failed");
   }
 
   private double sent() {

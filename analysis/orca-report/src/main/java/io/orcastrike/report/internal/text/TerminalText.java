@@ -12,6 +12,9 @@ public final class TerminalText {
   /** A path, an address or a line of Java. */
   private static final Pattern TO_COPY = Pattern.compile("^[\\w.:~(-]*[/\\\\]|^\\.");
 
+  /** A space, unless it is between a time and its unit. */
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<!\\d) | (?!m?s\\b)");
+
   private TerminalText() {}
 
   /** Replaces control characters with "?" and line breaks with spaces. */
@@ -105,7 +108,7 @@ public final class TerminalText {
     List<String> lines = new ArrayList<>();
     String line = "";
     List<String> words =
-        Stream.of(harmless(text).strip().split(" ", -1))
+        Stream.of(BETWEEN_WORDS.split(harmless(text).strip(), -1))
             .flatMap(
                 word ->
                     TO_COPY.matcher(word).find()

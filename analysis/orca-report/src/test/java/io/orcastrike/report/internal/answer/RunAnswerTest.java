@@ -182,7 +182,10 @@ class RunAnswerTest {
   @Test
   void lowersTheScaleThatTheRunHad() {
     RunReportDataBuilder invalid =
-        passed().verdict(Verdict.INVALID).faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
+        passed()
+            .verdict(Verdict.INVALID)
+            .iterationTotals(IterationTotals.ZERO)
+            .faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
     invalid.info(RunInfoData.toBuilder(invalid.build().info()).scale(0.2).build());
 
     assertThat(next(invalid)).endsWith("orca run Shop.java --scale 0.1");
