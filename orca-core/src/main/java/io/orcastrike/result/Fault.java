@@ -291,9 +291,15 @@ public sealed interface Fault {
     }
   }
 
-  /** Requests spent a share of their time waiting for one of the test's own connections. */
+  /**
+   * A threshold on time failed only because its requests spent a share of their time waiting for
+   * one of the test's own connections.
+   *
+   * @param serviceTime an estimate of the judged figure without that wait, which errs on the high
+   *     side and still meets the limit
+   */
   @Experimental
-  record PoolWait(double share) implements Fault {}
+  record PoolWait(double share, Duration serviceTime) implements Fault {}
 
   /**
    * A scenario was never measured.

@@ -12,8 +12,8 @@ import java.util.Optional;
 @Experimental
 public enum Phase {
   /**
-   * Waiting for a connection from the client's own pool. If most of the time is spent there, the
-   * result says so beside the verdict.
+   * Waiting for a connection from the client's own pool. If a limit on time failed only because of
+   * this wait, the result says so.
    */
   POOL_WAIT("pool wait"),
   /** Waiting for the lookup of a host name. */

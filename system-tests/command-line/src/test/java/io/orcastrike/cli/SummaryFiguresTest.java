@@ -7,6 +7,7 @@ import io.orcastrike.api.internal.Durations;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,18 +31,17 @@ class SummaryFiguresTest {
   }
 
   @Test
-  void headlineNamesThePoolWhenUsersWaitForConnections() throws Exception {
-    String out = runAgainstSlowStub(2);
-
-    assertThat(out).startsWith("PASSED").containsOnlyOnce("one of Orca's own connections");
-    assertThat(out.substring(0, out.indexOf("  Report ")))
-        .containsSubsequence(
-            "warning", "waiting for one of Orca's own connections", "Next", "sharedConnections");
+  void namesThePoolIfOnlyTheWaitForConnectionsBreaksALimit() throws Exception {
+    assertThat(poolWaits(1_000)).hasSize(1);
+    assertThat(console.out())
+        .startsWith("FAILED")
+        .containsSubsequence("Cause", "Next", "sharedConnections");
   }
 
   @Test
   void doesNotBlameThePoolForASlowTarget() throws Exception {
-    assertThat(runAgainstSlowStub(12)).startsWith("PASSED").doesNotContain("sharedConnections");
+    assertThat(poolWaits(50)).isEmpty();
+    assertThat(console.out()).startsWith("FAILED").doesNotContain("sharedConnections");
   }
 
   @Test
@@ -102,7 +102,8 @@ class SummaryFiguresTest {
             row -> assertThat(row.select("td").eachText()).containsSequence(List.of("20", "10.0")));
   }
 
-  private String runAgainstSlowStub(int connections) throws IOException {
+  /** Twelve users share one connection to a service that takes 100 ms. */
+  private List<Fault.PoolWait> poolWaits(int limitMillis) throws IOException {
     try (StubServer server = StubServer.start(StubScript.after(Duration.ofMillis(100)))) {
       run(
           "iterations(36).users(12)",
@@ -111,12 +112,13 @@ class SummaryFiguresTest {
           private Http http;
 
           public void prepare(DroneContext drone) {
-            http = Http.to("%s").sharedConnections(%s).open(drone);
+            http = Http.to("%s").sharedConnections(1).open(drone);
           }
           """
-              .formatted(server.address(), connections));
+              .formatted(server.address()),
+          ".threshold(Metric.p95().below(java.time.Duration.ofMillis(%s)))".formatted(limitMillis));
     }
-    return console.out();
+    return ResultJson.read(folder.resolve("out/result.json")).faults(Fault.PoolWait.class);
   }
 
   private void run(String load, String body) throws IOException {

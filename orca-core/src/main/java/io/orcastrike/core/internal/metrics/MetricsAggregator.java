@@ -83,11 +83,6 @@ public final class MetricsAggregator {
     to = Math.max(to, snapshot.to());
   }
 
-  /** Tells whether this includes iterations that were stuck after the load. */
-  public boolean hasStuck() {
-    return unfinished.values().stream().anyMatch(each -> each.stuck() > 0);
-  }
-
   /** Returns the iterations that did not finish, for each scenario that has any. */
   public List<Unfinished> unfinished() {
     return List.copyOf(unfinished.values());

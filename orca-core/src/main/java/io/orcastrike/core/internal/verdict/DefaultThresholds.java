@@ -72,9 +72,9 @@ final class DefaultThresholds {
       Set<Kind> softenedBy) {}
 
   /**
-   * A default that did not pass.
+   * A threshold that did not pass.
    *
-   * @param isWarning whether the plan has a limit of its own on that subject
+   * @param isWarning whether it is a default, and the plan has a limit of its own on that subject
    */
   record Breach(Threshold threshold, ThresholdResult result, boolean isWarning) {
     /** Tells whether this says all that another says. Error rates overlap within a scenario. */

@@ -75,15 +75,14 @@ public final class RunEvaluator {
     RunThresholds.Judged judged = thresholds.atEnd(run, end);
     VerdictRules rules =
         new VerdictRules(new ValidityCheck(run, maxLag), end, judged.results(), stalls.hangs(run));
-    Warnings warnings = new Warnings(run);
-
-    // A wait for the test's own connections comes first, since it may explain all the rest.
-    List<Fault> faults = new ArrayList<>(warnings.poolWait().stream().toList());
-    faults.addAll(rules.faults());
+    List<Fault> faults = new ArrayList<>(rules.faults());
     faults.addAll(end.reported());
     faults.addAll(judged.warnings());
     faults.addAll(stalls.faults(run, faults));
-    faults.addAll(warnings.others(end, rules.isValid()));
+    if (rules.isValid() && !stalls.hasStalled(run)) {
+      new PoolWaits(run).fault(judged.unmet()).ifPresent(faults::add);
+    }
+    faults.addAll(new Warnings(run).all(end, rules.isValid()));
     new MergedNames(run)
         .fault(mergedNames)
         .map(names -> rules.namesHideFailures() ? new Fault.FailuresHidden(names) : names)

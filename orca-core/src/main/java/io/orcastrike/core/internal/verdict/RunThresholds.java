@@ -33,9 +33,10 @@ final class RunThresholds {
    * What the thresholds came to.
    *
    * @param results of those that decide the verdict
+   * @param unmet those of them on the load that did not pass
    * @param warnings the thresholds that were left out, and the defaults that only warn
    */
-  record Judged(List<ThresholdResult> results, List<Fault> warnings) {}
+  record Judged(List<ThresholdResult> results, List<Breach> unmet, List<Fault> warnings) {}
 
   RunThresholds(Plan plan) {
     ThresholdEvaluators all = new ThresholdEvaluators(plan, slowdowns);
@@ -78,6 +79,7 @@ final class RunThresholds {
   private Judged judge(Measurements run, long missing, FailurePeriods periods, Verified verified) {
     PlanPart part = run.plan().part();
     List<ThresholdResult> results = new ArrayList<>();
+    List<Breach> unmet = new ArrayList<>();
     List<String> omitted =
         new ArrayList<>(part.omittedThresholds().stream().map(Threshold::toString).toList());
     for (Planned each : planned) {
@@ -87,10 +89,18 @@ final class RunThresholds {
         omitted.add(result.expression());
       } else {
         results.add(result);
+        if (result.state() != State.PASSED) {
+          unmet.add(new Breach(each.threshold(), result, false));
+        }
       }
     }
     List<Breach> breaches = defaults.breaches(run, missing, periods);
-    breaches.stream().filter(each -> !each.isWarning()).map(Breach::result).forEach(results::add);
+    for (Breach each : breaches) {
+      if (!each.isWarning()) {
+        results.add(each.result());
+        unmet.add(each);
+      }
+    }
     results.addAll(afterLoad(run, verified));
     verify(run, verified)
         .filter(each -> isUnwritten(each, run))
@@ -101,7 +111,7 @@ final class RunThresholds {
     if (!omitted.isEmpty()) {
       warnings.addFirst(new Fault.ThresholdsOmitted(omitted));
     }
-    return new Judged(results, warnings);
+    return new Judged(results, unmet, warnings);
   }
 
   private Stream<ThresholdResult> verify(Measurements run, Verified verified) {

@@ -154,6 +154,10 @@ final class StallDetector {
     return lag.longestFreezeMicros(silentMicros) >= silentMicros / 2;
   }
 
+  boolean hasStalled(Measurements run) {
+    return longest.values().stream().anyMatch(each -> each.isUnusual(run));
+  }
+
   /**
    * Returns the longest stall of each workload that was unusual for its request, unless the reasons
    * for the verdict already say that it hung.

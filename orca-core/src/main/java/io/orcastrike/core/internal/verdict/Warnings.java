@@ -6,7 +6,6 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
-import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Holds;
 import io.orcastrike.api.internal.ReplyCounters;
@@ -57,11 +56,11 @@ record Warnings(Measurements run) {
   private static final int MIN_RARE_CHECKS = 10;
 
   /**
-   * Returns all warnings but that of the {@link #poolWait}.
+   * Returns all warnings.
    *
    * @param isValid whether the drones generated the load
    */
-  List<Fault> others(RunEnd end, boolean isValid) {
+  List<Fault> all(RunEnd end, boolean isValid) {
     List<Fault> faults = new ArrayList<>(end.isRegular() && isValid ? interrupted() : List.of());
     faults.addAll(fewUsersFail());
     if (end.isRegular() && end.complete()) {
@@ -200,27 +199,6 @@ record Warnings(Measurements run) {
       return Optional.empty();
     }
     return Optional.of(new Fault.DuplicateReplies(duplicates));
-  }
-
-  /** Returns a warning if most of the steps' time was spent in the client's own pool. */
-  Optional<Fault> poolWait() {
-    double waited =
-        micros(
-            key -> key.step().equals(SeriesKey.nameOfPhase(key.parent(), Phase.POOL_WAIT.label())));
-    // A step that was cut off did not report its wait.
-    boolean failuresCount = !run.whole().hasStuck();
-    double all =
-        micros(
-            key ->
-                key.kind() == SeriesKey.Kind.REQUEST
-                    && (key.outcome() == IterationOutcome.SUCCEEDED || failuresCount));
-    return waited * 2 > all && all > 0
-        ? Optional.of(new Fault.PoolWait(Math.min(1, waited / all)))
-        : Optional.empty();
-  }
-
-  private double micros(Predicate<SeriesKey> selected) {
-    return run.whole().times(selected.and(key -> !key.warmUp())).sum();
   }
 
   /**

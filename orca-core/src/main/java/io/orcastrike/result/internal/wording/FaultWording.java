@@ -239,9 +239,13 @@ public record FaultWording(int drones) {
       case Fault.PoolWait it ->
           say(
                   Kind.TEST,
-                  "%s of the time was spent waiting for one of Orca's own connections",
-                  percent(it.share()))
-              .advising("unless the target stalled, raise sharedConnections or connectionsPerUser");
+                  "%s of the time was spent waiting for one of the test's own connections; the"
+                      + " service itself answered within %s",
+                  percent(it.share()),
+                  time(it.serviceTime()))
+              .advising(
+                  "if real callers have more connections, raise sharedConnections or"
+                      + " connectionsPerUser");
       case Fault.ScenarioNotRun it ->
           say(
                   Kind.TEST,

@@ -21,34 +21,6 @@ import org.junit.jupiter.api.Test;
 class WarningsTest {
   private static final Users USERS = LoadProfile.users(10).hold(ofSeconds(60));
 
-  private static RunReport poolWait(long millis) {
-    return ScriptedRun.of(USERS)
-        .second(
-            s ->
-                s.iterations(10, 0, 100)
-                    .step("get", 10, 0, 100)
-                    .series(
-                        ScriptedRun.key(
-                            SeriesKey.Kind.PHASE,
-                            "get",
-                            "get > pool wait",
-                            IterationOutcome.SUCCEEDED),
-                        10,
-                        millis))
-        .report();
-  }
-
-  @Test
-  void namesTheSettingIfMostTimeWasSpentWaitingForAConnection() {
-    assertThat(poolWait(40).warnings()).isEmpty();
-    assertThat(notices(poolWait(80)))
-        .isEqualTo(poolWait(80).warnings())
-        .map(Notice::toString)
-        .containsExactly(
-            "80% of the time was spent waiting for one of Orca's own connections; unless the target"
-                + " stalled, raise sharedConnections or connectionsPerUser");
-  }
-
   @Test
   void warnsOfScenariosThatNeverRan() {
     SeriesKey warm = new SeriesKey("load", "b", "", IterationOutcome.SUCCEEDED, true);

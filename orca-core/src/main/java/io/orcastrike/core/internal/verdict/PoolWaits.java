@@ -1,0 +1,151 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Statistic;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.client.Phase;
+import io.orcastrike.api.internal.Durations;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.FailurePeriod;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether thresholds on time failed only because requests waited for one of the test's own
+ * connections. A slow service fills any pool, so a long wait alone shows nothing.
+ *
+ * <p>The time of a request without its wait is not recorded. It is estimated from the other phases,
+ * and the estimate errs on the high side.
+ */
+record PoolWaits(Measurements run) {
+  /** The share of slow calls that is allowed under a limit that is not on a percentile. */
+  private static final double USUAL_ALLOWANCE = 0.05;
+
+  /** Returns the wait if it explains every one of the failed thresholds on the time of requests. */
+  Optional<Fault.PoolWait> fault(List<Breach> unmet) {
+    List<Optional<Fault.PoolWait>> waits =
+        unmet.stream()
+            .filter(each -> each.result().state() == ThresholdResult.State.FAILED)
+            .flatMap(this::explain)
+            .toList();
+    return waits.contains(Optional.empty())
+        ? Optional.empty()
+        : waits.stream()
+            .map(Optional::orElseThrow)
+            .max(Comparator.comparing(Fault.PoolWait::serviceTime));
+  }
+
+  /** Tries to explain each request, or set of requests, that broke a threshold on time. */
+  private Stream<Optional<Fault.PoolWait>> explain(Breach breach) {
+    ThresholdResult result = breach.result();
+    Selector of = Inspection.selector(breach.threshold().metric());
+    if (of.scope() == Selector.Scope.ITERATIONS
+        || (of.step().isPresent() && run.select(of).kind() == Stats.Kind.GROUP)) {
+      return Stream.empty(); // only requests have phases
+    }
+    return switch (result.kind()) {
+      case LATENCY ->
+          (result.requests().isEmpty() ? List.of(result) : result.requests())
+              .stream()
+                  .filter(each -> each.state() == ThresholdResult.State.FAILED)
+                  .map(each -> explain(each, allowance(breach.threshold()), result.bound() * 1e3));
+      case SLOWDOWN ->
+          Stream.of(explain(result, USUAL_ALLOWANCE, result.bound() * TimeCounts.FLOOR_MICROS));
+      default -> Stream.empty();
+    };
+  }
+
+  /** Returns the wait if it was most of the time, and the rest is below the limit. */
+  private Optional<Fault.PoolWait> explain(
+      ThresholdResult result, double allowance, double limitMicros) {
+    Predicate<SeriesKey> requests =
+        series(result, SeriesKey.Kind.REQUEST, SeriesKey::step)
+            .and(key -> key.outcome() != IterationOutcome.INTERRUPTED);
+    Distribution all = run.whole().times(requests);
+    double waited = times(result, Phase.POOL_WAIT).sum();
+    if (2 * waited <= all.sum() || all.isEmpty()) {
+      return Optional.empty();
+    }
+    double rest = Math.max(0, all.sum() - waited);
+    // A short failure can come from so few slow calls that the whole run hides them.
+    double slowShare = allowance * result.period().map(this::shareOfLoad).orElse(1.0);
+    List<Distribution> phases =
+        Stream.of(Phase.values())
+            .filter(each -> each != Phase.POOL_WAIT)
+            .map(each -> times(result, each))
+            .toList();
+    double inPhases = phases.stream().mapToDouble(Distribution::sum).sum();
+    // The time outside of phases is a small overhead of every call. But without phases, or where a
+    // failure cut one short, a few calls may have all of it (Markov's inequality).
+    boolean isOverhead =
+        inPhases > 0
+            && run.whole().count(requests.and(key -> key.outcome() == IterationOutcome.FAILED))
+                == 0;
+    double micros =
+        phases.stream().mapToLong(each -> longest(each, slowShare * rest)).sum()
+            + Math.max(0, rest - inPhases)
+                / Math.max(1, all.count() * (isOverhead ? 1 : slowShare));
+    return Optional.of(
+            new Fault.PoolWait(
+                Math.min(1, waited / all.sum()), Durations.ofMicros(Math.round(micros))))
+        .filter(any -> micros < limitMicros);
+  }
+
+  private static double allowance(Threshold threshold) {
+    return switch (threshold.metric().statistic().orElseThrow()) {
+      case Statistic.Percentile(double percent) -> 1 - percent / 100;
+      case Statistic.Max max -> 0;
+      case Statistic.Mean mean -> USUAL_ALLOWANCE;
+    };
+  }
+
+  private double shareOfLoad(FailurePeriod period) {
+    double end = Math.max(1, run.periods().end());
+    double until = period.until().map(it -> (double) it.toSeconds()).orElse(end);
+    return Math.max(0, until - period.from().toSeconds()) / end;
+  }
+
+  private Distribution times(ThresholdResult result, Phase phase) {
+    return run.whole()
+        .times(
+            series(result, SeriesKey.Kind.PHASE, SeriesKey::parent)
+                .and(key -> key.step().equals(SeriesKey.nameOfPhase(key.parent(), phase.label()))));
+  }
+
+  /** Selects the measured series of one kind that belong to the requests of a threshold. */
+  private static Predicate<SeriesKey> series(
+      ThresholdResult result, SeriesKey.Kind kind, Function<SeriesKey, String> request) {
+    return key ->
+        key.kind() == kind
+            && !key.warmUp()
+            && result.scenario().map(key.scenario()::equals).orElse(true)
+            && result.step().map(request.apply(key)::equals).orElse(true);
+  }
+
+  /**
+   * Returns the longest time after the slowest calls, up to a sum of their times, are left out.
+   * Calls count by their time and not by their number, because a small pool lets only a few of them
+   * reach a service while it is slow.
+   */
+  private static long longest(Distribution times, double leftOutMicros) {
+    double sum = 0;
+    for (Distribution.Bucket bucket : times.buckets().reversed()) {
+      sum += (double) bucket.upTo() * bucket.count();
+      if (sum > leftOutMicros) {
+        return bucket.upTo();
+      }
+    }
+    return 0;
+  }
+}

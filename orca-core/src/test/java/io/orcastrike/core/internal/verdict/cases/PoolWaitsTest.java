@@ -1,0 +1,152 @@
+package io.orcastrike.core.internal.verdict.cases;
+
+import static io.orcastrike.api.Metric.p95;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.client.Phase;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Verdict;
+import java.io.IOException;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.LongUnaryOperator;
+
+/** Requests that wait for the test's own connections, because of the pool or of the service. */
+class PoolWaitsTest extends Cases {
+  private static final Threshold FAST = p95().eachRequest().below(ofMillis(500));
+  private static final LongUnaryOperator HEALTHY = start -> 100;
+
+  private final Queue<Long> freeAt = new PriorityQueue<>();
+  private long timeout = 60_000;
+  private boolean hasPhases = true;
+
+  @Case
+  void blamesASmallPoolBeforeAHealthyService(int drones) throws Exception {
+    load(2, HEALTHY).threshold(FAST);
+
+    assertThat(waits(drones, Verdict.FAILED))
+        .singleElement()
+        .satisfies(
+            wait -> assertThat(wait.share()).isBetween(0.95, 1.0),
+            wait -> assertThat(wait.serviceTime()).isBetween(ofMillis(100), ofMillis(110)));
+  }
+
+  @Case
+  void blamesASmallPoolForASlowdown(int drones) throws Exception {
+    load(2, HEALTHY);
+
+    assertThat(waits(drones, Verdict.FAILED)).hasSize(1);
+  }
+
+  @Case
+  void blamesASmallPoolInWhichRequestsTimeOut(int drones) throws Exception {
+    timeout = 2_000;
+    load(2, HEALTHY).threshold(FAST);
+
+    assertThat(waits(drones, Verdict.FAILED)).hasSize(1);
+  }
+
+  @Case
+  void needsAWideMarginWithoutOtherPhases(int drones) throws Exception {
+    hasPhases = false;
+    load(2, HEALTHY).threshold(FAST);
+
+    assertThat(waits(drones, Verdict.FAILED)).isEmpty();
+  }
+
+  @Case
+  void blamesASmallPoolBeforeAVeryFastServiceWithoutOtherPhases(int drones) throws Exception {
+    hasPhases = false;
+    plan.load("shoppers", open(80, 20)).scenario("buy", it -> get(it, 1, start -> 15));
+    plan.threshold(FAST);
+
+    assertThat(waits(drones, Verdict.FAILED)).hasSize(1);
+  }
+
+  @Case
+  void doesNotBlameALargePoolThatASlowServiceFills(int drones) throws Exception {
+    plan.load("shoppers", open(400, 10)).scenario("buy", it -> get(it, 200, start -> 1_000));
+    plan.threshold(FAST);
+
+    assertThat(waits(drones, Verdict.FAILED)).isEmpty();
+  }
+
+  @Case
+  void doesNotBlameThePoolForAStall(int drones) throws Exception {
+    load(5, frozen(5_000, 13_000)).threshold(FAST);
+
+    assertThat(waits(drones, Verdict.FAILED)).isEmpty();
+  }
+
+  /** Only five calls were slow, which no percentile of the service's times would show. */
+  @Case
+  void doesNotBlameThePoolForAFreezeThatIsTooShortForAStall(int drones) throws Exception {
+    load(5, frozen(5_000, 9_000)).threshold(FAST);
+
+    assertThat(waits(drones, Verdict.FAILED)).isEmpty();
+  }
+
+  @Case
+  void doesNotBlameThePoolIfOrcaCouldNotSendTheLoad(int drones) throws Exception {
+    run.throttle(ofSeconds(2), ofSeconds(1), ofSeconds(20));
+    load(2, HEALTHY).threshold(FAST);
+
+    assertThat(waits(drones, Verdict.INVALID)).isEmpty();
+  }
+
+  @Case
+  void doesNotMentionThePoolIfTheLimitsHeld(int drones) throws Exception {
+    load(2, HEALTHY).threshold(p95().below(ofSeconds(30)));
+
+    assertThat(waits(drones, Verdict.PASSED)).isEmpty();
+  }
+
+  private static LongUnaryOperator frozen(long from, long until) {
+    return start -> start >= from && start < until ? until - start : 100;
+  }
+
+  private Plan.Builder load(int connections, LongUnaryOperator service) {
+    plan.load("shoppers", open(30, 20)).scenario("buy", it -> get(it, connections, service));
+    return plan;
+  }
+
+  /** Calls a service, whose time depends on when a call reaches it, through a pool. */
+  private void get(Iteration it, int connections, LongUnaryOperator service) throws Exception {
+    long wait;
+    long answer;
+    synchronized (freeAt) {
+      long now = run.millis();
+      wait = Math.clamp(freeAt.size() < connections ? 0 : freeAt.element() - now, 0, timeout);
+      answer = service.applyAsLong(now + wait);
+      if (wait < timeout) {
+        freeAt.add(now + wait + answer);
+        if (freeAt.size() > connections) {
+          freeAt.remove();
+        }
+      }
+    }
+    it.step(
+        "get",
+        () -> {
+          run.sleep(wait);
+          it.recordPhase("get", Phase.POOL_WAIT.label(), ofMillis(wait));
+          if (wait == timeout) {
+            throw new IOException("no free connection");
+          }
+          run.sleep(answer);
+          if (hasPhases) {
+            it.recordPhase("get", Phase.FIRST_BYTE.label(), ofMillis(answer));
+          }
+        });
+  }
+
+  private List<Fault.PoolWait> waits(int drones, Verdict verdict) throws Exception {
+    return assertVerdict(drones, verdict).faults(Fault.PoolWait.class);
+  }
+}
