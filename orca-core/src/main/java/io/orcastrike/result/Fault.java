@@ -416,8 +416,16 @@ public sealed interface Fault {
   sealed interface Disturbance extends Fault {}
 
   /**
+   * The service ran on the machine of a drone, whose processors were fully busy.
+   *
+   * @param share how busy they were on average in the measured load
+   */
+  @Experimental
+  record SharedMachineBusy(double share) implements Disturbance {}
+
+  /**
    * In the slow seconds, other processes used a share of the CPU of the service's machine. They
-   * include Orca, if it runs there.
+   * include Orca, if it runs there. A run with {@link SharedMachineBusy} does not have this too.
    *
    * @param source the probe's source
    */

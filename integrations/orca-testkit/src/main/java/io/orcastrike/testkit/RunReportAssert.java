@@ -101,11 +101,15 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     return contains(nonNullReport().warnings(), deliveries.warnings(), "warning", text);
   }
 
-  /** Verifies that there are no warnings, apart from those about lag on a busy machine. */
+  /** Verifies that there are no warnings, apart from those that Orca's machine was busy. */
   public RunReportAssert hasNoWarnings() {
     boolean hasNone =
         nonNullReport().faults().stream()
-            .allMatch(each -> each instanceof Fault.Decisive || each instanceof Fault.Lag);
+            .allMatch(
+                each ->
+                    each instanceof Fault.Decisive
+                        || each instanceof Fault.Lag
+                        || each instanceof Fault.SharedMachineBusy);
     return rule(hasNone && deliveries.warnings().isEmpty(), "no warnings");
   }
 

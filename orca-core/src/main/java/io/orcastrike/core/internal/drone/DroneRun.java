@@ -40,6 +40,7 @@ final class DroneRun {
   private final MetricsRecorder recorder;
   private final DroneLoad load;
   private final HealthSampler health;
+  private final SharedMachine machine;
   private final CountAggregator sums = new CountAggregator();
   private final long startSkewMicros;
   private @Nullable FutureTask<List<String>> cleanup;
@@ -65,6 +66,7 @@ final class DroneRun {
             t0, test.plan().thresholdNames(), test.errors(), test.writeRecorder(begin.number()));
     this.load = TestCodeRunner.here(test.loaded().classLoader(), () -> start(begin));
     this.health = new HealthSampler(clock.nanos());
+    this.machine = SharedMachine.of(clock);
     this.startSkewMicros = Math.max(0, clock.nanos() - t0) / 1_000;
   }
 
@@ -154,6 +156,8 @@ final class DroneRun {
     if (now - t0 < AFTER_END || second <= cut || awaitsLast) {
       return Optional.empty();
     }
+    long start = t0 + cut * SECOND;
+    machine.sample(load.isMeasured(start) && load.hasStartsAfter(start), test.targetAddresses());
     cut = second;
 
     MetricsSnapshot snapshot =
@@ -207,6 +211,7 @@ final class DroneRun {
         .endless(load.endless())
         .setup(test.setup())
         .targets(test.targets())
+        .sharedMachineBusy(machine.busyShare())
         .results(test.results())
         .warnings(warnings)
         .asked(List.copyOf(test.parameters().asked()))

@@ -133,6 +133,10 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     return targets.names(mask);
   }
 
+  List<Target> targetAddresses() {
+    return targets.addresses();
+  }
+
   EventLoops eventLoops() {
     return eventLoops;
   }

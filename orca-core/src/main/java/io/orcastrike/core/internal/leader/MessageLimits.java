@@ -281,6 +281,7 @@ final class MessageLimits {
     last.unsent().forEach(step -> text("step name", step, MAX_NAME_LENGTH));
     rule(last.targets().size() <= FEW, "targets", FEW, last.targets().size());
     last.targets().forEach(target -> text("target", target, MAX_NAME_LENGTH));
+    last.sharedMachineBusy().ifPresent(it -> rule(it >= 0 && it <= 1, "sharedMachineBusy", 1, it));
     check(last.sums());
     counts(last.notReached().values());
     counts(last.endless().values());

@@ -231,6 +231,10 @@ final class ReportAssembler {
     if (!unsent.isEmpty()) {
       warnings.add(UnsentSteps.fault(unsent));
     }
+    lasts.values().stream()
+        .flatMapToDouble(last -> last.sharedMachineBusy().stream())
+        .max()
+        .ifPresent(share -> warnings.add(new Fault.SharedMachineBusy(share)));
     if (settings.overrides().pauseScale() != 1) {
       warnings.add(new Fault.PausesScaled(settings.overrides().pauseScale()));
     }

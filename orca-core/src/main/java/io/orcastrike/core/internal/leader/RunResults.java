@@ -222,11 +222,14 @@ public final class RunResults {
             probed.databases(),
             parts.failed(evaluation.thresholds()));
 
+    boolean isShared =
+        evaluation.faults().stream().anyMatch(Fault.SharedMachineBusy.class::isInstance);
     return RunReportData.builder(info, evaluation.verdict())
         .validity(evaluation.validity())
         .faults(
             Stream.of(evaluation.faults(), diagnosis.disturbances(), diagnosis.warnings())
-                .<Fault>flatMap(List::stream)
+                .flatMap(List::stream)
+                .filter(each -> !(isShared && each instanceof Fault.TargetMachineBusy))
                 .toList())
         .elapsed(end.loadTime().orElse(Duration.ofSeconds(aggregation.covered())))
         .iterationTotals(end.totals())

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The first few services that a test's clients called.
@@ -32,14 +33,19 @@ public final class CalledTargets {
 
   /** Tells whether one of the origins has the host and port of a target. */
   public boolean includes(Target target) {
-    return origins.stream().anyMatch(origin -> isAt(origin, target));
+    return addresses().contains(target);
   }
 
-  private static boolean isAt(String origin, Target target) {
+  /** Returns the host and port of each origin that has them. */
+  public List<Target> addresses() {
+    return origins.stream().flatMap(CalledTargets::address).toList();
+  }
+
+  private static Stream<Target> address(String origin) {
     try {
-      return Target.of(origin).equals(target);
+      return Stream.of(Target.of(origin));
     } catch (IllegalArgumentException e) {
-      return false; // masked, or not an address
+      return Stream.empty(); // masked, or not an address
     }
   }
 

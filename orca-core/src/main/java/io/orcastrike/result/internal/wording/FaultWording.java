@@ -309,6 +309,9 @@ public record FaultWording(int drones) {
       case Fault.OneDroneFailed it ->
           say(Kind.DRONE, "%s failed iterations ran on %s", of(it.failed(), it.total()), it.drone())
               .advising("check the network and the configuration of " + it.drone());
+      case Fault.SharedMachineBusy it ->
+          say(Kind.DRONE, "Orca and the service shared a machine whose processors were fully busy")
+              .advising("stop other programs on that machine, or run Orca on another one");
       case Fault.TargetMachineBusy it ->
           say(
               Kind.PROBE,

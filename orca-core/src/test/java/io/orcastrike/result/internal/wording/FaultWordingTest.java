@@ -84,6 +84,7 @@ class FaultWordingTest {
           new Fault.TimesInflated("a", TIME, Duration.ofMillis(20)),
           new Fault.CpuLimited("north", 0.6, 0.25),
           new Fault.OneDroneFailed("north", 9, 15),
+          new Fault.SharedMachineBusy(0.97),
           new Fault.TargetMachineBusy("jvm", 0.6),
           new Fault.CauseUnknown("nothing stood out in the service while p95 was above 2 s"),
           new Fault.TargetPausedByDumps("jvm", 0.6),

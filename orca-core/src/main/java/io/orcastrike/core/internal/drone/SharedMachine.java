@@ -1,0 +1,91 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.api.Target;
+import io.orcastrike.spi.Clock;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Path;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Watches whether a drone and the service share a machine whose processors are fully busy.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class SharedMachine {
+  private static final double FULLY_BUSY = 0.9;
+
+  private final Supplier<OptionalDouble> cpu;
+  private final Executor lookups;
+  private final DoubleSummaryStatistics busy = new DoubleSummaryStatistics();
+  private final Set<String> lookedUp = new HashSet<>();
+  private volatile boolean isShared;
+
+  /**
+   * Begins watching.
+   *
+   * @param cpu returns the machine's busy share since its last call
+   * @param lookups runs the lookups of host names, which may block
+   */
+  SharedMachine(Supplier<OptionalDouble> cpu, Executor lookups) {
+    this.cpu = cpu;
+    this.lookups = lookups;
+    cpu.get();
+  }
+
+  /** Watches this machine. Its load in the seconds of any clock but the system's is unknown. */
+  static SharedMachine of(Clock clock) {
+    return new SharedMachine(
+        clock.equals(Clock.system())
+            ? new MachineCpu(Path.of("/proc/stat"))::sample
+            : OptionalDouble::empty,
+        lookup -> Thread.ofVirtual().name("orca-lookup").start(lookup));
+  }
+
+  /**
+   * Samples the second that has just ended.
+   *
+   * @param isMeasured whether it was part of the measured load
+   * @param called the few services that the clients have called so far
+   */
+  void sample(boolean isMeasured, List<Target> called) {
+    OptionalDouble share = cpu.get();
+    if (isMeasured) {
+      share.ifPresent(busy);
+    }
+    if (share.orElse(0) >= FULLY_BUSY) { // most runs need no lookup
+      called.stream()
+          .map(Target::host)
+          .filter(lookedUp::add)
+          .forEach(host -> lookups.execute(() -> lookUp(host)));
+    }
+  }
+
+  private void lookUp(String host) {
+    try {
+      for (InetAddress address : InetAddress.getAllByName(host)) {
+        if (address.isLoopbackAddress()
+            || address.isAnyLocalAddress()
+            || NetworkInterface.getByInetAddress(address) != null) {
+          isShared = true;
+        }
+      }
+    } catch (IOException e) {
+      // Only a proxy knows this name, so the service is not known to be here.
+    }
+  }
+
+  /** Returns the mean busy share of the measured load, if the machine was shared and fully busy. */
+  OptionalDouble busyShare() {
+    return isShared && busy.getAverage() >= FULLY_BUSY
+        ? OptionalDouble.of(busy.getAverage())
+        : OptionalDouble.empty();
+  }
+}

@@ -1,0 +1,82 @@
+package io.orcastrike.core.internal.drone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.orcastrike.api.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SharedMachineTest {
+  private Path stat;
+  private SharedMachine machine;
+  private String target = "127.0.0.1:8080";
+  private long user;
+  private long idle;
+
+  @BeforeEach
+  void beginWatching(@TempDir Path folder) throws IOException {
+    stat = folder.resolve("stat");
+    write();
+    machine = new SharedMachine(new MachineCpu(stat)::sample, Runnable::run);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http://localhost:8080", "127.0.0.2:80", "http://[::1]:8080"})
+  void reportsTheMeanOfTheMeasuredLoad(String origin) throws IOException {
+    target = origin;
+    second(false, 10);
+    second(true, 100);
+    second(true, 88);
+
+    assertThat(machine.busyShare()).hasValueCloseTo(0.94, within(1e-9));
+  }
+
+  @Test
+  void ignoresAMachineWithIdleProcessors() throws IOException {
+    second(false, 100);
+    second(true, 100);
+    second(true, 70);
+
+    assertThat(machine.busyShare()).isEmpty();
+  }
+
+  @Test
+  void ignoresAServiceOnAnotherMachine() throws IOException {
+    target = "https://203.0.113.7";
+    second(true, 100);
+
+    assertThat(machine.busyShare()).isEmpty();
+  }
+
+  @Test
+  void leavesOutSecondsWithoutFigures() throws IOException {
+    second(true, 100);
+    machine.sample(true, List.of()); // the counters stand still
+    Files.writeString(stat, "cpu  hidden\n");
+    machine.sample(true, List.of());
+
+    assertThat(machine.busyShare()).hasValue(1);
+  }
+
+  private void second(boolean isMeasured, int busyPercent) throws IOException {
+    user += 2 * busyPercent;
+    idle += 100 - busyPercent;
+    write();
+    machine.sample(isMeasured, List.of(Target.of(target)));
+  }
+
+  /** Half of the idle time is spent waiting for I/O, and all of the user time in a guest. */
+  private void write() throws IOException {
+    Files.writeString(
+        stat,
+        "cpu  %1$s 0 0 %2$s %2$s 0 0 0 %1$s 0\ncpu0 1 2 3 4 5 6 7 8 9 0\n".formatted(user, idle));
+  }
+}
