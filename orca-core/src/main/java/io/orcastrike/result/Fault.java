@@ -197,13 +197,14 @@ public sealed interface Fault {
   record Stall(String workload, Place place, Duration since, Duration length) implements Fault {}
 
   /**
-   * The users of a workload stalled, and none of their requests succeeded again.
+   * The users of a workload stalled, and none of their requests succeeded again. That fails a
+   * default threshold, which has this as its fault.
    *
    * @param place a request that waited in vain
    * @param since when the last one succeeded, rounded up
    */
   @Experimental
-  record Hang(String workload, Place place, Duration since) implements Decisive {}
+  record Hang(String workload, Place place, Duration since) implements Fault {}
 
   /** Sockets or streams were lost. */
   @Experimental

@@ -15,6 +15,7 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -146,7 +147,7 @@ final class DefaultThresholds {
         new Selector(Optional.of(scenario), Selector.Scope.EACH_REQUEST, Optional.of(name));
     List<String> its = List.of(scenario);
     add(errors.atMost(MAX_ERRORS_OF_NAME), new ShareReader.Errors(of, false), its, ON_ERRORS);
-    if (!limits(errors::equals) && !limits(Metric.errorRate().step(name)::equals)) {
+    if (!limitsByName(errors, name)) {
       add(errors.below(1), new ShareReader.Errors(of, true), its, Set.of());
     }
   }
@@ -169,6 +170,11 @@ final class DefaultThresholds {
   /** Tells whether the plan has a threshold on such a metric. */
   private boolean limits(Predicate<Metric> metric) {
     return plan.thresholds().stream().map(Threshold::metric).anyMatch(metric);
+  }
+
+  /** Tells whether the plan limits the errors of a request, in its scenario or in all. */
+  private boolean limitsByName(Metric.ErrorRate inScenario, String request) {
+    return limits(inScenario::equals) || limits(Metric.errorRate().step(request)::equals);
   }
 
   /** Adds a second. Call once for each, in order. */
@@ -215,6 +221,28 @@ final class DefaultThresholds {
       }
     }
     return distinct;
+  }
+
+  /**
+   * Returns the default that a hang breaks: from then on, the waiting request must succeed once. It
+   * is empty if the plan limits the errors of that request by name, or its users' failedTime.
+   */
+  Optional<ThresholdResult> breach(Fault.Hang hang, FailurePeriods periods) {
+    String step = hang.place().step();
+    Metric.ErrorRate ofScenario = Metric.errorRate().scenario(hang.place().scenario());
+    Metric.ErrorRate errors = ofScenario.step(step);
+    if (limitsByName(errors, step) || limits(Metric.failedTime(hang.workload())::equals)) {
+      return Optional.empty();
+    }
+    Threshold threshold = (step.isEmpty() ? ofScenario : errors).below(1).from(hang.since());
+    LoadPeriods load = periods.load();
+    int end = (int) Math.ceil(load.end(load.plan().schedule(hang.workload())));
+    return Optional.of(
+        ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
+            .observed(1)
+            .period(periods.of(new Stretch((int) hang.since().toSeconds(), end), false))
+            .faults(List.of(hang))
+            .build());
   }
 
   /** Tells whether the defaults that can fail the run held in the {@link LastSeconds}. */

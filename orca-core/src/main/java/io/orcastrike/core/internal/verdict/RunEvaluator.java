@@ -72,13 +72,15 @@ public final class RunEvaluator {
    * @param mergedNames a few of the names that could not be kept apart
    */
   public Evaluation evaluate(Measurements run, RunEnd end, List<String> mergedNames) {
-    RunThresholds.Judged judged = thresholds.atEnd(run, end);
-    VerdictRules rules =
-        new VerdictRules(new ValidityCheck(run, maxLag), end, judged.results(), stalls.hangs(run));
+    ValidityCheck check = new ValidityCheck(run, maxLag);
+    // Without the load, a silence may be the drones' own.
+    List<Fault.Hang> hangs = check.faults().isEmpty() ? stalls.hangs(run) : List.of();
+    RunThresholds.Judged judged = thresholds.atEnd(run, end, hangs);
+    VerdictRules rules = new VerdictRules(check, end, judged.results());
     List<Fault> faults = new ArrayList<>(rules.faults());
     faults.addAll(end.reported());
     faults.addAll(judged.warnings());
-    faults.addAll(stalls.faults(run, faults));
+    faults.addAll(stalls.faults(run, judged.results()));
     if (rules.isValid() && !stalls.hasStalled(run)) {
       new PoolWaits(run).fault(judged.unmet()).ifPresent(faults::add);
     }

@@ -62,21 +62,31 @@ final class RunThresholds {
 
   /** Returns the results while the load runs. */
   List<ThresholdResult> soFar(Measurements run) {
-    return judge(run, 0, FailurePeriods.withoutRecovery(run.periods()), Verified.NOTHING).results;
+    FailurePeriods periods = FailurePeriods.withoutRecovery(run.periods());
+    return judge(run, 0, periods, List.of(), verify(run, Verified.NOTHING)).results;
   }
 
   /** Judges a run that has ended. */
-  Judged atEnd(Measurements run, RunEnd end) {
-    return judge(
-        run, end.missing(), new FailurePeriods(run.periods(), endedWell(run, end)), end.verified());
+  Judged atEnd(Measurements run, RunEnd end, List<Fault.Hang> hangs) {
+    List<ThresholdResult> verified = verify(run, end.verified());
+    boolean endedWell =
+        end.complete()
+            && heldAtEnd(run)
+            && verified.stream().noneMatch(each -> each.state() == State.FAILED);
+    return judge(run, end.missing(), new FailurePeriods(run.periods(), endedWell), hangs, verified);
   }
 
   /** Returns the results of ledgers and final checks only. */
   List<ThresholdResult> afterLoad(Measurements run, Verified verified) {
-    return verify(run, verified).filter(each -> !isUnwritten(each, run)).toList();
+    return verify(run, verified).stream().filter(each -> !isUnwritten(each, run)).toList();
   }
 
-  private Judged judge(Measurements run, long missing, FailurePeriods periods, Verified verified) {
+  private Judged judge(
+      Measurements run,
+      long missing,
+      FailurePeriods periods,
+      List<Fault.Hang> hangs,
+      List<ThresholdResult> verified) {
     PlanPart part = run.plan().part();
     List<ThresholdResult> results = new ArrayList<>();
     List<Breach> unmet = new ArrayList<>();
@@ -101,11 +111,14 @@ final class RunThresholds {
         unmet.add(each);
       }
     }
-    results.addAll(afterLoad(run, verified));
-    verify(run, verified)
-        .filter(each -> isUnwritten(each, run))
-        .map(ThresholdResult::expression)
-        .forEach(omitted::add);
+    hangs.forEach(each -> defaults.breach(each, periods).ifPresent(results::add));
+    for (ThresholdResult each : verified) {
+      if (isUnwritten(each, run)) {
+        omitted.add(each.expression());
+      } else {
+        results.add(each);
+      }
+    }
 
     List<Fault> warnings = new ArrayList<>(defaults.warnings(breaches, results));
     if (!omitted.isEmpty()) {
@@ -114,11 +127,12 @@ final class RunThresholds {
     return new Judged(results, unmet, warnings);
   }
 
-  private Stream<ThresholdResult> verify(Measurements run, Verified verified) {
+  private List<ThresholdResult> verify(Measurements run, Verified verified) {
     FailurePeriods periods = FailurePeriods.withoutRecovery(run.periods());
     return Stream.concat(
-        ledgers.stream().flatMap(each -> each.results(verified, periods).stream()),
-        verified.finalChecks().stream().map(Verified.FinalCheck::result));
+            ledgers.stream().flatMap(each -> each.results(verified, periods).stream()),
+            verified.finalChecks().stream().map(Verified.FinalCheck::result))
+        .toList();
   }
 
   /** Tells whether a ledger is empty, and a scenario that was left out might have written to it. */
@@ -127,12 +141,10 @@ final class RunThresholds {
         && run.plan().part().omitsLoad();
   }
 
-  /** Tells whether, in the {@link LastSeconds}, requests succeeded and every limit held. */
-  private boolean endedWell(Measurements run, RunEnd end) {
-    return end.complete()
-        && lastSuccess > LastSeconds.start(run.periods())
+  /** Tells whether, in the {@link LastSeconds}, requests succeeded and the load met its limits. */
+  private boolean heldAtEnd(Measurements run) {
+    return lastSuccess > LastSeconds.start(run.periods())
         && planned.stream().allMatch(each -> each.evaluator().heldAtEnd(run))
-        && defaults.heldAtEnd(run)
-        && verify(run, end.verified()).noneMatch(each -> each.state() == State.FAILED);
+        && defaults.heldAtEnd(run);
   }
 }

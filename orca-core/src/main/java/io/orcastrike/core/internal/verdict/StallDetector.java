@@ -1,7 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Metric;
-import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
@@ -10,6 +8,7 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.ThresholdResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
@@ -124,25 +122,13 @@ final class StallDetector {
               && outage.failures >= MIN_FAILURES_OF_HANG) {
             outage
                 .stall
-                .filter(stall -> stall.isUnusual(run) && !isLeftToPlan(stall.request, run))
+                .filter(stall -> stall.isUnusual(run))
                 .map(stall -> stall.place(run))
                 .map(place -> new Fault.Hang(name, place, Duration.ofSeconds(outage.from)))
                 .ifPresent(hangs::add);
           }
         });
     return hangs;
-  }
-
-  /** Tells whether the plan limits the errors of a request by name, or its users' failedTime. */
-  private static boolean isLeftToPlan(SeriesKey request, Measurements run) {
-    Set<Metric> replacements =
-        Set.of(
-            Metric.failedTime(request.workload()),
-            Metric.errorRate().step(request.step()),
-            Metric.errorRate().scenario(request.scenario()).step(request.step()));
-    return run.plan().plan().thresholds().stream()
-        .map(Threshold::metric)
-        .anyMatch(replacements::contains);
   }
 
   /**
@@ -159,16 +145,16 @@ final class StallDetector {
   }
 
   /**
-   * Returns the longest stall of each workload that was unusual for its request, unless the reasons
-   * for the verdict already say that it hung.
+   * Returns the longest stall of each workload that was unusual for its request, unless a threshold
+   * already says that it hung.
    */
-  List<Fault> faults(Measurements run, List<Fault> reasons) {
+  List<Fault> faults(Measurements run, List<ThresholdResult> thresholds) {
     Map<String, Stall> byWorkload = new TreeMap<>();
     longest.values().stream()
         .filter(each -> each.isUnusual(run))
         .forEach(each -> byWorkload.merge(each.request.workload(), each, Stall.LONGER));
     hangs(run).stream()
-        .filter(reasons::contains)
+        .filter(hang -> thresholds.stream().anyMatch(each -> each.faults().contains(hang)))
         .map(Fault.Hang::workload)
         .forEach(byWorkload::remove);
     return byWorkload.values().stream().map(each -> each.toFault(run)).toList();

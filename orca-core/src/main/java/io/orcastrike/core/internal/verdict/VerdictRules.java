@@ -29,7 +29,6 @@ final class VerdictRules {
   private final Measurements run;
   private final RunEnd end;
   private final List<ThresholdResult> thresholds;
-  private final List<Fault.Hang> hangs;
 
   /** Why the run did not finish, apart from how it was ended. */
   private final List<Fault> notCompleted = new ArrayList<>();
@@ -42,9 +41,7 @@ final class VerdictRules {
 
   private final Verdict verdict;
 
-  VerdictRules(
-      ValidityCheck check, RunEnd end, List<ThresholdResult> thresholds, List<Fault.Hang> hangs) {
-    this.hangs = hangs;
+  VerdictRules(ValidityCheck check, RunEnd end, List<ThresholdResult> thresholds) {
     this.check = check;
     this.run = check.run();
     this.end = end;
@@ -104,11 +101,7 @@ final class VerdictRules {
     if (!invalid.isEmpty()) {
       return Verdict.INVALID;
     }
-    if (end.ending().isPresent()
-        || !wasMeasured()
-        || any(State.FAILED)
-        || any(State.NO_DATA)
-        || !hangs.isEmpty()) {
+    if (end.ending().isPresent() || !wasMeasured() || any(State.FAILED) || any(State.NO_DATA)) {
       return Verdict.FAILED;
     }
     if (!limited.isEmpty() || any(State.UNDECIDED)) {
@@ -206,7 +199,7 @@ final class VerdictRules {
           .sorted(Comparator.comparing(each -> !Verified.decides(each))) // lost writes first
           .map(Fault.ThresholdNotPassed::new)
           .forEach(faults::add);
-      faults.addAll(isValid() ? hangs : invalid);
+      faults.addAll(invalid);
       boolean isUndecided = wasMeasured() && isValid() && any(State.UNDECIDED);
       if (isUndecided) {
         faults.add(new Fault.ThresholdsUndecided());

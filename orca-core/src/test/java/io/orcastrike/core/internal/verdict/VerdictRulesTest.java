@@ -84,8 +84,7 @@ class VerdictRulesTest {
             Slices.second(0)
                 .iterations(measured, 0, 1)
                 .lacking(lacksFiles ? Map.of(Shortage.FILES, 8L) : Map.of()));
-    VerdictRules rules =
-        new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, thresholds, List.of());
+    VerdictRules rules = new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, thresholds);
     return RunReportData.builder(RunInfoData.builder("run", "plan").build(), rules.verdict())
         .validity(rules.validity(rules.faults()))
         .faults(rules.faults())
@@ -377,7 +376,7 @@ class VerdictRulesTest {
     ThresholdResult errors =
         ThresholdResultData.builder(Metric.errorRate().below(0.01), Origin.PLAN, State.FAILED)
             .build();
-    return new VerdictRules(check, end, List.of(errors), List.of()).verdict();
+    return new VerdictRules(check, end, List.of(errors)).verdict();
   }
 
   @Test
@@ -426,7 +425,7 @@ class VerdictRulesTest {
             .workloads(Map.of("load", counts))
             .verified(Verified.NOTHING)
             .build();
-    return new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, List.of(), List.of());
+    return new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, List.of());
   }
 
   @Test

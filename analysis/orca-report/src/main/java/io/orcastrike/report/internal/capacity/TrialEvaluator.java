@@ -169,7 +169,6 @@ public record TrialEvaluator(Plan plan, Journey journey) {
     boolean isUnfinished =
         report.verdict() == Verdict.FAILED
             && report.faults(Fault.LoadNotGenerated.class).isEmpty()
-            && report.faults(Fault.Hang.class).isEmpty()
             && failures(report).allMatch(NEED_TIME::contains);
     return (report.verdict() == Verdict.PASSED || isUnfinished)
         && shareAtLimit(report) <= MAX_AT_LIMIT;

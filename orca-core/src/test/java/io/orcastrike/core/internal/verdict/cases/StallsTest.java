@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Metric;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.util.List;
+import java.util.Optional;
 
 /** Silences of the service, and silences that are not its fault. */
 class StallsTest extends Cases {
@@ -55,7 +58,7 @@ class StallsTest extends Cases {
   }
 
   @Case
-  void failsUsersWhoHangForGoodAlthoughEveryLimitIsMet(int drones) throws Exception {
+  void failsUsersWhoHangForGoodAlthoughThePlansLimitsAreMet(int drones) throws Exception {
     plan.load("shoppers", users(6).hold(ofSeconds(30)))
         .scenario("buy", it -> pay(it, now() > 20))
         .threshold(FEW_ERRORS)
@@ -63,10 +66,15 @@ class StallsTest extends Cases {
 
     RunReport report = assertVerdict(drones, Verdict.FAILED);
 
-    assertThat(failed(report)).isEmpty();
-    assertThat(report.faults(Fault.Hang.class))
-        .map(Fault.Hang::since)
-        .containsExactly(ofSeconds(21));
+    assertThat(failed(report))
+        .singleElement()
+        .returns(ThresholdResult.Origin.DEFAULT, ThresholdResult::origin)
+        .returns(Optional.of("pay"), ThresholdResult::step)
+        .returns(Optional.of(ofSeconds(21)), it -> it.period().map(FailurePeriod::from))
+        .returns(
+            List.of(
+                new Fault.Hang("shoppers", new Fault.Place("buy", "pay", false), ofSeconds(21))),
+            ThresholdResult::faults);
     assertThat(report.faults(Fault.Stall.class)).isEmpty();
   }
 
@@ -83,7 +91,10 @@ class StallsTest extends Cases {
         .scenario("buy", it -> pay(it, now() > 120))
         .threshold(FEW_ERRORS);
 
-    assertThat(assertVerdict(drones, Verdict.FAILED).faults(Fault.Hang.class)).hasSize(1);
+    assertThat(failed(assertVerdict(drones, Verdict.FAILED)))
+        .flatMap(ThresholdResult::faults)
+        .filteredOn(Fault.Hang.class::isInstance)
+        .hasSize(1);
   }
 
   @Case
