@@ -192,6 +192,8 @@ public sealed interface Fault {
    * No request of a workload finished for some time.
    *
    * @param place a request that was waiting all that time
+   * @param since when it began, rounded up
+   * @param length to within a second
    */
   @Experimental
   record Stall(String workload, Place place, Duration since, Duration length) implements Fault {}

@@ -275,7 +275,12 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
   private List<String> stall(Fault.Stall it) {
     Oracle step = calls(it.place());
     double since = (double) it.since().toMillis();
-    double until = since + it.length().toMillis();
+    // The length may include the silent parts of the seconds before and after the whole ones.
+    double end = since + it.length().toMillis();
+    boolean hasParts =
+        scenario(it.place().scenario()).rows().stream()
+            .anyMatch(row -> row.surelyEnded(since, end));
+    double until = hasParts ? end - 1_000 : end;
     assertThat(scenario(it.place().scenario()).rows())
         .as("%s", fault)
         .noneMatch(row -> row.surelyEnded(since, until));
@@ -285,7 +290,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
     assertThat(step.rows())
         .as("%s", fault)
         .anyMatch(row -> row.begin().low() < since + 1_500 && row.mayHaveEnded(until, latest));
-    return List.of(clock(since) + " to " + clock(until));
+    return List.of("for " + it.length().toSeconds() + " s from " + clock(since));
   }
 
   private String counts(long count, Range itsRange, long total, Range totalRange) {

@@ -54,10 +54,16 @@ final class StallDetector {
     }
   }
 
-  /** A time in which nothing finished, and a request that ran throughout it. */
-  private record Stall(SeriesKey request, int from, int seconds) {
+  /**
+   * A time in which nothing finished, and a request that ran throughout it.
+   *
+   * @param seconds the whole seconds of the run that were silent
+   * @param length with the silent parts of the seconds around them, rounded
+   */
+  private record Stall(SeriesKey request, int from, int seconds, long length) {
     static final BinaryOperator<Stall> LONGER =
-        BinaryOperator.maxBy(Comparator.comparingInt(Stall::seconds));
+        BinaryOperator.maxBy(
+            Comparator.comparingInt(Stall::seconds).thenComparingLong(Stall::length));
 
     boolean isUnusual(Measurements run) {
       Distribution times =
@@ -77,7 +83,7 @@ final class StallDetector {
 
     Fault toFault(Measurements run) {
       return new Fault.Stall(
-          request.workload(), place(run), Duration.ofSeconds(from), Duration.ofSeconds(seconds));
+          request.workload(), place(run), Duration.ofSeconds(from), Duration.ofSeconds(length));
     }
   }
 
@@ -97,7 +103,10 @@ final class StallDetector {
       int until = (int) Math.min(second.number(), Math.rint(periods.end(workload)));
       if (until - Math.max(from, LoadPeriods.start(workload)) >= MIN_SECONDS
           && !wasFrozen(lag, from)) {
-        Stall stall = new Stall(key, from, until - from);
+        // The request's own time tells the length, unless the end of the load cut the stall short.
+        int most = until - from + (until == second.number() ? 1 : 0);
+        long length = Math.clamp(Math.round(series.maxMicros() / 1e6), until - from, most);
+        Stall stall = new Stall(key, from, until - from, length);
         longest.merge(key, stall, Stall.LONGER);
         outage.stall = Optional.of(stall);
       }

@@ -157,10 +157,10 @@ public record FaultWording(int drones) {
       case Fault.Stall it ->
           say(
               Kind.TARGET,
-              "%s stalled: nothing finished from %s to %s, while %s waited for a response",
+              "%s stalled: nothing finished for %s from %s, while %s waited for a response",
               workload(it.workload()),
+              time(it.length()),
               clock(it.since()),
-              clock(it.since().plus(it.length())),
               place(it.place()));
       case Fault.Hang it ->
           say(

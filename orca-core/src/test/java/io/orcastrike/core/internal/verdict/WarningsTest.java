@@ -128,7 +128,7 @@ class WarningsTest {
         .isEqualTo(report.warnings())
         .map(Notice::toString)
         .containsExactly(
-            "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while \"get\" waited"
+            "workload \"load\" stalled: nothing finished for 6 s from 00:10, while \"get\" waited"
                 + " for a response");
   }
 

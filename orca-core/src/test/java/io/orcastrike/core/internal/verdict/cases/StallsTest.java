@@ -30,6 +30,16 @@ class StallsTest extends Cases {
   }
 
   @Case
+  void measuresAStallThatBeginsAndEndsWithinSeconds(int drones) throws Exception {
+    plan.load("shoppers", open(20, 30))
+        .scenario(
+            "buy",
+            it -> call(it, "pay", now() > 14.4 && now() < 21.4 ? 21_400 - run.millis() : 20));
+
+    assertThat(stalls(drones)).map(Fault.Stall::length).containsExactly(ofSeconds(7));
+  }
+
+  @Case
   void doesNotBlameTheServiceForAFreezeOfTheDrones(int drones) throws Exception {
     run.throttle(ofSeconds(7), ofSeconds(14), ofSeconds(20));
     plan.load("shoppers", users(9).hold(ofSeconds(30))).scenario("buy", it -> call(it, "pay", 90));
