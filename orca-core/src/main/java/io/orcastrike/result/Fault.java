@@ -192,18 +192,21 @@ public sealed interface Fault {
    * No request of a workload finished for some time.
    *
    * @param place a request that was waiting all that time
+   * @param since when it began, rounded up
+   * @param length to within a second
    */
   @Experimental
   record Stall(String workload, Place place, Duration since, Duration length) implements Fault {}
 
   /**
-   * The users of a workload stalled, and none of their requests succeeded again.
+   * The users of a workload stalled, and none of their requests succeeded again. That fails a
+   * default threshold, which has this as its fault.
    *
    * @param place a request that waited in vain
    * @param since when the last one succeeded, rounded up
    */
   @Experimental
-  record Hang(String workload, Place place, Duration since) implements Decisive {}
+  record Hang(String workload, Place place, Duration since) implements Fault {}
 
   /** Sockets or streams were lost. */
   @Experimental
@@ -291,9 +294,15 @@ public sealed interface Fault {
     }
   }
 
-  /** Requests spent a share of their time waiting for one of the test's own connections. */
+  /**
+   * A threshold on time failed only because its requests spent a share of their time waiting for
+   * one of the test's own connections.
+   *
+   * @param serviceTime an estimate of the judged figure without that wait, which errs on the high
+   *     side and still meets the limit
+   */
   @Experimental
-  record PoolWait(double share) implements Fault {}
+  record PoolWait(double share, Duration serviceTime) implements Fault {}
 
   /**
    * A scenario was never measured.
@@ -410,8 +419,16 @@ public sealed interface Fault {
   sealed interface Disturbance extends Fault {}
 
   /**
+   * The service ran on the machine of a drone, whose processors were fully busy.
+   *
+   * @param share how busy they were on average in the measured load
+   */
+  @Experimental
+  record SharedMachineBusy(double share) implements Disturbance {}
+
+  /**
    * In the slow seconds, other processes used a share of the CPU of the service's machine. They
-   * include Orca, if it runs there.
+   * include Orca, if it runs there. A run with {@link SharedMachineBusy} does not have this too.
    *
    * @param source the probe's source
    */

@@ -33,9 +33,10 @@ final class RunThresholds {
    * What the thresholds came to.
    *
    * @param results of those that decide the verdict
+   * @param unmet those of them on the load that did not pass
    * @param warnings the thresholds that were left out, and the defaults that only warn
    */
-  record Judged(List<ThresholdResult> results, List<Fault> warnings) {}
+  record Judged(List<ThresholdResult> results, List<Breach> unmet, List<Fault> warnings) {}
 
   RunThresholds(Plan plan) {
     ThresholdEvaluators all = new ThresholdEvaluators(plan, slowdowns);
@@ -61,23 +62,34 @@ final class RunThresholds {
 
   /** Returns the results while the load runs. */
   List<ThresholdResult> soFar(Measurements run) {
-    return judge(run, 0, FailurePeriods.withoutRecovery(run.periods()), Verified.NOTHING).results;
+    FailurePeriods periods = FailurePeriods.withoutRecovery(run.periods());
+    return judge(run, 0, periods, List.of(), verify(run, Verified.NOTHING)).results;
   }
 
   /** Judges a run that has ended. */
-  Judged atEnd(Measurements run, RunEnd end) {
-    return judge(
-        run, end.missing(), new FailurePeriods(run.periods(), endedWell(run, end)), end.verified());
+  Judged atEnd(Measurements run, RunEnd end, List<Fault.Hang> hangs) {
+    List<ThresholdResult> verified = verify(run, end.verified());
+    boolean endedWell =
+        end.complete()
+            && heldAtEnd(run)
+            && verified.stream().noneMatch(each -> each.state() == State.FAILED);
+    return judge(run, end.missing(), new FailurePeriods(run.periods(), endedWell), hangs, verified);
   }
 
   /** Returns the results of ledgers and final checks only. */
   List<ThresholdResult> afterLoad(Measurements run, Verified verified) {
-    return verify(run, verified).filter(each -> !isUnwritten(each, run)).toList();
+    return verify(run, verified).stream().filter(each -> !isUnwritten(each, run)).toList();
   }
 
-  private Judged judge(Measurements run, long missing, FailurePeriods periods, Verified verified) {
+  private Judged judge(
+      Measurements run,
+      long missing,
+      FailurePeriods periods,
+      List<Fault.Hang> hangs,
+      List<ThresholdResult> verified) {
     PlanPart part = run.plan().part();
     List<ThresholdResult> results = new ArrayList<>();
+    List<Breach> unmet = new ArrayList<>();
     List<String> omitted =
         new ArrayList<>(part.omittedThresholds().stream().map(Threshold::toString).toList());
     for (Planned each : planned) {
@@ -87,28 +99,40 @@ final class RunThresholds {
         omitted.add(result.expression());
       } else {
         results.add(result);
+        if (result.state() != State.PASSED) {
+          unmet.add(new Breach(each.threshold(), result, false));
+        }
       }
     }
     List<Breach> breaches = defaults.breaches(run, missing, periods);
-    breaches.stream().filter(each -> !each.isWarning()).map(Breach::result).forEach(results::add);
-    results.addAll(afterLoad(run, verified));
-    verify(run, verified)
-        .filter(each -> isUnwritten(each, run))
-        .map(ThresholdResult::expression)
-        .forEach(omitted::add);
+    for (Breach each : breaches) {
+      if (!each.isWarning()) {
+        results.add(each.result());
+        unmet.add(each);
+      }
+    }
+    hangs.forEach(each -> defaults.breach(each, periods).ifPresent(results::add));
+    for (ThresholdResult each : verified) {
+      if (isUnwritten(each, run)) {
+        omitted.add(each.expression());
+      } else {
+        results.add(each);
+      }
+    }
 
     List<Fault> warnings = new ArrayList<>(defaults.warnings(breaches, results));
     if (!omitted.isEmpty()) {
       warnings.addFirst(new Fault.ThresholdsOmitted(omitted));
     }
-    return new Judged(results, warnings);
+    return new Judged(results, unmet, warnings);
   }
 
-  private Stream<ThresholdResult> verify(Measurements run, Verified verified) {
+  private List<ThresholdResult> verify(Measurements run, Verified verified) {
     FailurePeriods periods = FailurePeriods.withoutRecovery(run.periods());
     return Stream.concat(
-        ledgers.stream().flatMap(each -> each.results(verified, periods).stream()),
-        verified.finalChecks().stream().map(Verified.FinalCheck::result));
+            ledgers.stream().flatMap(each -> each.results(verified, periods).stream()),
+            verified.finalChecks().stream().map(Verified.FinalCheck::result))
+        .toList();
   }
 
   /** Tells whether a ledger is empty, and a scenario that was left out might have written to it. */
@@ -117,12 +141,10 @@ final class RunThresholds {
         && run.plan().part().omitsLoad();
   }
 
-  /** Tells whether, in the {@link LastSeconds}, requests succeeded and every limit held. */
-  private boolean endedWell(Measurements run, RunEnd end) {
-    return end.complete()
-        && lastSuccess > LastSeconds.start(run.periods())
+  /** Tells whether, in the {@link LastSeconds}, requests succeeded and the load met its limits. */
+  private boolean heldAtEnd(Measurements run) {
+    return lastSuccess > LastSeconds.start(run.periods())
         && planned.stream().allMatch(each -> each.evaluator().heldAtEnd(run))
-        && defaults.heldAtEnd(run)
-        && verify(run, end.verified()).noneMatch(each -> each.state() == State.FAILED);
+        && defaults.heldAtEnd(run);
   }
 }

@@ -157,10 +157,10 @@ public record FaultWording(int drones) {
       case Fault.Stall it ->
           say(
               Kind.TARGET,
-              "%s stalled: nothing finished from %s to %s, while %s waited for a response",
+              "%s stalled: nothing finished for %s from %s, while %s waited for a response",
               workload(it.workload()),
+              time(it.length()),
               clock(it.since()),
-              clock(it.since().plus(it.length())),
               place(it.place()));
       case Fault.Hang it ->
           say(
@@ -239,9 +239,13 @@ public record FaultWording(int drones) {
       case Fault.PoolWait it ->
           say(
                   Kind.TEST,
-                  "%s of the time was spent waiting for one of Orca's own connections",
-                  percent(it.share()))
-              .advising("unless the target stalled, raise sharedConnections or connectionsPerUser");
+                  "%s of the time was spent waiting for one of the test's own connections; the"
+                      + " service itself answered within %s",
+                  percent(it.share()),
+                  time(it.serviceTime()))
+              .advising(
+                  "if real callers have more connections, raise sharedConnections or"
+                      + " connectionsPerUser");
       case Fault.ScenarioNotRun it ->
           say(
                   Kind.TEST,
@@ -305,6 +309,9 @@ public record FaultWording(int drones) {
       case Fault.OneDroneFailed it ->
           say(Kind.DRONE, "%s failed iterations ran on %s", of(it.failed(), it.total()), it.drone())
               .advising("check the network and the configuration of " + it.drone());
+      case Fault.SharedMachineBusy it ->
+          say(Kind.DRONE, "Orca and the service shared a machine whose processors were fully busy")
+              .advising("stop other programs on that machine, or run Orca on another one");
       case Fault.TargetMachineBusy it ->
           say(
               Kind.PROBE,
