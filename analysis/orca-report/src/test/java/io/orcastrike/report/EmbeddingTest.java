@@ -183,9 +183,9 @@ class EmbeddingTest {
 
   @Test
   void summarizesReportAsText() {
-    assertThat(TextSummary.of(SampleReports.failed()).text())
+    assertThat(TextSummary.of(SampleReports.failed()).brief())
         .startsWith("FAILED")
-        .contains("thresholds")
+        .contains("limit")
         .doesNotContain("\u001b", "Command");
   }
 

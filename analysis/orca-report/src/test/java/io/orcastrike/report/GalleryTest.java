@@ -39,7 +39,9 @@ import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -201,6 +203,48 @@ class GalleryTest {
 
     assertAnswer("failed-slow-and-failing", report);
     Gallery.assertVerboseIs("verbose", TextSummary.of(report.drones(List.of()).build()));
+  }
+
+  @Test
+  void isSlowOnABusyMachine() throws Exception {
+    buyers()
+        .scenario("buy", it -> call(it, "article", 19_000))
+        .threshold(p95().eachRequest().below(ofSeconds(1)));
+
+    assertAnswer("failed-slow-on-busy-machine", onBusyMachine(report()));
+  }
+
+  @Test
+  void passesOnABusyMachine() throws Exception {
+    buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
+
+    assertAnswer("passed-on-busy-machine", onBusyMachine(report()));
+  }
+
+  private static RunReportDataBuilder onBusyMachine(RunReportDataBuilder report) {
+    List<Fault> faults = new ArrayList<>(report.build().faults());
+    faults.add(new Fault.SharedMachineBusy(0.98));
+    return report.faults(faults);
+  }
+
+  @Test
+  void failsOnAHang() throws Exception {
+    plan.load("clerks", users(5).hold(ofSeconds(60)))
+        .scenario(
+            "work",
+            it ->
+                it.step(
+                    "search",
+                    () -> {
+                      boolean hangs = run.millis() >= 40_000;
+                      run.sleep(hangs ? 30_000 : 100);
+                      if (hangs) {
+                        throw new SocketTimeoutException("no response within 30 s");
+                      }
+                    }))
+        .threshold(FEW_ERRORS);
+
+    assertAnswer("failed-hang", report());
   }
 
   @Test

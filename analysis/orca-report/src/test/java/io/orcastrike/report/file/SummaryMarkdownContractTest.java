@@ -28,11 +28,11 @@ class SummaryMarkdownContractTest extends ResultSinkContract {
   protected void assertReported(RunReport report) throws IOException {
     String text = Files.readString(folder.resolve("results/summary.md"));
     assertThat(text)
-        .containsPattern("\\A## \\S+ " + report.verdict().name().replace('_', ' ') + " ")
+        .containsPattern("\\A## \\S+ " + report.verdict().name().replace('_', ' ') + "[:,] ")
         .contains(report.info().runId());
     long requests = report.measured().count();
     if (requests > 0) {
-      assertThat(text).contains(String.format(Locale.ROOT, "**Result:** %,d request", requests));
+      assertThat(text).contains(String.format(Locale.ROOT, "| %,d |", requests));
     }
     assertThat(text.lines().filter(line -> !line.startsWith("Run `"))) // code shows markup as it is
         .noneMatch(line -> line.contains("<script"));

@@ -34,35 +34,31 @@ class SummaryMarkdownTest {
                 .phase("buy", "price", "first byte", 12, Duration.ofMillis(5))
                 .build());
 
+    assertThat(text.split("price", -1)).as("once in the answer, and once below").hasSize(3);
     assertThat(text)
-        .containsOnlyOnce("price")
-        .contains("price | 12 |")
+        .containsSubsequence("| price | 12 | 0 |", "<details>", "price | 12 |")
         .doesNotContain("cart", "first byte");
   }
 
   @Test
-  void startsWithTheAnswerAndFoldsOnlyTheListOfAllThresholds() throws Exception {
+  void startsWithTheAnswerAndFoldsTheRest() throws Exception {
     new SummaryMarkdown(folder).ended(Reports.full(), Reports.deliveries());
-    assertThat(Files.readString(folder.resolve("summary.md")))
-        .startsWith(
-            """
-            ## ❌ FAILED shop: p95 of scenario "pay" was too high
 
-            - **Target:** shop
-            - **Load:** 10 users for 20 seconds\\
-            """)
+    assertThat(Files.readString(folder.resolve("summary.md")))
+        .startsWith("## ❌ FAILED: shop ")
         .containsSubsequence(
-            "- **Result:** 1 request, 1 failed (100%)",
-            "| ❌ | p95 of scenario \"pay\" | 9 ms | 5 ms | 00:03 (120/s) to 00:05; recovered |",
-            "- **Also:** &lt;script>",
-            "- **Next:** ",
-            "- nothing to worry about",
-            "<details><summary>All thresholds",
+            "- **Tested:** shop",
+            "10 users for 20 seconds",
+            "| request | count | failed |",
+            "| ❌ | p95 of scenario \"pay\" | 9 ms | 5 ms | until 00:05 |",
             "| ✅ | failed requests | 0% | 1% |",
-            "</details>",
+            "- **Trust:** ",
+            "- **Next:** ",
+            "<details><summary>All figures",
             "| request | count | ok/s | errors |",
+            "- nothing to worry about",
             "Sinks",
-            "Validity: load not generated as planned; 3 drones",
+            "</details>",
             "Run `20260101-000000-7f3a` of `shop`")
         .containsOnlyOnce("<details>");
   }
@@ -90,8 +86,8 @@ class SummaryMarkdownTest {
             .build();
 
     assertThat(SummaryMarkdown.text(report))
-        .contains("Orca's default ones passed")
-        .doesNotContain("| threshold |", "failed requests");
+        .contains("within Orca's default limits")
+        .doesNotContain("| limit on |", "failed requests");
   }
 
   @Test

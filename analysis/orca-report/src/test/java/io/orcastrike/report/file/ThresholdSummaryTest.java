@@ -31,16 +31,10 @@ class ThresholdSummaryTest {
       failed(Origin.DEFAULT, "errorRate(scenario s" + i + ") <= 5%");
     }
 
-    assertThat(TextSummary.of(report()).text())
+    assertThat(TextSummary.of(report()).brief())
         .containsSubsequence(
-            "scenario \"s4\"",
-            "10 more limits failed",
-            "all thresholds",
-            "scenario \"s12\"",
-            "5% by default",
-            "2 more limits failed")
-        .containsOnlyOnce("\"s5\"")
-        .doesNotContain("s13", "Why");
+            "scenario \"s8\"", "5% by default", "6 more limits in the report, of which 0 passed")
+        .doesNotContain("s9", "Why");
     assertThat(List.of(ReportPage.of(report()).html(), SummaryMarkdown.text(report())))
         .allSatisfy(
             text ->
@@ -74,31 +68,24 @@ class ThresholdSummaryTest {
             .faults(List.of(cause))
             .build();
     String text = "failed 9 of 100 times";
-    String advice = "That is only a warning";
-    String headline = "shop, with a warning: ";
+    String headline = "PASSED, with a warning";
+    String advice = "o fail such a run";
     RunReport report =
         RunReportData.toBuilder(SampleReports.passed())
             .faults(List.of(new Fault.DefaultExceeded(exceeded, false)))
             .build();
 
-    assertThat(TextSummary.of(report).brief())
-        .containsSubsequence(headline, text, "Next     " + advice);
-    assertThat(TextSummary.of(report).text()).containsOnlyOnce(text);
-    assertThat(ReportPage.of(report).html())
-        .satisfies(inOrder("Did it pass?", headline, text, advice, "Is it valid?"));
+    assertThat(TextSummary.of(report).brief()).startsWith(headline).containsOnlyOnce(text);
+    assertThat(TextSummary.of(report).text()).containsSubsequence(text, advice, headline, text);
+    assertThat(ReportPage.of(report).html()).satisfies(inOrder(headline, text, "Trust"));
     assertThat(SummaryMarkdown.text(report))
-        .containsSubsequence("PASSED", headline, text, "| threshold |", "**Next:** " + advice);
+        .containsSubsequence(headline, text, "<details>", advice);
     assertThat(
             SummaryMarkdown.text(
                 report, report, RunComparer.runs(report, report, CompareSettings.DEFAULT)))
-        .containsSubsequence("Warning: ", text, "<summary>The run", advice);
+        .contains(text);
     assertThat(JUnitXml.text(report))
-        .containsSubsequence(
-            "failures=\"0\"",
-            "<system-out>PASSED  " + headline,
-            text,
-            "Next: " + advice,
-            "</system-out>");
+        .containsSubsequence("failures=\"0\"", "<system-out>" + headline, text, "</system-out>");
   }
 
   @Test
@@ -114,9 +101,9 @@ class ThresholdSummaryTest {
         .allSatisfy(
             text ->
                 assertThat(text)
-                    .contains("the plan has no thresholds")
-                    .doesNotContainPattern("thresholds? passed"));
-    assertThat(SummaryMarkdown.text(SampleReports.neverBegan())).doesNotContain("threshold");
+                    .contains("default limits", "Add a limit of your own")
+                    .doesNotContain("within its limits"));
+    assertThat(SummaryMarkdown.text(SampleReports.neverBegan())).doesNotContain("limit");
   }
 
   private void failed(Origin origin, String rule) {

@@ -92,6 +92,9 @@ public record Breach(RunReport report, ThresholdResult limit) {
           + plan
           + " could not be reached";
     }
+    if (fault().orElse(null) instanceof Fault.Hang) {
+      return plan + " hung at " + report.info().peak();
+    }
     Optional<Period> period = period().filter(it -> !it.isWholeRun());
     return period
         .flatMap(Period::stall)
@@ -139,6 +142,9 @@ public record Breach(RunReport report, ThresholdResult limit) {
           case Fault.ArrivalsDropped it ->
               of(it.dropped(), it.planned()) + " arrivals could not start";
 
+          case Fault.Hang it ->
+              "no request of %s succeeded after %s"
+                  .formatted(quote(it.workload()), Period.clock(it.since()));
           case Fault.TooSlow it -> null;
           default -> FaultWording.ALONE.notice(fault).text();
         });

@@ -105,7 +105,7 @@ final class Cause {
     for (Breach each : failed) {
       each.worst().faults().forEach(fault -> place(fault).ifPresent(places::add));
     }
-    Duration start = report.rates().warmUpEnd().orElse(Duration.ZERO);
+    Duration start = Period.loadStart(report);
     Set<List<Object>> kinds = new HashSet<>();
     return report.errors().stream()
         .filter(each -> each.lastAt().toSeconds() >= start.toSeconds())

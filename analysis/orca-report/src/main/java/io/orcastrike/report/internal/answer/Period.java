@@ -5,6 +5,7 @@ import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
@@ -27,7 +28,7 @@ public record Period(
     Load load,
     Optional<Fault.Stall> stall) {
 
-  /** A request counts when it ends, so a failure of the whole run can begin a little late. */
+  /** Periods have whole seconds, and few requests end in the first and last ones. */
   private static final Duration SLACK = Duration.ofSeconds(3);
 
   /** Returns the period of a limit that failed, if it has one that began under load. */
@@ -35,11 +36,10 @@ public record Period(
     return limit
         .period()
         .filter(any -> limit.state() == State.FAILED)
-        .flatMap(it -> of(report, it));
+        .flatMap(it -> of(report, it, earliestEnd(report, limit)));
   }
 
-  private static Optional<Period> of(RunReport report, FailurePeriod failed) {
-    Duration start = report.rates().warmUpEnd().orElse(Duration.ZERO);
+  private static Optional<Period> of(RunReport report, FailurePeriod failed, Duration earliest) {
     Duration end = loadEnd(report);
     // The requests of a stall count when it is over, but the trouble began with the stall.
     Optional<Fault.Stall> stall =
@@ -52,15 +52,25 @@ public record Period(
     }
     return Optional.of(
         new Period(
-            Optional.of(from).filter(it -> !isNear(it, start)),
+            Optional.of(from).filter(it -> it.compareTo(earliest.plus(SLACK)) > 0),
             failed.until().filter(it -> !isNear(it, end)),
             failed.recovered(),
             report.info().peak().with(failed.arrivalRate(), failed.users()),
             stall.filter(it -> isNear(end(it), failed.until().orElse(end)))));
   }
 
+  /** A request counts when it ends, so no failure can show before the fastest one has ended. */
+  private static Duration earliestEnd(RunReport report, ThresholdResult limit) {
+    Stats requests = limit.step().map(report.measured()::step).orElse(report.measured());
+    return loadStart(report).plus(requests.includingFailures().min().orElse(Duration.ZERO));
+  }
+
+  static Duration loadStart(RunReport report) {
+    return report.rates().warmUpEnd().orElse(Duration.ZERO);
+  }
+
   static Duration loadEnd(RunReport report) {
-    return report.rates().warmUpEnd().orElse(Duration.ZERO).plus(report.rates().loadTime());
+    return loadStart(report).plus(report.rates().loadTime());
   }
 
   private static Duration end(Fault.Stall stall) {

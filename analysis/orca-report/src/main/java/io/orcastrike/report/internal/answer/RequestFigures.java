@@ -144,16 +144,16 @@ final class RequestFigures {
     if (rows > MAX_ROWS) {
       note.add(Formats.plural(rows - MAX_ROWS, "more name") + " in the report");
     }
-    if (rows > 1 && (all.failed() > 0 || rows > MAX_ROWS)) {
-      note.add(
-          "%s of %s failed in all"
-              .formatted(Formats.count(all.failed()), Formats.count(all.count())));
+    if (rows > 1) {
+      String failed =
+          all.failed() == 0 ? "" : ", of which %s failed".formatted(Formats.count(all.failed()));
+      note.add(Formats.plural(all.count(), "request") + " in all" + failed);
     }
     if (all.interrupted() > 0) {
       note.add(Formats.count(all.interrupted()) + " could not be sent");
     }
     if (showsTimes && all.failed() > 0) {
-      note.add("the times are of those that succeeded");
+      note.add("the times leave out failures");
     }
     return note.toString();
   }

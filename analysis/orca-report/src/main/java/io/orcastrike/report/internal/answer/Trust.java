@@ -97,11 +97,15 @@ record Trust(RunReport report) {
   }
 
   private String general() {
+    long dropped = report.iterationTotals().dropped().total();
     return switch (report.validity()) {
       case AS_PLANNED ->
           isUsable() ? "Orca generated the whole load on time" : "the figures cannot be judged";
       case LATE, UNDECIDED -> "Orca's machine was busy";
-      case NOT_AS_PLANNED -> "the load was not the one in the plan";
+      case NOT_AS_PLANNED ->
+          dropped == 0
+              ? "the load was not the one in the plan"
+              : Formats.plural(dropped, "planned iteration") + " did not start";
       case INCOMPLETE -> "data is missing";
       case PARTIAL -> "the figures cover only part of the planned load";
       case NO_LOAD -> "no load was sent";
