@@ -374,25 +374,32 @@ public sealed interface Metric permits AbstractMetric {
     /** Passes if throughput is above the given rate. */
     @CheckReturnValue
     public Threshold above(Rate rate) {
-      return compare(ABOVE, rate.perSecond());
+      return compare(ABOVE, rate);
     }
 
     /** Passes if throughput is at least the given rate. */
     @CheckReturnValue
     public Threshold atLeast(Rate rate) {
-      return compare(AT_LEAST, rate.perSecond());
+      return compare(AT_LEAST, rate);
     }
 
     /** Passes if throughput is below the given rate. */
     @CheckReturnValue
     public Threshold below(Rate rate) {
-      return compare(BELOW, rate.perSecond());
+      return compare(BELOW, rate);
     }
 
     /** Passes if throughput is at most the given rate. */
     @CheckReturnValue
     public Threshold atMost(Rate rate) {
-      return compare(AT_MOST, rate.perSecond());
+      return compare(AT_MOST, rate);
+    }
+
+    /** Compares throughput with a rate, in whose unit results show both. */
+    @CheckReturnValue
+    @Experimental
+    public Threshold compare(Threshold.Comparison comparison, Rate rate) {
+      return new Threshold(this, comparison, rate);
     }
   }
 

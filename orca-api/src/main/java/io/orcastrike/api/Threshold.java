@@ -3,6 +3,7 @@ package io.orcastrike.api;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ public final class Threshold {
   private final Metric metric;
   private final Comparison comparison;
   private final double bound;
+  private final ChronoUnit rateUnit;
   private final When when;
 
   /** At which times a threshold applies. */
@@ -27,13 +29,19 @@ public final class Threshold {
   }
 
   Threshold(Metric metric, Comparison comparison, double bound) {
-    this(metric, comparison, bound, When.ALWAYS);
+    this(metric, comparison, bound, ChronoUnit.SECONDS, When.ALWAYS);
   }
 
-  private Threshold(Metric metric, Comparison comparison, double bound, When when) {
+  Threshold(Metric.Throughput metric, Comparison comparison, Rate bound) {
+    this(metric, comparison, bound.perSecond(), bound.unit(), When.ALWAYS);
+  }
+
+  private Threshold(
+      Metric metric, Comparison comparison, double bound, ChronoUnit rateUnit, When when) {
     this.metric = metric;
     this.comparison = comparison;
     this.bound = bound;
+    this.rateUnit = rateUnit;
     this.when = when;
   }
 
@@ -251,7 +259,7 @@ public final class Threshold {
   }
 
   private Threshold with(When other) {
-    return new Threshold(metric, comparison, bound, other);
+    return new Threshold(metric, comparison, bound, rateUnit, other);
   }
 
   /** Returns the metric that it checks. */
@@ -267,6 +275,14 @@ public final class Threshold {
   /** Returns the bound, in the {@linkplain Kind#unit unit} of the metric. */
   public double bound() {
     return bound;
+  }
+
+  /** Returns the bound of a throughput, with the unit that its author used; otherwise empty. */
+  @Experimental
+  public Optional<Rate> boundRate() {
+    return metric.kind() == Kind.THROUGHPUT
+        ? Optional.of(new Rate(bound, rateUnit))
+        : Optional.empty();
   }
 
   /** Tells whether it only judges the whole run at its end. */
@@ -308,7 +324,9 @@ public final class Threshold {
     return switch (unit) {
       case MILLISECONDS -> Formats.exact(bound) + " " + unit.symbol();
       case SHARE -> Formats.exact(bound * 100) + unit.symbol();
-      case PER_SECOND, NONE -> Formats.exact(bound) + unit.symbol();
+      case PER_SECOND ->
+          Formats.exact(bound * rateUnit.getDuration().toSeconds()) + Formats.per(rateUnit);
+      case NONE -> Formats.exact(bound);
     };
   }
 }

@@ -102,6 +102,9 @@ final class ThresholdParser {
     if (failuresToo && !(parsed instanceof Metric.Latency)) {
       throw wrong("\"including failures\" applies only to times");
     }
+    if (parsed instanceof Metric.Throughput throughput) {
+      return throughput.compare(comparison, rate());
+    }
     Threshold.Unit unit = parsed.kind().unit();
     if (unit == Threshold.Unit.MILLISECONDS && !List.of("ms", "s").contains(unit())) {
       throw wrong("expected a limit in ms or s for " + metric);
@@ -207,6 +210,15 @@ final class ThresholdParser {
 
   private String unit() {
     return bound.group(2);
+  }
+
+  private Rate rate() {
+    return switch (unit()) {
+      case "/s" -> Rate.perSecond(value());
+      case "/min" -> Rate.perMinute(value());
+      case "/h" -> Rate.perHour(value());
+      default -> throw wrong("expected a limit in /s, /min or /h for " + metric);
+    };
   }
 
   private double value() {

@@ -108,6 +108,9 @@ class ThresholdParserTest {
     assertThat(Threshold.parse("errorRate<=100%")).isEqualTo(Metric.errorRate().atMost(1));
     assertThat(Threshold.parse("errorRate<100%")).hasToString("errorRate < 100%");
     assertThat(Threshold.parse("p95 <= 800 ms")).hasToString("p95 <= 800 ms");
+    assertThat(Threshold.parse("throughput > 60/h"))
+        .isEqualTo(Metric.throughput().above(Rate.perMinute(1)))
+        .hasToString("throughput > 60/h");
     assertThat(Threshold.parse("throughput > 100 /s"))
         .isEqualTo(Metric.throughput().above(perSecond(100)));
     assertThat(Threshold.parse("p99 including failures < 2s"))
@@ -172,7 +175,7 @@ class ThresholdParserTest {
     refused("errorRate > 1%", "errorRate must be compared with <");
     refused("checkRate > 99%", "missing name, as in checkRate(name)");
     refused("checkRate(ok) < 99%", "checkRate must be compared with >");
-    refused("throughput > 100", "expected a limit in /s for throughput");
+    refused("throughput > 100", "expected a limit in /s, /min or /h for throughput");
     refused("counter(a) > 1 ms", "expected a limit without a unit for counter");
     refused("errorRate >= 1%", "errorRate must be compared with <");
     refused("failedTime < 20%", "missing name, as in failedTime(name)");

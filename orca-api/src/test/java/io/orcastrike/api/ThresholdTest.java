@@ -70,7 +70,7 @@ class ThresholdTest {
         arguments(checkRate("has items").above(0.995), "checkRate(has items) > 99.5%"),
         arguments(throughput().above(perSecond(200)), "throughput > 200/s"),
         arguments(
-            throughput().scenario("pay").below(perMinute(90)), "throughput(scenario pay) < 1.5/s"),
+            throughput().scenario("pay").below(perMinute(90)), "throughput(scenario pay) < 90/min"),
         arguments(throughput().step("card").above(perSecond(1)), "throughput(step card) > 1/s"),
         arguments(p95().iterations().below(ofMillis(5)), "p95(iterations) < 5 ms"),
         arguments(

@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import java.time.Duration;
 import java.util.List;
@@ -73,6 +74,10 @@ public interface ThresholdResult {
   default Optional<Duration> boundTime() {
     return time(OptionalDouble.of(bound()));
   }
+
+  /** Returns the bound of a throughput, with the unit that its author used; otherwise empty. */
+  @Experimental
+  Optional<Rate> boundRate();
 
   /** Returns when the window of the observed value began; empty unless the value is a window's. */
   Optional<Duration> windowStart();

@@ -5,6 +5,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -157,6 +158,17 @@ public final class Formats {
   /** Returns a setting in full: {@code 0.07}, {@code 1500}. */
   public static String exact(double value) {
     return Double.isFinite(value) ? plain(new BigDecimal(value, EXACT)) : Double.toString(value);
+  }
+
+  /**
+   * Returns what follows a rate per second, minute or hour: {@code /s}, {@code /min} or {@code /h}.
+   */
+  public static String per(ChronoUnit unit) {
+    return switch (unit) {
+      case HOURS -> "/h";
+      case MINUTES -> "/min";
+      default -> "/s";
+    };
   }
 
   /** Returns a measured time as people say it: {@code 8.2 ms}, {@code 240 ms}, {@code 7.25 s}. */

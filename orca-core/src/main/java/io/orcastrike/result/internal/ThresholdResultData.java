@@ -3,6 +3,7 @@ package io.orcastrike.result.internal;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
@@ -45,6 +46,7 @@ public record ThresholdResultData(
     Origin origin,
     Threshold.Comparison comparison,
     double bound,
+    Optional<Rate> boundRate,
     Threshold.Unit unit,
     State state,
     OptionalDouble observed,
@@ -101,6 +103,7 @@ public record ThresholdResultData(
         .origin(origin)
         .comparison(threshold.comparison())
         .bound(threshold.bound())
+        .boundRate(threshold.boundRate())
         .unit(metric.kind().unit())
         .state(state);
   }

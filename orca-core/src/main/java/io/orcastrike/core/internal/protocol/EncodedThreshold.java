@@ -5,11 +5,13 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param percent of a percentile
  * @param isMax without a percentile, whether it is a maximum rather than a mean
+ * @param rateUnit in which a throughput is shown; its bound is always per second
  */
 @RecordBuilder
 public record EncodedThreshold(
@@ -32,6 +35,7 @@ public record EncodedThreshold(
     boolean includesFailures,
     Threshold.Comparison comparison,
     double bound,
+    ChronoUnit rateUnit,
     Duration from,
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration until,
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration over,
@@ -51,6 +55,7 @@ public record EncodedThreshold(
         .includesFailures(metric instanceof Metric.Latency time && time.includesFailures())
         .comparison(threshold.comparison())
         .bound(threshold.bound())
+        .rateUnit(threshold.boundRate().map(Rate::unit).orElse(ChronoUnit.SECONDS))
         .from(threshold.from())
         .until(threshold.until().orElse(null))
         .over(threshold.over().orElse(null))
@@ -64,7 +69,12 @@ public record EncodedThreshold(
    * @throws IllegalArgumentException if the values do not describe one
    */
   Threshold decode() {
-    Threshold threshold = metric().compare(comparison, bound).from(from);
+    Metric metric = metric();
+    Threshold threshold =
+        metric instanceof Metric.Throughput throughput
+            ? throughput.compare(comparison, new Rate(bound, rateUnit))
+            : metric.compare(comparison, bound);
+    threshold = threshold.from(from);
     threshold = until == null ? threshold : threshold.until(until);
     threshold = over == null ? threshold : threshold.over(over);
     return aborts ? threshold.abort() : threshold;

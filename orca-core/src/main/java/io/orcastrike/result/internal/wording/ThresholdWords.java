@@ -1,10 +1,12 @@
 package io.orcastrike.result.internal.wording;
 
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.OptionalDouble;
 
 /** A threshold and its limit, as every output words them. */
@@ -81,6 +83,9 @@ public record ThresholdWords(ThresholdResult result) {
     if (unit == Threshold.Unit.MILLISECONDS && value >= 1_000) {
       return Formats.apart(value / 1e3, result.bound() / 1e3) + " s";
     }
+    if (unit == Threshold.Unit.PER_SECOND) {
+      return Formats.apart(inRateUnit(value), inRateUnit(result.bound())) + Formats.per(rateUnit());
+    }
     double scale = unit == Threshold.Unit.SHARE ? 100 : 1;
     String number = Formats.apart(value * scale, result.bound() * scale);
     return number + (unit == Threshold.Unit.MILLISECONDS ? " " : "") + unit.symbol();
@@ -143,8 +148,18 @@ public record ThresholdWords(ThresholdResult result) {
           Formats.number(result.bound() / (inSeconds ? 1e3 : 1), MAX_DIGITS)
               + (inSeconds ? " s" : " ms");
       case SHARE -> Formats.exact(100 * result.bound()) + "%";
-      case PER_SECOND, NONE -> Formats.number(result.bound(), MAX_DIGITS) + result.unit().symbol();
+      case PER_SECOND ->
+          Formats.number(inRateUnit(result.bound()), MAX_DIGITS) + Formats.per(rateUnit());
+      case NONE -> Formats.number(result.bound(), MAX_DIGITS);
     };
+  }
+
+  private double inRateUnit(double perSecond) {
+    return perSecond * rateUnit().getDuration().toSeconds();
+  }
+
+  private ChronoUnit rateUnit() {
+    return result.boundRate().map(Rate::unit).orElse(ChronoUnit.SECONDS);
   }
 
   private boolean isDefault() {

@@ -10,10 +10,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Notice;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -28,6 +31,18 @@ class ThresholdsTest {
   private static final UnaryOperator<Slices> GOOD = s -> s.iterations(100, 0, 10);
   private static final UnaryOperator<Slices> SLOW = s -> s.iterations(100, 0, 500);
   private static final UnaryOperator<Slices> DOWN = s -> s.iterations(0, 100, 10);
+
+  @Test
+  void showsAThroughputInTheUnitOfItsLimit() {
+    Threshold rate = Metric.throughput().atLeast(Rate.perHour(500_000));
+
+    ThresholdResult result = ScriptedRun.of(rate).second(GOOD).result();
+
+    assertThat(result.expression()).isEqualTo("throughput >= 500000/h");
+    assertThat(result.observed()).hasValue(100);
+    assertThat(new ThresholdWords(result).breach())
+        .isEqualTo("throughput was 360,000/h, minimum 500,000/h");
+  }
 
   @Test
   void failsAValueEqualToTheBound() {

@@ -27,13 +27,16 @@ public record PlaceTable(Profile profile) {
             .text("place", at -> at.label() + at.pool().map(pool -> " in " + pool).orElse(""))
             .text("activity", PlaceTable::activity);
     table.number(
-        profile.fastDumps() > 0 ? "slow" : "threads",
-        Place::slowThreads,
-        threads -> Formats.number(threads, 2));
+        profile.fastDumps() > 0 ? "slow" : "threads", Place::slowThreads, PlaceTable::threads);
     if (profile.fastDumps() > 0) {
-      table.number("fast", Place::fastThreads, threads -> Formats.number(threads, 2));
+      table.number("fast", Place::fastThreads, PlaceTable::threads);
     }
     return table;
+  }
+
+  /** A mean over the dumps can be a small fraction of a thread. */
+  private static String threads(double mean) {
+    return mean > 0 && mean < 0.1 ? "<0.1" : Formats.number(mean, mean < 1 ? 1 : 2);
   }
 
   /** Names the holder if there is one, which says more than the method in which threads wait. */
