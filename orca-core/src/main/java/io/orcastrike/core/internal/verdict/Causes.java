@@ -100,6 +100,14 @@ record Causes(Measurements run) {
         .toList();
   }
 
+  /**
+   * Returns the failures of a step, or of a scenario's requests, when only their counts are known.
+   */
+  static Fault withoutCause(Fault.Place place, Stats calls) {
+    return new Fault.StepFailed(
+        place, calls.failed(), calls.count(), Optional.empty(), Optional.empty());
+  }
+
   Fault ofCheck(CheckResult check) {
     return new Fault.CheckFailed(
         check.scenario(),
@@ -203,8 +211,7 @@ record Causes(Measurements run) {
         of.scope() == Selector.Scope.ITERATIONS
             ? new Fault.IterationsFailed(
                 place, "", selected.failed(), selected.count(), Optional.empty(), Optional.empty())
-            : new Fault.StepFailed(
-                place, selected.failed(), selected.count(), Optional.empty(), Optional.empty());
+            : withoutCause(place, selected);
     return faults.isEmpty() ? Stream.of(unexplained) : faults.stream();
   }
 
@@ -220,14 +227,7 @@ record Causes(Measurements run) {
             scenario ->
                 scenario.requests().stream()
                     .filter(each -> !grouped.contains(List.of(scenario.name(), each.name())))
-                    .map(
-                        each ->
-                            new Fault.StepFailed(
-                                run.place(scenario.name(), each.name()),
-                                each.failed(),
-                                each.count(),
-                                Optional.empty(),
-                                Optional.empty())));
+                    .map(each -> withoutCause(run.place(scenario.name(), each.name()), each)));
   }
 
   /** Takes the errors of one step, and the one to name. Their counts include the warm-up. */

@@ -270,15 +270,8 @@ record Warnings(Measurements run) {
           .filter(group -> !limited.contains(group.name()))
           .filter(group -> group.failed() >= uncaught + Measurements.MIN_CASES)
           .filter(group -> group.errorRate().orElse(0) > DefaultThresholds.MAX_ERRORS_OF_NAME)
-          .forEach(
-              group ->
-                  warnings.add(
-                      new Fault.StepFailed(
-                          run.place(scenario.name(), group.name()),
-                          group.failed(),
-                          group.count(),
-                          Optional.empty(),
-                          Optional.empty())));
+          .map(group -> Causes.withoutCause(run.place(scenario.name(), group.name()), group))
+          .forEach(warnings::add);
     }
     return warnings;
   }
