@@ -9,6 +9,7 @@ import io.orcastrike.fixtures.StubServer;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,15 +34,13 @@ class SummaryFiguresTest {
   @Test
   void namesThePoolIfOnlyTheWaitForConnectionsBreaksALimit() throws Exception {
     assertThat(poolWaits(1_000)).hasSize(1);
-    assertThat(console.out())
-        .startsWith("FAILED")
-        .containsSubsequence("Cause", "Next", "sharedConnections");
+    assertThat(console.out()).containsSubsequence("Cause", "Next", "sharedConnections");
   }
 
   @Test
   void doesNotBlameThePoolForASlowTarget() throws Exception {
     assertThat(poolWaits(50)).isEmpty();
-    assertThat(console.out()).startsWith("FAILED").doesNotContain("sharedConnections");
+    assertThat(console.out()).doesNotContain("sharedConnections");
   }
 
   @Test
@@ -116,7 +115,8 @@ class SummaryFiguresTest {
           }
           """
               .formatted(server.address()),
-          ".threshold(Metric.p95().below(java.time.Duration.ofMillis(%s)))".formatted(limitMillis));
+          ".threshold(Metric.p95().below(java.time.Duration.ofMillis(%s)))".formatted(limitMillis),
+          Verdict.FAILED);
     }
     return ResultJson.read(folder.resolve("out/result.json")).faults(Fault.PoolWait.class);
   }
@@ -130,6 +130,11 @@ class SummaryFiguresTest {
   }
 
   private void run(String load, String body, String members, String thresholds) throws IOException {
+    run(load, body, members, thresholds, Verdict.PASSED);
+  }
+
+  private void run(String load, String body, String members, String thresholds, Verdict expected)
+      throws IOException {
     Files.writeString(
         folder.resolve("Figures.java"),
         """
@@ -148,7 +153,7 @@ class SummaryFiguresTest {
         """
             .formatted(load, body, thresholds, members));
     int exit = console.run("run", "Figures.java", "--max-lag", "1m", "--out", "out");
-    assertThat(exit).as("%s%s", console.out(), console.err()).isZero();
+    assertThat(exit).as("%s%s", console.out(), console.err()).isEqualTo(expected.exitCode());
   }
 
   private Document page() throws IOException {
