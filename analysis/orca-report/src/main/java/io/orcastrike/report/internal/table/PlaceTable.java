@@ -36,7 +36,7 @@ public record PlaceTable(Profile profile) {
 
   /** A mean over the dumps can be a small fraction of a thread. */
   private static String threads(double mean) {
-    return mean > 0 && mean < 0.1 ? "<0.1" : Formats.number(mean, mean < 1 ? 1 : 2);
+    return mean > 0 && mean < 0.1 ? "<0.1" : Formats.number(mean, 2);
   }
 
   /** Names the holder if there is one, which says more than the method in which threads wait. */
