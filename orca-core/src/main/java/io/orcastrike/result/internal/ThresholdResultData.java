@@ -24,6 +24,7 @@ import java.util.OptionalDouble;
  * The implementation of {@link ThresholdResult}.
  *
  * @param words the metric with any from and until, for people, such as: p95 of "pay"
+ * @param ofIterations whether it limits whole iterations; empty if it has no selector
  * @param successTimes the figure that it limits, if that is one of the times of successes
  */
 @RecordBuilder
@@ -42,6 +43,7 @@ public record ThresholdResultData(
     Optional<String> subject,
     Optional<String> scenario,
     Optional<String> step,
+    Optional<Boolean> ofIterations,
     Optional<SuccessTimes> successTimes,
     Origin origin,
     Threshold.Comparison comparison,
@@ -70,7 +72,7 @@ public record ThresholdResultData(
    *
    * @param percentile 100 for the maximum; empty for the mean
    */
-  public record SuccessTimes(boolean ofIterations, OptionalDouble percentile) {}
+  public record SuccessTimes(OptionalDouble percentile) {}
 
   private static Optional<SuccessTimes> successTimesOf(Metric metric) {
     if (!(metric instanceof Metric.Latency latency) || latency.includesFailures()) {
@@ -78,7 +80,6 @@ public record ThresholdResultData(
     }
     return Optional.of(
         new SuccessTimes(
-            Inspection.selector(metric).scope() == Selector.Scope.ITERATIONS,
             switch (metric.statistic().orElseThrow()) {
               case Statistic.Percentile(double percent) -> OptionalDouble.of(percent);
               case Statistic.Max max -> OptionalDouble.of(100);
@@ -99,6 +100,7 @@ public record ThresholdResultData(
         .subject(metric.subject())
         .scenario(Inspection.selector(metric).scenario())
         .step(Inspection.selector(metric).step())
+        .ofIterations(Inspection.selector(metric).scope() == Selector.Scope.ITERATIONS)
         .successTimes(successTimesOf(metric))
         .origin(origin)
         .comparison(threshold.comparison())

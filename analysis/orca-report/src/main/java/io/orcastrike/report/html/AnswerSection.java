@@ -14,9 +14,7 @@ final class AnswerSection {
   private AnswerSection() {}
 
   static void write(HtmlWriter html, String id, Answer answer) {
-    html.begin("section", "class", "answer " + answer.style().styled(), "id", id);
-    html.begin("p", "class", "said");
-    answer.style().write(html, 26);
+    begin(html, id, answer.style());
     html.begin("span").element("strong", answer.outcome()).text(" ");
     html.element("span", answer.headline(), "dir", "auto").end().end();
     write(html, answer.opening());
@@ -25,7 +23,14 @@ final class AnswerSection {
     html.end();
   }
 
-  private static void write(HtmlWriter html, List<Answer.Part> parts) {
+  /** Opens a card and its first line, after the icon. */
+  static void begin(HtmlWriter html, String id, StatusStyle style) {
+    html.begin("section", "class", "answer " + style.styled(), "id", id);
+    html.begin("p", "class", "said");
+    style.write(html, 26);
+  }
+
+  static void write(HtmlWriter html, List<Answer.Part> parts) {
     html.begin("dl");
     for (Answer.Part part : parts) {
       html.element("dt", part.label());
@@ -33,14 +38,16 @@ final class AnswerSection {
         if (line.kind() == Line.Kind.TEXT) {
           html.element("dd", line.text(), "dir", "auto");
         } else {
-          html.begin("dd").element("code", line.text(), "dir", "ltr").end();
+          String style = line.kind() == Line.Kind.QUOTE ? "" : "copied";
+          html.begin("dd").element("code", line.text(), "class", style, "dir", "ltr").end();
         }
       }
     }
     html.end();
   }
 
-  private static <R> void write(HtmlWriter html, String id, Figures<R> figures) {
+  static <R> void write(HtmlWriter html, String id, Figures<R> figures) {
+    html.begin("div", "class", "figures");
     HtmlTable.write(
         html,
         id + "-" + figures.title(),
@@ -54,5 +61,6 @@ final class AnswerSection {
     if (!figures.note().isEmpty()) {
       html.element("p", figures.note(), "class", "quiet");
     }
+    html.end();
   }
 }

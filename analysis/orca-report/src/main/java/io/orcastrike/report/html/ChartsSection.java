@@ -32,18 +32,23 @@ final class ChartsSection {
       return;
     }
     html.section("charts", "Over time");
-    ChartTimeline timeline = ChartTimeline.of(report);
+    ChartTimeline timeline = ChartMarks.timeline(report);
     StaticCharts charts = new StaticCharts(timeline);
     HeatMap map = HeatMap.of(timeline.moments());
     toolbar(timeline.from(), timeline.to());
     html.begin("div", "class", "charts");
     figure(Chart.REQUESTS, Chart.REQUESTS.text(), charts.requests());
-    figure(Chart.ERRORS, Chart.ERRORS.text(), charts.errors());
-    figure(Chart.LATENCY, Chart.LATENCY.text(), charts.latency());
+    if (timeline.hasErrors()) {
+      figure(Chart.ERRORS, Chart.ERRORS.text(), charts.errors());
+    }
+
+    if (!map.isEmpty()) {
+      figure(Chart.LATENCY, Chart.LATENCY.text(), charts.latency());
+      figure(Chart.HEAT, Chart.HEAT.text(), charts.heat(map));
+      figure(Chart.CURVE, Chart.CURVE.text(), curve(report, earlier));
+      figure(Chart.THROUGHPUT, Chart.THROUGHPUT.text(), charts.throughput());
+    }
     figure(Chart.USERS, Chart.USERS.text(), charts.users());
-    figure(Chart.HEAT, Chart.HEAT.text(), map.isEmpty() ? new HtmlWriter() : charts.heat(map));
-    figure(Chart.CURVE, Chart.CURVE.text(), curve(report, earlier));
-    figure(Chart.THROUGHPUT, Chart.THROUGHPUT.text(), charts.throughput());
     figure(Chart.LOAD, Chart.LOAD.text() + " " + counts(report.iterationTotals()), charts.load());
     html.end();
     marks(timeline.marks());

@@ -10,13 +10,16 @@ final class CustomMetricsSection {
 
   private CustomMetricsSection() {}
 
-  static void write(HtmlWriter html, RunReport report) {
+  static void writeChecks(HtmlWriter html, RunReport report) {
     if (!report.checks().isEmpty()) {
       html.section("checks", "Checks");
       HtmlTable.write(
           html, "checks-table", "Checks", RunTables.checks(report.checks(), MAX_ROWS, "more"));
       html.end();
     }
+  }
+
+  static void write(HtmlWriter html, RunReport report) {
     var metrics = RunTables.customMetrics(report, 2 * MAX_ROWS);
     if (!metrics.rows().isEmpty()) {
       html.section("own", "Custom metrics");

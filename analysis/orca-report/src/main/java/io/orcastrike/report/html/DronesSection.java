@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The section on the drones and their health, which is folded while all is well. */
+/** The section on the drones and their health. */
 final class DronesSection {
   private static final int MAX_DRONES = 200;
 
@@ -22,9 +22,14 @@ final class DronesSection {
     if (report.drones().isEmpty() && deliveries.isEmpty()) {
       return;
     }
-    boolean isWell =
-        !RunTables.showsDrones(report) && deliveries.stream().allMatch(Delivery::complete);
-    begin(html, !isWell);
+    html.section("drones", "Drones");
+    if (!report.drones().isEmpty()) {
+      html.element("p", RunTables.generators(report.drones()) + ".");
+    }
+    List<String> unfinished = RunTables.unfinished(report.iterationTotals());
+    if (!unfinished.isEmpty()) {
+      html.element("p", "Iterations: " + String.join(", ", unfinished) + ".");
+    }
     HtmlTable.write(html, "drones-table", "Drones", RunTables.drones(report, MAX_DRONES));
     List<String> notes = new ArrayList<>();
     report.losses().forEach(loss -> notes.add(text(loss)));
@@ -41,25 +46,19 @@ final class DronesSection {
       notes.add("%s: %s".formatted(delivery.sink(), delivery.text()));
     }
     TextList.write(html, notes);
-    html.end().end();
+    html.end();
   }
 
   /** Writes the drones of a run that is in progress. */
   static void write(HtmlWriter html, Progress progress) {
-    begin(html, false);
+    html.section("drones", "Drones");
     List<Progress.DroneStatus> shown = progress.drones().stream().limit(MAX_DRONES).toList();
     HtmlTable.write(html, "drones-table", "Drones", RunTables.liveDrones(shown));
-    html.end().end();
+    html.end();
   }
 
   static String text(DroneLoss loss) {
     return "%s was lost at %s: %s"
         .formatted(loss.drone(), Formats.clock(loss.at().toSeconds()), loss.reason());
-  }
-
-  private static void begin(HtmlWriter html, boolean isOpen) {
-    html.section("drones", "Drones");
-    html.begin("details", "open", isOpen ? "open" : "");
-    html.element("summary", "Requests, lag and CPU of each drone");
   }
 }

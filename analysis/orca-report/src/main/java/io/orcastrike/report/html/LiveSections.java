@@ -2,6 +2,8 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.answer.Breach;
+import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.RunTables;
@@ -10,25 +12,31 @@ import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.StatsData;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Renders a run's current state, in the same sections as its report. */
 final class LiveSections {
-  private final HtmlWriter html;
+  private static final int MAX_LIMITS = 200;
+
+  private final PageBody body = new PageBody();
+  private final HtmlWriter html = body.top();
   private final RunInfo info;
   private final Progress progress;
 
-  private LiveSections(HtmlWriter html, RunInfo info, Progress progress) {
-    this.html = html;
+  private LiveSections(RunInfo info, Progress progress) {
     this.info = info;
     this.progress = progress;
   }
 
   static void write(HtmlWriter html, RunInfo info, Progress progress, List<StepRow> rows) {
-    new LiveSections(html, info, progress).write(rows);
+    new LiveSections(info, progress).body(rows).writeTo(html);
   }
 
   /** Writes the placeholder shown before the load begins. */
@@ -36,34 +44,34 @@ final class LiveSections {
     html.begin("header").element("h1", "Waiting for the load to start").end();
   }
 
-  private void write(List<StepRow> rows) {
-    html.begin("header").begin("div", "class", "title").element("h1", info.plan(), "dir", "auto");
-    html.element("p", String.join("; ", info.load()), "class", "quiet", "dir", "auto").end();
-    html.begin("div", "class", "answers");
+  private PageBody body(List<StepRow> rows) {
+    html.begin("header");
+    HeaderSection.title(html, info.plan(), String.join("; ", info.load()));
+    html.begin("div", "class", "opening");
     writeStatus();
     writeTrouble();
-    TimeBreakdownSection.write(html, TimeBreakdown.of(progress.measured(), StatsData.NONE));
     html.end().end();
-    ThresholdSection.write(
-        html,
-        progress.thresholds().stream().filter(each -> each.state() != State.NO_DATA).toList());
-    ChartsSection.writePlaces(html);
-    StepsSection.write(html, rows, List.of());
-    ErrorsSection.write(html, progress.errors(), info);
-    DronesSection.write(html, progress);
+    ChartsSection.writePlaces(body.shown());
+    StepsSection.write(body.shown(), rows, blamed(), List.of());
+    ErrorsSection.write(body.shown(), progress.errors(), info);
+    TimeBreakdownSection.write(
+        body.folded(), TimeBreakdown.of(progress.measured(), StatsData.NONE));
+    DronesSection.write(body.folded(), progress);
+    return body;
+  }
+
+  private Set<String> blamed() {
+    return progress.thresholds().stream().flatMap(Breach::requestsOf).collect(Collectors.toSet());
   }
 
   private void writeStatus() {
     long broken = thresholds(State.FAILED);
-    StatusStyle tone = broken > 0 ? StatusStyle.BAD : StatusStyle.GOOD;
-    html.begin("section", "class", "answer " + tone.styled(), "id", "verdict");
-    html.element("h2", "Status", "class", "asked").begin("p", "class", "said");
-    tone.write(html, 26);
+    AnswerSection.begin(html, "verdict", broken > 0 ? StatusStyle.BAD : StatusStyle.GOOD);
     boolean isWarmUp = progress.isWarmingUp();
-    html.element("strong", isWarmUp ? "WARMING UP" : progress.state().name(), "id", "state").end();
+    html.element("strong", isWarmUp ? "WARMING UP" : progress.state().name(), "id", "state");
     String at =
         "%s of %s".formatted(Formats.clock(progress.elapsedOfPlan().toSeconds()), clockOfPlan());
-    html.element("p", at, "id", "elapsed");
+    html.text(" ").element("span", at, "id", "elapsed").end();
     ProgressSummary now = new ProgressSummary(progress);
     String hint = now.stopEndsSooner() ? " Press Stop to end sooner." : "";
     now.waiting()
@@ -76,9 +84,7 @@ final class LiveSections {
         .settling()
         .map(left -> Formats.clock(left.toSeconds()))
         .ifPresent(left -> html.element("p", "It waits " + left + " for late duplicates."));
-    if (broken > 0) {
-      html.element("p", Formats.plural(broken, "threshold") + " failed");
-    }
+
     if (isWarmUp) {
       String end =
           Formats.clock(
@@ -98,10 +104,15 @@ final class LiveSections {
             .formatted(Formats.plural(all.count(), "request"), Formats.count(all.failed())));
     RunTables.unfinished(progress.iterationTotals())
         .forEach(count -> html.element("p", "Iterations " + count));
+    List<ThresholdResult> limits =
+        progress.thresholds().stream()
+            .filter(each -> each.state() != State.NO_DATA)
+            .filter(each -> each.origin() == Origin.PLAN || each.state() != State.PASSED)
+            .toList();
+    AnswerSection.write(html, "verdict", LimitFigures.plain(limits, MAX_LIMITS));
     long waiting = thresholds(State.NO_DATA);
     if (waiting > 0) {
-      html.element(
-          "p", "No data yet for " + Formats.plural(waiting, "threshold"), "class", "quiet");
+      html.element("p", "No data yet for " + Formats.plural(waiting, "limit"), "class", "quiet");
     }
   }
 

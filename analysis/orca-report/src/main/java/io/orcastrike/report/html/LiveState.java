@@ -1,6 +1,5 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
@@ -164,8 +163,7 @@ final class LiveState {
             rows,
             PackedTimeSeries.whole(rows, progress.elapsed()),
             history.moments(),
-            ChartTimeline.marks(
-                progress.rates(), progress.elapsed(), progress.losses(), progress.thresholds()),
+            ChartMarks.of(progress),
             Lanes.of(target.series(), List.of(), progress.thresholds()),
             List.of());
     boolean isVerifying = progress.state() == Progress.State.VERIFYING;

@@ -43,7 +43,7 @@ final class PageData {
   /** Returns the full data of a run. */
   static String of(RunReport report) {
     List<StepRow> rows = StepRow.of(report.measured());
-    ChartTimeline timeline = ChartTimeline.of(report);
+    ChartTimeline timeline = ChartMarks.timeline(report);
     return write(
         rows,
         PackedTimeSeries.of(rows, report.elapsed()),

@@ -62,10 +62,9 @@ final class PageFrame {
     html.end().begin("body");
   }
 
-  /** Writes the toolbar, which is hidden until the scripts show it. */
+  /** Writes the button for the theme, which is hidden until the scripts show it. */
   private void bar() {
-    html.begin("div", "class", "bar toolbar scripted", "hidden", "hidden");
-    html.element("span", "Orca", "class", "brand");
+    html.begin("div", "class", "themes scripted", "hidden", "hidden");
     html.element("button", "Dark", "type", "button", "id", "theme", "aria-pressed", "false");
     html.end();
   }

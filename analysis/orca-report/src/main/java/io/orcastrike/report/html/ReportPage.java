@@ -6,10 +6,9 @@ import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
+import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.table.StepRow;
-import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
@@ -108,38 +107,18 @@ public final class ReportPage {
 
   /** Writes the sections inside the page's frame. */
   void writeSections(HtmlWriter html) {
+    PageBody body = new PageBody();
     if (comparison != null && earlier != null) {
-      ComparisonSection.write(html, new ComparisonAnswer(earlier, report, comparison));
+      ComparisonSection.write(body.top(), new ComparisonAnswer(earlier, report, comparison));
     }
-    HeaderSection header = new HeaderSection(html, report, deliveries);
     if (capacity == null) {
-      header.write(warnings);
+      HeaderSection.write(
+          body.top(), report, RunAnswer.of(report, deliveries).withWarnings(warnings));
     } else {
-      CapacitySection.write(html, capacity, report.info().runId());
-      header.writeEvidence();
+      CapacitySection.write(body.top(), capacity, report.info().runId());
     }
-    HtmlWriter details = details();
-    html.begin("nav", "aria-label", "Sections").element("a", "Verdict", "href", "#verdict");
-    details.sections().forEach((id, heading) -> html.element("a", heading, "href", "#" + id));
-    html.end().add(details);
-  }
-
-  private HtmlWriter details() {
-    HtmlWriter html = new HtmlWriter();
-
-    ThresholdSection.write(html, report.thresholds());
-    ChartsSection.write(html, report, earlier);
-    StepsSection.write(html, StepRow.of(report.measured()), StepTable.notes(report));
-    ErrorsSection.write(html, report.errors(), report.info());
-    LedgersSection.write(html, report.ledgers());
-    TargetSection.write(html, report);
-    SlowestSection.write(html, report);
-    TracesSection.write(html, report);
-    ConnectionsSection.write(html, report.connections());
-    CustomMetricsSection.write(html, report);
-    DronesSection.write(html, report, deliveries.sinks());
-    RerunSection.write(html, report.info());
-    return html;
+    RunSections.write(body, report, deliveries, earlier);
+    body.writeTo(html);
   }
 
   /** Writes the page to a file atomically, creating its folder if needed. */

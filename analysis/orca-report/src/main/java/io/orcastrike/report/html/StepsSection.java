@@ -1,11 +1,14 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.Stats;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /** The table of requests, with other times and the statuses folded below it. */
@@ -14,8 +17,12 @@ final class StepsSection {
 
   private StepsSection() {}
 
-  /** Writes the tables, with notes on their counts. */
-  static void write(HtmlWriter html, List<StepRow> rows, List<String> notes) {
+  /**
+   * Writes the tables, with notes on their counts.
+   *
+   * @param blamed the names of the requests that broke a limit
+   */
+  static void write(HtmlWriter html, List<StepRow> rows, Set<String> blamed, List<String> notes) {
     if (rows.isEmpty()) {
       return;
     }
@@ -32,7 +39,7 @@ final class StepsSection {
     Function<StepRow, String[]> attributes =
         row ->
             new String[] {
-              "data-row", String.valueOf(indexes.get(row)), "class", row.isTotal() ? "whole" : ""
+              "data-row", String.valueOf(indexes.get(row)), "class", style(row, blamed)
             };
     Table<StepRow> steps = StepTable.steps(rows, MAX_ROWS);
     HtmlTable.write(html, "steps-table", "Requests by scenario and name", steps, attributes);
@@ -63,6 +70,15 @@ final class StepsSection {
         StepTable.responses(rows, MAX_ROWS),
         unzoomed);
     html.end();
+  }
+
+  private static String style(StepRow row, Set<String> blamed) {
+    if (row.isTotal()) {
+      return "whole";
+    }
+    return row.stats().kind() != Stats.Kind.ITERATIONS && blamed.contains(row.stats().name())
+        ? StatusStyle.BAD.styled()
+        : "";
   }
 
   private static void fold(

@@ -1,7 +1,6 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.file.CollapsedStacks;
-import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
@@ -34,7 +33,7 @@ final class TargetSection {
     }
     html.section("target", HEADING);
     if (!lanes.all().isEmpty()) {
-      StaticCharts charts = new StaticCharts(ChartTimeline.of(report));
+      StaticCharts charts = new StaticCharts(ChartMarks.timeline(report));
       beginLanes(html);
       for (Lanes.Lane lane : lanes.all().subList(0, lanes.open())) {
         lane(html, lane, charts.lane(lanes, lane));

@@ -78,8 +78,7 @@ final class TimeBreakdownSection {
     if (scenarios.isEmpty()) {
       return;
     }
-    html.begin("section", "class", "answer", "id", "spent");
-    html.element("h2", "Where did the time go?", "class", "asked");
+    html.section("spent", "Time per step");
     for (TimeBreakdown spent : scenarios.subList(0, Math.min(MAX_SCENARIOS, scenarios.size()))) {
       html.begin("p").element("strong", spent.scenario().name(), "dir", "auto", "class", "name");
       if (spent.leftOut().isEmpty()) {

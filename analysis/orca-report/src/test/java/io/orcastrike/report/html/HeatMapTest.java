@@ -2,7 +2,6 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.HeatMap;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import java.util.List;
@@ -12,7 +11,7 @@ class HeatMapTest {
   @Test
   void hasScalesWhenAllTimesLieBetweenTwoRoundValues() {
     StaticCharts charts =
-        new StaticCharts(ChartTimeline.of(MadeUpRun.of(30, List.of("browse"), 1, 5, 1)));
+        new StaticCharts(ChartMarks.timeline(MadeUpRun.of(30, List.of("browse"), 1, 5, 1)));
 
     assertThat(charts.heat(new HeatMap(List.of(), 110_000, 130_000, 1_200)).toString())
         .contains(">100<", ">200<", "solid: 1,200 requests");

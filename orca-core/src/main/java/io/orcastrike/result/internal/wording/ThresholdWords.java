@@ -115,32 +115,6 @@ public record ThresholdWords(ThresholdResult result) {
             result.kind() == Threshold.Kind.DROPPED ? "delays and limits" : "delays");
   }
 
-  /**
-   * Returns the margin, such as {@code margin 94%}, or for a share its limit; empty if there is
-   * none.
-   */
-  public String margin() {
-    if (result.margin().isEmpty()) {
-      return "";
-    }
-    if (result.observed().getAsDouble() == result.bound()) {
-      boolean neverSucceeded = isDefault() && result.state() == State.FAILED;
-      return neverSucceeded ? "never succeeded" : "equal to the limit";
-    }
-    if (result.unit() == Threshold.Unit.SHARE) { // a percentage of a percentage is easily misread
-      return "limit " + value(result.bound());
-    }
-    double margin = result.margin().getAsDouble();
-    if (margin < -1 && !result.comparison().isMinimum()) {
-      return Formats.number(1 - margin) + " times the limit";
-    }
-    String amount = Formats.percent(Math.abs(margin));
-    if (margin >= 0) {
-      return "margin " + amount;
-    }
-    return amount + (result.comparison().isMinimum() ? " below the limit" : " over the limit");
-  }
-
   private String bound() {
     boolean inSeconds = result.bound() >= 1_000;
     return switch (result.unit()) {

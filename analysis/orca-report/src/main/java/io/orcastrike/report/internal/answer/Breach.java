@@ -207,8 +207,13 @@ public record Breach(RunReport report, ThresholdResult limit) {
   }
 
   /** Returns the names of the requests that broke it. */
-  Stream<String> requests() {
-    if (!hasFailed()) {
+  public Stream<String> requests() {
+    return requestsOf(limit);
+  }
+
+  /** Returns the names of the requests that broke a limit; none unless it failed. */
+  public static Stream<String> requestsOf(ThresholdResult limit) {
+    if (limit.state() != State.FAILED) {
       return Stream.empty();
     }
     Stream<String> judged =

@@ -6,6 +6,7 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -45,6 +46,11 @@ public record LimitFigures(RunReport report) {
     return figures(all, max, any -> true);
   }
 
+  /** Returns some limits as they are, even of a run that is still in progress. */
+  public static Figures<?> plain(List<ThresholdResult> limits, int max) {
+    return figures(limits.stream(), max, any -> true, each -> new ThresholdRow(each).breachText());
+  }
+
   private boolean isBreach(ThresholdResult limit) {
     return report.faults(Fault.ThresholdNotPassed.class).stream()
         .anyMatch(each -> each.threshold().expression().equals(limit.expression()));
@@ -59,6 +65,22 @@ public record LimitFigures(RunReport report) {
 
   private Figures<ThresholdResult> figures(
       Stream<ThresholdResult> limits, int max, Predicate<ThresholdResult> isJudged) {
+    return figures(
+        limits,
+        max,
+        isJudged,
+        each ->
+            Period.of(report, each)
+                .filter(any -> isJudged.test(each))
+                .map(Period::text)
+                .orElse(""));
+  }
+
+  private static Figures<ThresholdResult> figures(
+      Stream<ThresholdResult> limits,
+      int max,
+      Predicate<ThresholdResult> isJudged,
+      Function<ThresholdResult, String> when) {
     List<ThresholdResult> all =
         limits
             .sorted(
@@ -77,9 +99,7 @@ public record LimitFigures(RunReport report) {
                 "limit",
                 Column.Kind.NUMBER,
                 each -> new Cell.Figure(new ThresholdWords(each).limitCell(), 0));
-    Function<ThresholdResult, String> when =
-        each ->
-            Period.of(report, each).filter(any -> isJudged.test(each)).map(Period::text).orElse("");
+
     if (shown.stream().anyMatch(each -> !when.apply(each).isEmpty())) {
       table.text("when", when);
     }

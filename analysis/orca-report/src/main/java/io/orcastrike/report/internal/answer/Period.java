@@ -86,7 +86,7 @@ public record Period(
   }
 
   /** Returns it for a table, such as {@code from 00:14 to the end}. */
-  String text() {
+  public String text() {
     return isWholeRun() ? "all through the run" : text("");
   }
 

@@ -8,7 +8,8 @@ public enum Chart {
   ERRORS("Errors per second", "Failed requests, and iterations that failed or were dropped."),
   LATENCY(
       "Response time, ms",
-      "Of the successful requests, 50% took no longer than p50, and 95% no longer than p95."),
+      "Of the successful requests, half took no longer than the median, and 95% no longer than"
+          + " p95."),
   USERS(
       "Active users",
       "Users who were working, pausing or still leaving. Each arrival in progress is a user."),

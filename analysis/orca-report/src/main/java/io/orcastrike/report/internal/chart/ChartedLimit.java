@@ -30,16 +30,20 @@ public record ChartedLimit(ThresholdResult threshold, SuccessTimes times) {
 
   /** Tells whether it applies to all requests, together or name by name. */
   public boolean coversAllRequests() {
-    return !times.ofIterations()
+    return !isOfIterations(threshold)
         && threshold.scenario().isEmpty()
         && (threshold.step().isEmpty() || !threshold.requests().isEmpty());
   }
 
-  /** Returns the figures that it applies to. */
-  public Stats select(Stats run) {
-    Stats within = result().scenario().map(run::scenario).orElse(run);
-    return times.ofIterations()
+  /** Returns the figures of a run that a limit applies to. */
+  static Stats select(ThresholdResult limit, Stats run) {
+    Stats within = limit.scenario().map(run::scenario).orElse(run);
+    return isOfIterations(limit)
         ? within.iterations()
-        : result().step().map(within::step).orElse(within);
+        : limit.step().map(within::step).orElse(within);
+  }
+
+  private static boolean isOfIterations(ThresholdResult limit) {
+    return ((ThresholdResultData) limit).ofIterations().orElse(false);
   }
 }

@@ -99,7 +99,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
       return Formats.number(peak * scale()) + unit();
     }
 
-    private double scale() {
+    double scale() {
       return switch (metric().kind()) {
         case PAUSED, SHARE, RETAINED_SHARE -> 100;
         case BYTES, RETAINED_BYTES -> Math.pow(1024, -magnitude());
@@ -119,7 +119,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
       return metric().source().equals(other.source()) && metric().name().equals(other.name());
     }
 
-    private boolean isIn(ThresholdResult threshold) {
+    boolean isIn(ThresholdResult threshold) {
       return threshold.kind() == Threshold.Kind.TARGET
           && threshold.subject().filter(metric()::isNamed).isPresent();
     }

@@ -1,18 +1,12 @@
 package io.orcastrike.report.internal.chart;
 
-import io.orcastrike.api.Statistic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
-import java.time.Duration;
 import java.util.Arrays;
 
 /** A run's charts as static SVG. The scripts replace them with their own. */
 public final class StaticCharts {
-  /** More dots than these would hide the line of a small chart. */
-  private static final int MAX_DOTS = 40;
 
   /** More points would be indistinguishable and only enlarge the page. */
   private static final int MAX_POINTS = 150;
@@ -37,94 +31,56 @@ public final class StaticCharts {
             .line("failed /s", ChartColor.RED, false, timeline.middles(), failed));
   }
 
-  /** Returns a small chart of the p95 of all requests. */
-  public HtmlWriter overviewOfTimes(RunReport report) {
-    return overviewOfTimes(
-        new Statistic.Percentile(95), report.measured(), report.warmUp(), Double.NaN, "");
-  }
-
-  /** Returns a small chart of a limit and its figure. */
-  public HtmlWriter overviewOfTimes(RunReport report, ChartedLimit limit, String limitText) {
-    return overviewOfTimes(
-        limit.statistic(),
-        limit.select(report.measured()),
-        limit.select(report.warmUp()),
-        limit.result().bound(),
-        limitText);
-  }
-
-  /**
-   * Returns a small chart of one figure of the response times, with dots if there are few points.
-   *
-   * @param limit in milliseconds; NaN if there is none
-   */
-  private HtmlWriter overviewOfTimes(
-      Statistic figure, Stats measured, Stats warmUp, double limit, String limitText) {
-    double[] at = middles(measured);
-    double[] values = millis(measured, figure);
-    double[] early = millis(warmUp, figure);
-    double[] limits = {limit, limit};
-    Axis range = Axis.latency(min(values, early, limits) / 1.1, max(values, early, limits) * 1.1);
-    Axis y =
-        new Axis(
-            range.min(),
-            range.max(),
-            range.scale(),
-            ms -> Formats.time(Duration.ofNanos(Math.round(ms * 1e6))));
+  /** Returns a small chart of a figure with its limit, and with dots where a line would not do. */
+  public HtmlWriter figure(Course course) {
+    Course.Values measured = course.measured();
+    double bound = course.limit().map(Course.Limit::bound).orElse(Double.NaN);
+    double top = Axis.upTo(1.05 * max(measured.values(), new double[] {bound})).max();
+    Axis y = new Axis(0, top, Axis.Scale.LINEAR, course.label());
     SvgChart plot =
-        new SvgChart("Response time over the run, logarithmic", time, y, SvgChart.NARROW, 160)
-            .line(figure.toString(), ChartColor.BLUE, false, at, values)
-            .line(limitText, ChartColor.RED, true, new double[] {time.min(), time.max()}, limits)
-            .line(
-                early.length == 0 ? "" : "not judged",
-                ChartColor.GREY,
-                false,
-                middles(warmUp),
-                early);
-    for (int i = 0; i < at.length; i++) {
-      boolean isOnLine = (i > 0 && values[i - 1] > 0) || (i + 1 < at.length && values[i + 1] > 0);
-      if (values[i] > 0 && (at.length <= MAX_DOTS || !isOnLine)) {
-        plot.dot(ChartColor.BLUE, at[i], values[i]);
-      }
-    }
+        new SvgChart(course.title() + " over the run", time, y, SvgChart.NARROW, 190)
+            .line("", ChartColor.GREY, false, course.warmUp().seconds(), course.warmUp().values())
+            .line(course.name(), ChartColor.BLUE, false, measured.seconds(), measured.values());
+    course
+        .limit()
+        .ifPresent(
+            limit ->
+                plot.line(
+                    limit.text(),
+                    ChartColor.RED,
+                    true,
+                    new double[] {time.min(), time.max()},
+                    new double[] {bound, bound}));
+    measured
+        .lone()
+        .forEach(i -> plot.dot(ChartColor.BLUE, measured.seconds()[i], measured.values()[i]));
     return marked(plot);
   }
 
-  /** Returns a small chart of the load, to stand below {@link #overviewOfTimes}. */
-  public HtmlWriter overviewOfLoad(boolean hasArrivals) {
-    double[] load =
-        hasArrivals
-            ? timeline.perSecond(Interval::startedIterations)
-            : timeline.each(Interval::users);
+  /**
+   * Returns a small chart of the iterations that were due in each second, and of those that began.
+   */
+  public HtmlWriter arrivals(int height) {
+    double[] due = timeline.perSecond(Interval::dueIterations);
+    double[] started = timeline.perSecond(Interval::startedIterations);
     return marked(
         new SvgChart(
-                "Load over the run", time, Axis.upTo(Math.max(1, max(load))), SvgChart.NARROW, 112)
-            .line(
-                hasArrivals ? "iterations started per second" : "users",
-                ChartColor.GREEN,
-                false,
-                timeline.middles(),
-                load));
+                "Load over the run", time, Axis.upTo(max(due, started)), SvgChart.NARROW, height)
+            .line("planned", ChartColor.GREY, true, timeline.middles(), due)
+            .line("sent", ChartColor.GREEN, false, timeline.middles(), started));
   }
 
-  private static double[] middles(Stats stats) {
-    return stats.points().stream()
-        .mapToDouble(point -> (point.fromSecond() + point.toSecond()) / 2.0)
-        .toArray();
-  }
-
-  private static double[] millis(Stats stats, Statistic figure) {
-    return stats.points().stream()
-        .map(Stats.Point::timesMicros)
-        .mapToDouble(
-            times ->
-                switch (figure) {
-                  case Statistic.Percentile(double percent) ->
-                      Formats.toMillis(times.percentile(percent));
-                  case Statistic.Mean mean -> times.mean().orElse(Double.NaN) / 1e3;
-                  case Statistic.Max max -> Formats.toMillis(times.max());
-                })
-        .toArray();
+  /** Returns a small chart of the users. */
+  public HtmlWriter users(int height) {
+    double[] users = timeline.each(Interval::users);
+    return marked(
+        new SvgChart(
+                "Users over the run",
+                time,
+                Axis.upTo(Math.max(1, max(users))),
+                SvgChart.NARROW,
+                height)
+            .line("", ChartColor.GREEN, false, timeline.middles(), users));
   }
 
   public HtmlWriter users() {
@@ -165,7 +121,7 @@ public final class StaticCharts {
             .line("max", ChartColor.GREY, true, at, max)
             .line("p99", ChartColor.RED, false, at, p99)
             .line("p95", ChartColor.PURPLE, false, at, p95)
-            .line("p50", ChartColor.BLUE, false, at, p50));
+            .line("median", ChartColor.BLUE, false, at, p50));
   }
 
   public HtmlWriter heat(HeatMap map) {
@@ -211,7 +167,7 @@ public final class StaticCharts {
                 rate,
                 Axis.latency(min(p50), max(p99)))
             .legend("p99 vs. succeeded /s", ChartColor.RED)
-            .legend("p50", ChartColor.BLUE);
+            .legend("median", ChartColor.BLUE);
     for (int i = 0; i < rates.length; i++) {
       if (Double.isFinite(p99[i])) {
         plot.dot(ChartColor.RED, rates[i], p99[i]).dot(ChartColor.BLUE, rates[i], p50[i]);
@@ -251,9 +207,7 @@ public final class StaticCharts {
     for (ChartTimeline.Mark mark : timeline.marks()) {
       if (mark.isPeriod()) {
         plot.band(mark.ink(), (double) mark.second(), (double) mark.toSecond(), mark.text());
-        if (mark.label().equals(ChartTimeline.WARM_UP)) {
-          plot.above(mark.toSecond() / 2.0, mark.label());
-        }
+        plot.legendOfBand(mark.label(), mark.ink());
       } else {
         plot.mark(mark.ink(), (double) mark.second(), mark.text());
       }

@@ -1,8 +1,9 @@
 package io.orcastrike.report.internal.chart;
 
-import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * A chart as SVG that needs neither scripts nor styles: presentation attributes only.
@@ -14,14 +15,18 @@ public final class SvgChart {
   public static final int NARROW = 440;
 
   private static final int LEFT = 52;
-  private static final int TOP = 30;
+  private static final int TOP = 16;
+  private static final int MAX_KEYS = 10;
+
+  private static final double BAND_OPACITY = 0.16;
 
   private final Axis x;
   private final Axis y;
   private final int right;
   private final int bottom;
   private final HtmlWriter html = new HtmlWriter();
-  private int legendAt = LEFT;
+  private final HtmlWriter legend = new HtmlWriter();
+  private final Set<String> keys = new HashSet<>();
 
   /**
    * Begins a chart.
@@ -70,7 +75,7 @@ public final class SvgChart {
 
   /** Draws a line through points. A NaN leaves a gap. */
   public SvgChart line(String name, ChartColor ink, boolean isDashed, double[] xs, double[] ys) {
-    legend(name, ink);
+    key(name, ink, 2, 1, isDashed ? "5 3" : "");
     StringBuilder path = new StringBuilder();
     boolean isDown = false;
     for (int i = 0; i < xs.length; i++) {
@@ -168,25 +173,48 @@ public final class SvgChart {
   /** Shades a range of x, with a tooltip. */
   SvgChart band(ChartColor ink, double fromX, double toX, String text) {
     html.begin("g").element("title", text);
-    boxes(ink, 0.2, box(fromX, toX, y.min(), y.max()));
+    boxes(ink, BAND_OPACITY, box(fromX, toX, y.min(), y.max()));
     html.end();
     return this;
   }
 
-  /** Adds a legend entry, unless the legend is full. */
+  /** Adds a line to the legend. */
   SvgChart legend(String name, ChartColor ink) {
-    if (name.isEmpty() || legendAt > right - 60) {
-      return this;
+    return key(name, ink, 2, 1, "");
+  }
+
+  /** Adds a shaded range to the legend. */
+  SvgChart legendOfBand(String name, ChartColor ink) {
+    return key(name, ink, 12, 2 * BAND_OPACITY, "");
+  }
+
+  /** Adds an entry to the legend, unless the legend is full or has it already. */
+  private SvgChart key(String name, ChartColor ink, int width, double opacity, String dashes) {
+    if (!name.isEmpty() && keys.size() < MAX_KEYS && keys.add(name)) {
+      legend.begin("span").begin("svg", "width", "14", "height", "12", "aria-hidden", "true");
+      legend.begin(
+          "path",
+          "d",
+          "M0 6h14",
+          "class",
+          ink.line(),
+          "stroke",
+          ink.color(),
+          "stroke-width",
+          Integer.toString(width),
+          "opacity",
+          figure(opacity),
+          "stroke-dasharray",
+          dashes);
+      legend.end().end().text(" ").element("bdi", name).end().text(" ");
     }
-    straight(legendAt, 12, legendAt + 14, 12, ink.line(), ink.color(), "");
-    String shown = TextClipper.clip(name, 34);
-    label(legendAt + 18, 16, "start", shown);
-    legendAt += 34 + 6 * shown.length();
     return this;
   }
 
+  /** Returns the chart and its legend, which is text so that it wraps on a narrow screen. */
   public HtmlWriter svg() {
-    return html.end();
+    html.end();
+    return keys.isEmpty() ? html : html.begin("p", "class", "legend").add(legend).end();
   }
 
   private void straight(

@@ -18,8 +18,22 @@ public final class HtmlWriter {
   static final int MAX_CHARACTERS = 1_000;
 
   private final StringBuilder written = new StringBuilder();
-  private final Deque<String> open = new ArrayDeque<>();
+  private final Deque<String> endTags = new ArrayDeque<>();
   private final Map<String, String> sections = new LinkedHashMap<>();
+  private final boolean foldsSections;
+
+  public HtmlWriter() {
+    this(false);
+  }
+
+  private HtmlWriter(boolean foldsSections) {
+    this.foldsSections = foldsSections;
+  }
+
+  /** Returns a writer whose sections show only their headings until a reader opens them. */
+  public static HtmlWriter folding() {
+    return new HtmlWriter(true);
+  }
 
   /**
    * Opens an element.
@@ -36,14 +50,21 @@ public final class HtmlWriter {
       }
     }
     written.append('>');
-    open.push(tag);
+    endTags.push("</" + tag + ">");
     return this;
   }
 
   /** Opens a section with a heading, and remembers it in {@link #sections}. */
   public HtmlWriter section(String id, String heading) {
     sections.put(id, heading);
-    return begin("section", "id", id).element("h2", heading);
+    if (!foldsSections) {
+      return begin("section", "id", id).element("h2", heading);
+    }
+    // The id is inside, because a browser opens the details around the target of a link.
+    begin("details", "class", "fold").begin("summary").element("h2", heading).end();
+    begin("section", "id", id);
+    endTags.push(endTags.pop() + endTags.pop());
+    return this;
   }
 
   /** Returns the headings of the sections by their ids, in the order of the page. */
@@ -53,7 +74,7 @@ public final class HtmlWriter {
 
   /** Closes the element opened last. */
   public HtmlWriter end() {
-    written.append("</").append(open.pop()).append('>');
+    written.append(endTags.pop());
     return this;
   }
 
@@ -79,13 +100,14 @@ public final class HtmlWriter {
   /** Writes an element that has no end tag, such as {@code meta}. */
   public HtmlWriter single(String tag, String... attributes) {
     begin(tag, attributes);
-    open.pop();
+    endTags.pop();
     return this;
   }
 
-  /** Appends the HTML of another writer. */
+  /** Appends the HTML and the sections of another writer. */
   public HtmlWriter add(HtmlWriter other) {
     written.append(other.written);
+    sections.putAll(other.sections);
     return this;
   }
 

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 
 /** The counts and latencies of all requests, scenarios and steps. */
 public final class StepTable {
-  /** tables.js has the same percentiles. */
-  private static final List<Double> PERCENTS = List.of(50.0, 90.0, 95.0, 99.0, 99.9, 100.0);
+  /** The percentiles that follow the median. tables.js has the same. */
+  private static final List<Double> PERCENTS = List.of(90.0, 95.0, 99.0, 99.9, 100.0);
 
   private static final List<Double> MAIN_PERCENTS = List.of(50.0, 95.0, 99.0, 100.0);
 
@@ -48,11 +48,12 @@ public final class StepTable {
         Table.first(max, all.stream().filter(isShown).toList(), "more")
             .name("scenario", StepRow::scenario)
             .name(title, StepRow::name);
-    return withCounts(table)
+    return withCounts(table, "failed")
         .number(
             "mean ms",
             row -> row.stats().timesMicros().mean().orElse(Double.NaN) / 1e3,
             Formats::threeDigits)
+        .duration("median ms", row -> row.stats().p50())
         .latencies(PERCENTS, " ms", row -> row.stats().timesMicros());
   }
 
@@ -85,7 +86,8 @@ public final class StepTable {
         new Table<>(shown, Table.omitted(all.size() - shown.size(), "more"))
             .name(
                 "request", row -> row.isTotal() ? row.scenario() + row.name() : "  " + row.name());
-    return withCounts(table).latencies(MAIN_PERCENTS, " ms", row -> row.stats().timesMicros());
+    return withCounts(table, "errors")
+        .latencies(MAIN_PERCENTS, " ms", row -> row.stats().timesMicros());
   }
 
   /** Returns the times of the iterations and steps that failed. */
@@ -99,6 +101,7 @@ public final class StepTable {
         .name("scenario", StepRow::scenario)
         .name("step", StepRow::name)
         .count("failed", row -> row.stats().failed())
+        .millis("median ms", row -> row.stats().failureTimesMicros().percentile(50).orElseThrow())
         .latencies(PERCENTS, " ms", row -> row.stats().failureTimesMicros());
   }
 
@@ -188,10 +191,10 @@ public final class StepTable {
     return scenario.isEmpty() || step.isEmpty() ? scenario + step : scenario + " / " + step;
   }
 
-  private static Table<StepRow> withCounts(Table<StepRow> table) {
+  private static Table<StepRow> withCounts(Table<StepRow> table, String failed) {
     return table
         .count("count", row -> row.stats().count())
         .number("ok/s", row -> row.stats().throughput().orElse(Double.NaN), Formats::threeDigits)
-        .errorRate("errors", StepRow::errorRate);
+        .errorRate(failed, StepRow::errorRate);
   }
 }

@@ -12,7 +12,7 @@ import java.util.StringJoiner;
 public record ThresholdRow(ThresholdResult result) {
 
   /** Returns the beginning of a period with its load, such as {@code 00:41 (120/s)}. */
-  public static String start(FailurePeriod period) {
+  private static String start(FailurePeriod period) {
     StringJoiner load = new StringJoiner(" and ", " (", ")").setEmptyValue("");
     if (period.arrivalRate() > 0) {
       load.add(Formats.number(period.arrivalRate(), 2) + "/s");
@@ -44,16 +44,6 @@ public record ThresholdRow(ThresholdResult result) {
       case PASSED -> StatusStyle.GOOD;
       case FAILED -> StatusStyle.BAD;
       case NO_DATA, UNDECIDED, INCONCLUSIVE -> StatusStyle.DOUBTFUL;
-    };
-  }
-
-  public String state() {
-    return switch (result.state()) {
-      case PASSED -> "passed";
-      case FAILED -> "failed";
-      case NO_DATA -> "no data";
-      case UNDECIDED -> "undecided";
-      case INCONCLUSIVE -> "inconclusive";
     };
   }
 }

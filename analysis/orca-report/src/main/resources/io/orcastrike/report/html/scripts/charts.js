@@ -1,6 +1,8 @@
 // The charts over time, and the throughput against the latency, drawn by uPlot in place of the SVG.
 
-const HEIGHT = 236;
+const HEIGHT = 250;
+const LABEL_ROWS = 2;
+const LABEL_HEIGHT = 14;
 const SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 43200, 86400];
 
 /** Draws a chart in its figure, instead of what is there; or gives the one that is there its data. */
@@ -16,13 +18,19 @@ function draw(page, name, options, data) {
   const box = figure.querySelector('.drawn');
   box.querySelectorAll('.uplot').forEach((one) => one.remove());
   box.classList.add('live');
-  const plot = new uPlot({ width: box.clientWidth, height: HEIGHT, ...options }, data, box);
+  // In a folded section the box may have no width yet; Page.fit corrects that.
+  const plot = new uPlot({ width: box.clientWidth || 600, height: HEIGHT, plugins: [legendValues], ...options }, data, box);
   plot.isOverTime = options.isOverTime;
   plot.root.setAttribute('role', 'img');
   const title = box.querySelector('svg.static') || figure.querySelector('h3');
   plot.root.setAttribute('aria-label', title.getAttribute('aria-label') || title.textContent);
   return plot;
 }
+
+/** A legend has values only while a reader points at its chart, or at one that shares the cursor. */
+const legendValues = {
+  hooks: { setLegend: (plot) => plot.root.classList.toggle('pointed', (plot.cursor.idx ?? null) !== null) },
+};
 
 function axis(more) {
   const line = { stroke: ink('rule'), width: 1 };
@@ -85,6 +93,7 @@ function series(label, color, format, more) {
 function overTime(page, y, all) {
   return {
     isOverTime: true,
+    padding: [LABEL_ROWS * LABEL_HEIGHT + 4, null, null, null],
     scales: { x: { time: false, min: page.range.from, max: page.range.to }, y },
     axes: [secondsAxis(), y.distr === 3 ? latencyAxis() : plainAxis()],
     series: [{ label: 'at', value: (_, value) => value === null ? '–' : clock(value) }, ...all],
@@ -147,25 +156,24 @@ function shade(plot, mark) {
   ctx.restore();
 }
 
-/** Labels the earliest marks, one below the other. */
+/** Labels the marks above the plot, each in the lowest row that has room for it. */
 function labelMarks(page, plot) {
-  const { ctx, bbox } = plot;
-  const line = 14 * devicePixelRatio;
+  const { ctx } = plot;
+  const line = LABEL_HEIGHT * devicePixelRatio;
   const marks = page.data.marks.filter((mark) => mark.label && mark.to >= page.range.from && mark.at <= page.range.to);
   const labels = new Map(marks.sort((a, b) => a.at - b.at).map((mark) => [mark.label, mark.at]));
   Object.assign(ctx, {
-    font: `600 ${11 * devicePixelRatio}px sans-serif`, textBaseline: 'top', lineJoin: 'round',
-    fillStyle: ink('ink'), strokeStyle: ink('paper'), lineWidth: 3 * devicePixelRatio,
+    font: `600 ${11 * devicePixelRatio}px sans-serif`, textBaseline: 'bottom', textAlign: 'left', fillStyle: ink('quiet'),
   });
-  ctx.setLineDash([]);
-  [...labels].slice(0, 3).forEach(([label, at], i) => {
-    const x = plot.valToPos(Math.max(at, page.range.from), 'x', true);
-    const fitsLeft = x - line / 3 - ctx.measureText(label).width > bbox.left;
-    ctx.textAlign = fitsLeft ? 'right' : 'left';
-    const place = [x + (fitsLeft ? -line : line) / 3, bbox.top + line * (i + 0.2)];
-    ctx.strokeText(label, ...place);
-    ctx.fillText(label, ...place);
-  });
+  const ends = Array(LABEL_ROWS).fill(0);
+  for (const [label, at] of labels) {
+    const { width } = ctx.measureText(label);
+    const x = Math.min(plot.valToPos(Math.max(at, page.range.from), 'x', true), ctx.canvas.width - width);
+    const row = ends.findIndex((end) => end <= x);
+    if (row < 0) continue;
+    ends[row] = x + width + line / 2;
+    ctx.fillText(label, x, line * (LABEL_ROWS - row));
+  }
 }
 
 const inMillis = (micros) => micros.map((value) => value === null ? null : Math.max(value, 1) / 1000);
@@ -212,11 +220,16 @@ function drawLatency(page) {
     series('max', 'grey', threeDigits, { dash: [1, 3] }),
     series('p99', 'red', threeDigits),
     series('p95', 'purple', threeDigits),
-    series('p50', 'blue', threeDigits),
+    series('median', 'blue', threeDigits),
   ]), [middles(time), ...[time.p100, time.p99, time.p95, time.p50].map(inMillis)]);
 }
 
+/** A live page hides this chart until there is an error. */
 function drawErrors(page) {
+  const whole = page.data.time;
+  const isEmpty = ![whole.failed, whole.failedIterations, whole.dropped].flat().some((value) => value > 0);
+  document.getElementById('chart-errors')?.toggleAttribute('hidden', isEmpty);
+  if (isEmpty) return null;
   const time = page.time;
   const bars = { paths: uPlot.paths.bars({ size: [1, 100] }), fill: ink('red'), width: 0 };
   const counts = page.isFiltered() ? [time.failed] : [time.failed, time.failedIterations, time.dropped];
@@ -245,7 +258,7 @@ function drawThroughput(page) {
     series: [
       { label: 'succeeded /s', value: (_, value) => threeDigits(value) },
       series('p99', 'red', threeDigits, dots('red')),
-      series('p50', 'blue', threeDigits, dots('blue')),
+      series('median', 'blue', threeDigits, dots('blue')),
     ],
     cursor: { drag: { x: false, y: false } },
   }, [pick(rates), inMillis(pick(time.p99)), inMillis(pick(time.p50))]);

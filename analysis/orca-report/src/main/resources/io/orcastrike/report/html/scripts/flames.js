@@ -22,14 +22,14 @@ function drawFlames(profile, figure, search) {
   box.replaceChildren();
   if (stacks.length === 0) return;
   const chart = flamegraph()
-    .width(box.clientWidth).cellHeight(FLAME_ROW).inverted(true).transitionDuration(0)
+    .width(box.clientWidth || 600).cellHeight(FLAME_ROW).inverted(true).transitionDuration(0)
     .height(FLAME_ROW * (1 + Math.max(...stacks.map((stack) => stack.path.length))))
     .sort((one, other) => one.data.name.localeCompare(other.data.name))
     .setColorMapper((node) => `var(--${node.highlight ? 'found' : node.data.kind})`)
     .setLabelHandler((node) => `${node.data.full}\n${share(node.data.value)}`)
     .setSearchMatch((node, term) => term !== '' && node.parent !== null && isMatch(node.data, term));
   d3.select(box).datum(root).call(chart);
-  new ResizeObserver(() => chart.width(box.clientWidth).update()).observe(box);
+  new ResizeObserver(() => chart.width(box.clientWidth || 600).update()).observe(box);
   search.addEventListener('input', () => {
     const term = search.value.trim().toLowerCase();
     const found = (node) => (isMatch(node, term) ? node.value : foundIn(node));

@@ -66,7 +66,7 @@ function laneFigure(page, id) {
 
 function drawLane(page, lane, at) {
   const figure = document.getElementById('chart-' + lane.id);
-  if (figure.closest('details:not([open])')) return;
+  if (figure.parentElement.matches('details:not([open])')) return;
   const isLatency = lane.id === 'lane-latency';
   const origin = isLatency ? 'measured by Orca' : lane.source;
   figure.querySelector('h3').textContent = lane.title;
@@ -84,18 +84,8 @@ function drawLane(page, lane, at) {
       : threeDigits(value) + (value === null ? '' : figure.lane.unit);
   };
   page.plots[lane.id] = draw(page, lane.id, {
-    ...options, height: LANE_HEIGHT + (isLatency ? 40 : 0), padding: [4, 20, 2, 20],
+    ...options, height: LANE_HEIGHT + (isLatency ? 60 : 0), padding: [isLatency ? options.padding[0] : 4, 20, 2, 20],
     axes: [time, { show: false }], legend: { show: false }, cursor: { ...options.cursor, y: false },
     hooks: { ...options.hooks, setCursor: [readOut], draw: [(plot) => drawMarks(page, plot, isLatency), readOut] },
   }, [at, lane.values]);
-}
-
-/** Follows a finding's link without changing the address, which holds a live page's token. */
-function startFindings() {
-  document.querySelectorAll('#findings a, .places a').forEach((link) => link.addEventListener('click', (event) => {
-    event.preventDefault();
-    const chart = document.querySelector(link.hash);
-    chart.scrollIntoView({ block: 'center' });
-    chart.focus({ preventScroll: true });
-  }));
 }

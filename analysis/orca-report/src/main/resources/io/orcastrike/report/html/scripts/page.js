@@ -118,6 +118,18 @@ function useOwnFolder() {
   });
 }
 
+/** Opens what a link leads to and goes there, without changing the address, which holds a live page's token. */
+function followLink(event) {
+  const link = event.target.closest('a[href^="#"]');
+  const target = link && document.getElementById(link.hash.slice(1));
+  if (!target) return;
+  event.preventDefault();
+  for (let fold = target.closest('details'); fold; fold = fold.parentElement.closest('details')) fold.open = true;
+  if (!target.hasAttribute('tabindex')) target.tabIndex = -1;
+  target.scrollIntoView({ block: target.matches('figure') ? 'center' : 'start' });
+  target.focus({ preventScroll: true });
+}
+
 /** Starts the page with the data that it contains. */
 function start() {
   useOwnFolder();
@@ -132,7 +144,8 @@ function startWith(data) {
   document.addEventListener('keydown', (event) => {
     if (event.key === 'Escape') page.zoom(null);
   });
-  addEventListener('resize', () => requestAnimationFrame(() => page.fit()));
+  document.addEventListener('click', followLink);
+  new ResizeObserver(() => requestAnimationFrame(() => page.fit())).observe(document.querySelector('main'));
   return page;
 }
 
@@ -140,7 +153,6 @@ function startWith(data) {
 function startMain(page) {
   startTables(document.querySelector('main'));
   startFilter(page);
-  startFindings();
   startFlames(page);
   startZoom(page);
   if (document.getElementById('range')) showRange(page);

@@ -7,7 +7,7 @@ const FIRST_FIGURE = 2;
 const sorted = new Map();
 
 function startTables(root) {
-  root.querySelectorAll('table.sortable').forEach((table) => {
+  root.querySelectorAll('table.sortable:not(.figures *)').forEach((table) => {
     table.querySelectorAll('thead th').forEach((head, column) => {
       const button = document.createElement('button');
       button.type = 'button';

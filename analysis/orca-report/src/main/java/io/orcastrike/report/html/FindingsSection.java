@@ -1,0 +1,34 @@
+package io.orcastrike.report.html;
+
+import io.orcastrike.report.internal.chart.Lanes;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.table.PlaceTable;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.RunReport;
+import java.util.List;
+
+/** What stood out in the service, and where its threads were, with links to the charts of both. */
+final class FindingsSection {
+  private FindingsSection() {}
+
+  static void write(HtmlWriter html, RunReport report) {
+    if (report.findings().isEmpty() && PlaceTable.of(report).isEmpty()) {
+      return;
+    }
+    Lanes lanes = report.timeline().isEmpty() ? Lanes.NONE : Lanes.of(report);
+    html.section("findings", "Findings");
+    html.begin("ol");
+    for (Finding finding : report.findings()) {
+      List<String> lines = List.of(finding.text().split("\n", -1));
+      html.begin("li", "dir", "auto").text(lines.getFirst() + " ");
+      lanes
+          .find(finding.metric())
+          .ifPresent(lane -> html.element("a", "Show", "href", "#chart-" + lane.id()));
+      lines.stream().skip(1).forEach(line -> html.element("div", line, "dir", "auto"));
+      html.end();
+    }
+    html.end();
+    TargetSection.writeEvidence(html, report);
+    html.end();
+  }
+}

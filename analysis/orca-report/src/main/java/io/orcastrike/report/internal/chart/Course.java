@@ -1,0 +1,189 @@
+package io.orcastrike.report.internal.chart;
+
+import io.orcastrike.api.Statistic;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.wording.ThresholdWords;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * How a figure went over a run.
+ *
+ * @param title what the figure is of, such as {@code p95 of "book"}
+ * @param name the line's name in the legend
+ * @param label formats a value
+ */
+public record Course(
+    String title,
+    String name,
+    DoubleFunction<String> label,
+    Values measured,
+    Values warmUp,
+    Optional<Limit> limit) {
+  /** A limit, in the unit of the values. */
+  record Limit(double bound, String text) {}
+
+  /** Values and the seconds of the run that they belong to. A NaN is a gap. */
+  @SuppressWarnings("ArrayRecordComponent") // only drawn, and never compared
+  record Values(double[] seconds, double[] values) {
+    static final Values NONE = new Values(new double[0], new double[0]);
+
+    /** Returns the indexes of the values between two gaps. */
+    IntStream lone() {
+      return IntStream.range(0, values.length).filter(i -> has(i) && !has(i - 1) && !has(i + 1));
+    }
+
+    private boolean has(int i) {
+      return i >= 0 && i < values.length && Double.isFinite(values[i]);
+    }
+  }
+
+  /** Returns the figure that a limit judges, unless a result does not keep it over time. */
+  public static Optional<Course> of(RunReport report, ThresholdResult judged) {
+    ThresholdResult limit = judged.requests().stream().findFirst().orElse(judged);
+    UnaryOperator<Stats> part = run -> ChartedLimit.select(limit, run);
+    Optional<Course> course =
+        switch (limit.kind()) {
+          case LATENCY -> ChartedLimit.of(judged).map(it -> times(report, part, it.statistic()));
+          case ERROR_RATE -> Optional.of(failures(report, part));
+          case THROUGHPUT -> Optional.of(successes(report, part));
+          case TARGET -> ofTarget(report, limit);
+          default -> Optional.empty();
+        };
+    return course.map(it -> it.judgedBy(limit)).filter(Course::isVisible);
+  }
+
+  /**
+   * Returns a figure of all requests that shows what a limit of some kind is about, for a limit
+   * whose own figure cannot be drawn.
+   */
+  public static Optional<Course> related(RunReport report, Threshold.Kind kind) {
+    Course times = times(report, run -> run, new Statistic.Percentile(95));
+    Course successes = successes(report, run -> run);
+    Course failures = failures(report, run -> run);
+    Course first =
+        switch (kind) {
+          case LATENCY, SLOWDOWN, DROPPED, INTERRUPTED, COST -> times;
+          case FAILED_TIME, LOST_CONNECTIONS -> failures;
+          default -> successes;
+        };
+    return Stream.of(first, successes, failures).filter(Course::isVisible).findFirst();
+  }
+
+  private static Course times(RunReport report, UnaryOperator<Stats> part, Statistic figure) {
+    return of(
+        report,
+        part,
+        figure + " of all requests",
+        figure.toString(),
+        millis -> Formats.number(millis / (millis < 1e3 ? 1 : 1e3)) + (millis < 1e3 ? " ms" : " s"),
+        point ->
+            switch (figure) {
+              case Statistic.Percentile(double percent) ->
+                  Formats.toMillis(point.timesMicros().percentile(percent));
+              case Statistic.Mean mean -> point.timesMicros().mean().orElse(Double.NaN) / 1e3;
+              case Statistic.Max max -> Formats.toMillis(point.timesMicros().max());
+            });
+  }
+
+  private static Course failures(RunReport report, UnaryOperator<Stats> part) {
+    return of(
+        report,
+        part,
+        "failed requests",
+        "share that failed",
+        Formats::percent,
+        point -> (double) point.failed() / (point.failed() + point.succeeded()));
+  }
+
+  private static Course successes(RunReport report, UnaryOperator<Stats> part) {
+    return of(
+        report,
+        part,
+        "throughput",
+        "successes per second",
+        rate -> Formats.number(rate) + "/s",
+        point -> (double) point.succeeded() / (point.toSecond() - point.fromSecond()));
+  }
+
+  private static Optional<Course> ofTarget(RunReport report, ThresholdResult limit) {
+    Lanes lanes = Lanes.of(report);
+    return lanes.all().stream()
+        .filter(lane -> lane.isIn(limit))
+        .findFirst()
+        .map(
+            lane -> {
+              double[] values =
+                  Arrays.stream(lanes.values(lane)).map(it -> it / lane.scale()).toArray();
+              return new Course(
+                  lane.title(),
+                  lane.title(),
+                  value -> Formats.number(value * lane.scale()) + lane.unit(),
+                  new Values(lanes.middles(), values),
+                  Values.NONE,
+                  Optional.empty());
+            });
+  }
+
+  private static Course of(
+      RunReport report,
+      UnaryOperator<Stats> part,
+      String title,
+      String name,
+      DoubleFunction<String> label,
+      ToDoubleFunction<Stats.Point> value) {
+    return new Course(
+        title,
+        name,
+        label,
+        values(part.apply(report.measured()), value),
+        values(part.apply(report.warmUp()), value),
+        Optional.empty());
+  }
+
+  /** Seconds in which nothing ended have no point, so they get an empty one. */
+  private static Values values(Stats stats, ToDoubleFunction<Stats.Point> value) {
+    List<Stats.Point> points = new ArrayList<>();
+    for (Stats.Point point : stats.points()) {
+      int end = points.isEmpty() ? point.fromSecond() : points.getLast().toSecond();
+      if (end < point.fromSecond()) {
+        points.add(new Stats.Point(end, point.fromSecond(), 0, 0, Distribution.EMPTY));
+      }
+      points.add(point);
+    }
+    return new Values(
+        points.stream().mapToDouble(it -> (it.fromSecond() + it.toSecond()) / 2.0).toArray(),
+        points.stream().mapToDouble(value).toArray());
+  }
+
+  private Course judgedBy(ThresholdResult result) {
+    String span =
+        result
+            .windowEnd()
+            .map(
+                end ->
+                    " for any "
+                        + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
+            .orElse(" overall");
+    Limit line = new Limit(result.bound(), new ThresholdWords(result).limit() + span);
+    return new Course(result.description(), name, label, measured, warmUp, Optional.of(line));
+  }
+
+  /** A line that never leaves zero is an empty chart. */
+  private boolean isVisible() {
+    return Arrays.stream(measured.values).anyMatch(value -> value > 0);
+  }
+}
