@@ -8,6 +8,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Every limit of a run, including the defaults that passed. */
 final class LimitsSection {
@@ -24,6 +25,7 @@ final class LimitsSection {
     TextList.write(
         html,
         report.thresholds().stream()
+            .flatMap(each -> each.requests().isEmpty() ? Stream.of(each) : each.requests().stream())
             .filter(each -> !each.explanation().isEmpty())
             .map(each -> each.description() + ": " + each.explanation())
             .toList());

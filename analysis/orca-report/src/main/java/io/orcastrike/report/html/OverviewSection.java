@@ -22,8 +22,6 @@ import java.util.Optional;
  * is the figure that came closest to its limit, and for an invalid run it is the load itself.
  */
 final class OverviewSection {
-  private static final int TALL = 190;
-  private static final int LOW = 104;
 
   private OverviewSection() {}
 
@@ -31,37 +29,37 @@ final class OverviewSection {
     if (report.timeline().isEmpty()) {
       return;
     }
-    Optional<Breach> breach = Breach.all(report).stream().findFirst();
-    List<Mark> marks = ChartMarks.events(report);
-    html.begin("figure", "class", "answer", "id", "overview");
     boolean isInvalid = report.verdict() == Verdict.INVALID;
-    if (!isInvalid) {
-      breach
-          .filter(it -> it.limit().kind() != Threshold.Kind.LEDGER)
-          .flatMap(Breach::period)
-          .ifPresent(period -> marks.add(band(report, period)));
-    }
+    Optional<Breach> breach = Breach.all(report).stream().findFirst().filter(any -> !isInvalid);
+    List<Mark> marks = ChartMarks.events(report);
+    breach
+        .filter(it -> it.limit().kind() != Threshold.Kind.LEDGER) // its writes have marks
+        .flatMap(Breach::period)
+        .ifPresent(period -> marks.add(band(report, period)));
     StaticCharts charts = new StaticCharts(new ChartTimeline(report.timeline(), marks));
-    if (!isInvalid) {
-      breach
-          .map(it -> deciding(report, it.limit()))
-          .orElseGet(() -> closest(report))
-          .ifPresent(
-              course ->
-                  html.element("h2", course.title(), "class", "asked", "dir", "auto")
-                      .add(charts.figure(course)));
-    }
+    Optional<Course> course =
+        isInvalid
+            ? Optional.empty()
+            : breach.map(it -> deciding(report, it.limit())).orElseGet(() -> closest(report));
+
+    html.begin("figure", "class", "answer", "id", "overview");
+    course.ifPresent(it -> chart(html, it.title(), charts.figure(it)));
     boolean hasArrivals =
         report.workloads().values().stream()
             .anyMatch(each -> each.plannedArrivalRate().isPresent());
     if (hasArrivals || isInvalid) {
-      String title = hasArrivals ? "load, in arrivals a second" : "load, in iterations a second";
-      html.element("h2", title, "class", "asked").add(charts.arrivals(isInvalid ? TALL : LOW));
+      boolean hasOnlyArrivals = hasArrivals && report.info().peak().users() == 0;
+      String title = "load, in %s a second".formatted(hasOnlyArrivals ? "arrivals" : "iterations");
+      chart(html, title, charts.smallArrivals(course.isEmpty()));
     }
     if (!hasArrivals) {
-      html.element("h2", "load, in users", "class", "asked").add(charts.users(LOW));
+      chart(html, "load, in users", charts.smallUsers());
     }
     html.end();
+  }
+
+  private static void chart(HtmlWriter html, String title, HtmlWriter chart) {
+    html.element("h2", title, "class", "asked", "dir", "auto").add(chart);
   }
 
   private static Optional<Course> deciding(RunReport report, ThresholdResult limit) {

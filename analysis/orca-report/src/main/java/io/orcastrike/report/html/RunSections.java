@@ -32,8 +32,7 @@ final class RunSections {
     if (isInvalid) {
       folded.element(
           "p",
-          "This run is invalid. The figures below may show Orca's limits rather than the"
-              + " service's.",
+          "This run is invalid. The figures below may say more about Orca than about the service.",
           "class",
           "caution");
     }

@@ -94,12 +94,32 @@ final class Browser implements AutoCloseable {
     return (boolean)
         run(
             "const one = document.querySelector(arguments[0]);"
-                + "return !!one && one.getClientRects().length > 0",
+                + "return !!one && one.checkVisibility()",
             selector);
   }
 
   void click(String selector) {
     run("document.querySelector(arguments[0]).click()", selector);
+  }
+
+  /** Opens a folded section as a reader does, by its link in the navigation. */
+  void unfold(String section) {
+    click("nav a[href='#%s']".formatted(section));
+    await(
+        "[...document.querySelectorAll('#%s .uplot')].every((one) => one.firstChild.clientWidth === one.parentElement.clientWidth)"
+            .formatted(section));
+  }
+
+  /** Runs something in a window of a given size. */
+  void atSize(int width, int height, Runnable action) {
+    ask(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    try {
+      action.run();
+    } finally {
+      ask("Emulation.clearDeviceMetricsOverride", Map.of());
+    }
   }
 
   /** Waits until something holds in the page. */

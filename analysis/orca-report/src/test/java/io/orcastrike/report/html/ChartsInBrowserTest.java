@@ -48,6 +48,7 @@ class ChartsInBrowserTest {
     Path page = folder.resolve("report.html");
     ReportPage.of(REPORT).writeTo(page);
     browser.open(page);
+    browser.unfold("charts");
   }
 
   @Test
@@ -68,6 +69,20 @@ class ChartsInBrowserTest {
     type("to", 10); // draws the charts again
     assertThat(browser.run("return document.querySelectorAll('.shades').length")).isEqualTo(1L);
     assertThat(browser.text("#chart-heat .shades")).startsWith("requests per cell: 1");
+  }
+
+  @Test
+  void showsValuesInALegendOnlyWhileTheReaderPointsAtAChart() {
+    String visibility =
+        "getComputedStyle(document.querySelector('#chart-latency .u-value')).visibility";
+    assertThat(browser.run("return " + visibility)).isEqualTo("hidden");
+
+    var over = browser.driver().findElement(By.cssSelector("#chart-requests .u-over"));
+    new Actions(browser.driver()).moveToElement(over).perform();
+    browser.await(visibility + " === 'visible'");
+
+    new Actions(browser.driver()).moveToLocation(0, 0).perform();
+    browser.await(visibility + " === 'hidden'");
   }
 
   @Test
@@ -215,7 +230,7 @@ class ChartsInBrowserTest {
   void printsTheStaticChartsAndNoButtons() {
     emulate("print", "light");
     try {
-      assertThat(browser.isShown(".bar")).isFalse();
+      assertThat(browser.isShown("#theme")).isFalse();
       assertThat(browser.isShown("#chart-load svg.static")).isTrue();
       assertThat(browser.isShown("#chart-load canvas")).isFalse();
       byte[] pdf =
@@ -240,17 +255,14 @@ class ChartsInBrowserTest {
   @Test
   void fitsScreenWidth() {
     for (int width : new int[] {400, 800, 1_400}) {
-      browser.ask(
-          "Emulation.setDeviceMetricsOverride",
-          Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
-      try {
-        browser.await(
-            "document.documentElement.scrollWidth <= innerWidth"
-                + " && [...document.querySelectorAll('.uplot canvas')]"
-                + ".every((one) => one.clientWidth <= innerWidth)");
-      } finally {
-        browser.ask("Emulation.clearDeviceMetricsOverride", Map.of());
-      }
+      browser.atSize(
+          width,
+          900,
+          () ->
+              browser.await(
+                  "document.documentElement.scrollWidth <= innerWidth"
+                      + " && [...document.querySelectorAll('.uplot canvas')]"
+                      + ".every((one) => one.clientWidth <= innerWidth)"));
     }
   }
 }

@@ -32,6 +32,7 @@ class DiagnosisInBrowserTest {
     Path page = folder.resolve("report.html");
     ReportPage.of(REPORT).writeTo(page);
     browser.open(page);
+    browser.unfold("charts");
   }
 
   @Test

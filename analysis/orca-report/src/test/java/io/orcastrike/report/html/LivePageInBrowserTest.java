@@ -63,6 +63,18 @@ class LivePageInBrowserTest {
   }
 
   @Test
+  void keepsTheTokenAndTheOpenSectionAfterALink() {
+    tell(5);
+    browser.unfold("spent");
+
+    tell(9);
+
+    assertThat(browser.isShown("#spent svg")).isTrue();
+    assertThat(browser.driver().getCurrentUrl()).isEqualTo(page.address());
+    assertThat(browser.text("#verdict-limits .bad")).contains("p99", "1.87 s", "100 ms");
+  }
+
+  @Test
   void reconnectsWithFullHistory() {
     tell(3);
     offline(true);

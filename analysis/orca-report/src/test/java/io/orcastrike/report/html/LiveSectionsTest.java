@@ -35,7 +35,7 @@ class LiveSectionsTest {
 
     assertThat(html.toString())
         .contains("WARMING UP", "counted and judged from 00:10 on")
-        .doesNotContain("doubtful", "no data", "steps-table", "Where did the time go?");
+        .doesNotContain("doubtful", "no data", "steps-table", "id=\"spent\"");
   }
 
   @Test

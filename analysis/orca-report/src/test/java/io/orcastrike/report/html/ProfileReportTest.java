@@ -8,7 +8,6 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.chart.Lanes;
-import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
@@ -61,7 +60,7 @@ class ProfileReportTest {
   }
 
   @Test
-  void showsThatNothingStoodOutInPlaceOfFindings() {
+  void listsThatNothingStoodOutAmongTheWarnings() {
     RunReport report =
         RunReportData.toBuilder(REPORT)
             .findings(List.of())
@@ -69,8 +68,7 @@ class ProfileReportTest {
             .build();
 
     assertThat(ReportPage.of(report).html())
-        .containsOnlyOnce("nothing stood out")
-        .satisfies(inOrder("id=\"findings\"", "nothing stood out"));
+        .satisfies(inOrder("id=\"warnings\"", "nothing stood out"));
   }
 
   @Test
@@ -123,8 +121,7 @@ class ProfileReportTest {
         RunReportData.toBuilder(REPORT).validity(Validity.AS_PLANNED).faults(List.of(busy)).build();
 
     assertThat(ReportPage.of(disturbed).html())
-        .contains(
-            StatusStyle.DOUBTFUL.styled() + "\" id=\"trust\"", "The measurement was disturbed");
+        .contains("<dt>Trust</dt><dd dir=\"auto\">Rough. Other programs used 67%");
   }
 
   @Test

@@ -10,9 +10,12 @@ import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.LoadUnit;
+import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Interval;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.RunReport;
@@ -23,13 +26,14 @@ import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,8 +56,7 @@ class ReportPageTest {
   @Test
   void doesNotCallLoadAsPlannedAfterDroneWasLost() throws Exception {
     assertThat(REPORT.hasAllData()).as("its data arrived later").isTrue();
-    assertThat(body(REPORT).getElementsByTagName("section").item(1).getTextContent())
-        .contains("Load not generated as planned");
+    assertThat(first(body(REPORT), "verdict").getTextContent()).contains("TrustRough.");
   }
 
   @Test
@@ -69,20 +72,32 @@ class ReportPageTest {
   }
 
   @Test
-  void foldsPassedThresholdsAwayIfOthersDidNotPass() throws Exception {
-    RunReport report =
-        RunReportData.toBuilder(REPORT).thresholds(REPORT.thresholds().reversed()).build();
-    Element section = first(body(report), "thresholds");
+  void listsAllLimitsWithTheFailedFirstAndTheirExplanations() throws Exception {
+    List<ThresholdResult> limits = new ArrayList<>(REPORT.thresholds().reversed());
+    limits.add(
+        ThresholdResultData.builder(
+                Threshold.parse("dropped <= 2%"),
+                ThresholdResult.Origin.DEFAULT,
+                ThresholdResult.State.PASSED)
+            .observed(0)
+            .build());
 
-    assertThat(section.getElementsByTagName("span").item(0).getTextContent()).startsWith("p99");
+    Element section =
+        first(body(RunReportData.toBuilder(REPORT).thresholds(limits).build()), "limits");
+
+    assertThat(section.getElementsByTagName("tr").item(1).getTextContent()).startsWith("✗p99");
+    assertThat(section.getTextContent())
+        .contains("✓failed requests1.1%5%", "no measurements for this threshold's metric");
     assertThat(section.getElementsByTagName("details").item(0).getTextContent())
-        .contains("1 other threshold passed", "failed requests", "limit 5%");
+        .contains("1 default limit passed", "dropped arrivals", "2% by default");
   }
 
   @Test
-  void foldsTheDronesAwayWhileAllIsWell() {
-    assertThat(ReportPage.of(SampleReports.passed()).html()).contains("Drones</h2><details>");
-    assertThat(ReportPage.of(REPORT).html()).contains("Drones</h2><details open");
+  void foldsTheDronesAwayWhileAllIsWell() throws Exception {
+    assertThat(shownSections(SampleReports.passed())).doesNotContain("drones");
+    assertThat(first(body(SampleReports.passed()), "drones").getTextContent())
+        .contains("sent the requests");
+    assertThat(shownSections(REPORT)).contains("drones");
   }
 
   @Test
@@ -97,25 +112,85 @@ class ReportPageTest {
   }
 
   @Test
-  void startsWithVerdictValidityAndTimeBreakdown() throws Exception {
-    RunReport withoutLoss =
-        RunReportData.toBuilder(REPORT).losses(List.of()).validity(Validity.LATE).build();
-    NodeList sections = body(withoutLoss).getElementsByTagName("section");
-    assertThat(sections.item(0).getTextContent())
-        .startsWith("Did it pass?")
-        .contains("p99 of scenario \"browse\"")
-        .contains("FAILED browse: p99 of scenario \"browse\" was too high");
-    assertThat(sections.item(1).getTextContent())
-        .startsWith("Is it valid?")
-        .contains("Load generated, but on a busy machine")
-        .contains("2 drones sent the requests");
-    assertThat(sections.item(2).getTextContent())
-        .startsWith("Where did the time go?")
+  void startsWithTheWholeAnswer() throws Exception {
+    Answer answer = RunAnswer.of(REPORT);
+
+    assertThat(body(REPORT).getElementsByTagName("section").item(0).getTextContent().strip())
+        .startsWith(answer.outcome() + " " + answer.headline())
+        .contains(answer.tested())
+        .contains(answer.trust(), answer.next().getLast().text());
+    assertThat(first(body(REPORT), "spent").getTextContent())
         .contains("ms on average", "of it browse 0");
   }
 
   @Test
-  void linksToEverySectionAndPutsTheChartsBeforeTheTables() throws Exception {
+  void showsTheRequestsAndTheEvidenceAndFoldsTheRest() throws Exception {
+    assertThat(shownSections(SampleReports.passed())).containsExactly("steps");
+    assertThat(shownSections(wellGenerated(ProfiledRun.of()).build()))
+        .containsExactly("steps", "findings", "target");
+    assertThat(shownSections(failing("errorRate < 1%"))).containsExactly("steps", "errors");
+  }
+
+  @Test
+  void foldsTheFiguresOfAnInvalidRunBelowACaution() throws Exception {
+    RunReport invalid = RunReportData.toBuilder(REPORT).verdict(Verdict.INVALID).build();
+
+    assertThat(shownSections(invalid)).containsExactly("drones");
+    assertThat(first(body(invalid), "more").getTextContent()).startsWith("This run is invalid.");
+  }
+
+  @Test
+  void marksTheRequestsThatBrokeALimit() {
+    String table =
+        between(
+            ReportPage.of(failing("p95(step browse 1) < 1 ms")).html(),
+            "id=\"steps-table\"",
+            "</table>");
+
+    assertThat(table).containsOnlyOnce("class=\"bad\"");
+    assertThat(between(table, "class=\"bad\"", "</tr>")).contains(">browse 1<");
+  }
+
+  @Test
+  void drawsNoEmptyChartOfErrors() {
+    List<Interval> healthy = REPORT.timeline().subList(1, 9);
+
+    assertThat(ReportPage.of(RunReportData.toBuilder(REPORT).timeline(healthy).build()).html())
+        .contains("id=\"chart-latency\"")
+        .doesNotContain("id=\"chart-errors\"");
+    assertThat(ReportPage.of(REPORT).html()).contains("id=\"chart-errors\"");
+  }
+
+  private static RunReport failing(String rule) {
+    ThresholdResult limit =
+        ThresholdResultData.builder(
+                Threshold.parse(rule), ThresholdResult.Origin.PLAN, ThresholdResult.State.FAILED)
+            .observed(90)
+            .build();
+    return wellGenerated(REPORT)
+        .thresholds(List.of(limit))
+        .faults(List.of(new Fault.ThresholdNotPassed(limit)))
+        .build();
+  }
+
+  private static RunReportDataBuilder wellGenerated(RunReport report) {
+    return RunReportData.toBuilder(report)
+        .validity(Validity.AS_PLANNED)
+        .drones(report.drones().subList(0, 1));
+  }
+
+  /** Returns the ids of the sections between the first screen and the folded ones. */
+  private static List<String> shownSections(RunReport report) throws Exception {
+    NodeList parts = body(report).getDocumentElement().getChildNodes();
+    return IntStream.range(0, parts.getLength())
+        .mapToObj(i -> (Element) parts.item(i))
+        .filter(part -> part.getTagName().equals("section"))
+        .map(part -> part.getAttribute("id"))
+        .toList();
+  }
+
+  @Test
+  void linksToEverySection() throws Exception {
     Document body = body(REPORT);
     NodeList links = ((Element) body.getElementsByTagName("nav").item(0)).getElementsByTagName("a");
     List<String> ids =
@@ -124,8 +199,9 @@ class ReportPageTest {
             .toList();
 
     assertThat(ids)
-        .containsSubsequence("verdict", "thresholds", "charts", "steps", "errors", "again");
-    assertThat(ids).allSatisfy(id -> assertThat(first(body, id).getTagName()).isEqualTo("section"));
+        .containsSubsequence("top", "steps", "errors", "limits", "charts", "warnings", "again");
+    assertThat(ids.subList(1, ids.size()))
+        .allSatisfy(id -> assertThat(first(body, id).getTagName()).isEqualTo("section"));
   }
 
   @Test
@@ -234,7 +310,7 @@ class ReportPageTest {
         .contains("NO QUORUM")
         .contains("0 of 3 drones joined")
         .contains("No load")
-        .doesNotContain("Thresholds", "Over time", "Requests", "Drones");
+        .doesNotContain("Limits", "Over time", "Requests", "Drones");
   }
 
   @Test
@@ -247,36 +323,6 @@ class ReportPageTest {
     assertThat(body(broken).getDocumentElement().getTextContent())
         .contains("a bug")
         .doesNotContain("No load");
-  }
-
-  @Test
-  void drawsTheTightestLimitWithItsOwnFigure() {
-    assertThat(overview("p50 < 5 s", "p99(iterations) < 100 ms"))
-        .contains(">p99<", "iterations", "limit 100 ms, for the whole run")
-        .doesNotContain("p50");
-  }
-
-  @Test
-  void drawsNoLimitOfAFigureThatIsUnknownOverTime() {
-    assertThat(overview("p99 including failures < 100 ms", "errorRate < 1%"))
-        .contains("p95 of all requests")
-        .doesNotContain("limit");
-  }
-
-  private static String overview(String... rules) {
-    List<ThresholdResult> thresholds =
-        Arrays.stream(rules)
-            .<ThresholdResult>map(
-                rule ->
-                    ThresholdResultData.builder(
-                            Threshold.parse(rule),
-                            ThresholdResult.Origin.PLAN,
-                            ThresholdResult.State.PASSED)
-                        .observed(OptionalDouble.of(90))
-                        .build())
-            .toList();
-    RunReport run = RunReportData.toBuilder(MadeUpRun.of(20)).thresholds(thresholds).build();
-    return between(ReportPage.of(run).html(), "id=\"overview\"", "</figure>");
   }
 
   @Test
@@ -296,7 +342,7 @@ class ReportPageTest {
         ReportPage.of(REPORT)
             .capacity(Capacities.result(search, capacity), Optional.empty())
             .html();
-    assertThat(html).doesNotContain("Did it pass?", "orca find");
+    assertThat(html).doesNotContain("id=\"overview\"", "orca find");
     assertThat(between(html, "<header", "</header>"))
         .contains("FOUND", "800 arrivals a second passed", "900 arrivals a second failed")
         .contains("The target keeps 800/s.")

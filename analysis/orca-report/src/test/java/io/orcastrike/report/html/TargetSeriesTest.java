@@ -88,16 +88,19 @@ class TargetSeriesTest {
   }
 
   @Test
+  void linksAFindingToItsLane() {
+    assertThat(ReportPage.of(REPORT).html())
+        .satisfies(
+            inOrder(
+                "from &lt;main&gt; <a href=\"#chart-lane-4\">", "<figure id=\"chart-lane-4\">"));
+  }
+
+  @Test
   void namesFindingsAndTheLoadAtABreach() {
     assertThat(SummaryMarkdown.text(REPORT))
         .containsSubsequence(
             "| 00:30 (120/s) to the end |", "**Cause:**", "a connection from &lt;main>");
-    assertThat(ReportPage.of(REPORT).html())
-        .satisfies(
-            inOrder(
-                "from &lt;main&gt; <a href=\"#chart-lane-4\">",
-                "failed from 00:30 (120/s) on",
-                "<figure id=\"chart-lane-4\">"));
+
     assertThat(TextSummary.of(REPORT).text())
         .containsSubsequence(
             "limit  failed", "00:30 (120/s) to the end", "Cause    " + ProbedRun.FINDING);

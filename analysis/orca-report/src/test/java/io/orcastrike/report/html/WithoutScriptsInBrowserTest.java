@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
 
 /** The page where a server forbids scripts and styles, as Jenkins does for what a build leaves. */
 @InBrowser
@@ -41,6 +42,10 @@ class WithoutScriptsInBrowserTest {
       browser.openAddress(
           "http://127.0.0.1:%s/report.html".formatted(server.getAddress().getPort()));
       long root = root();
+      assertThat(find(root, "details[open] > #charts")).isEmpty();
+      browser.driver().findElement(By.cssSelector("nav a[href='#charts']")).click();
+      root = root();
+      assertThat(find(root, "details[open] > #charts")).hasSize(1);
       for (String chart :
           List.of(
               "requests", "errors", "latency", "users", "heat", "curve", "throughput", "load")) {
@@ -51,7 +56,7 @@ class WithoutScriptsInBrowserTest {
       assertThat(find(root, "#steps-table tbody tr")).hasSize(9);
       assertThat(height(find(root, "#verdict").get(0))).isGreaterThan(20);
       assertThat(find(root, "th button")).isEmpty();
-      assertThat(isRendered(find(root, ".bar").get(0))).isFalse();
+      assertThat(isRendered(find(root, ".themes").get(0))).isFalse();
     } finally {
       server.stop(0);
     }

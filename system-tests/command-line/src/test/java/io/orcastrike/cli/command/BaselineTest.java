@@ -186,7 +186,7 @@ class BaselineTest {
     assertThat(console.err()).contains("nothing was compared: the baseline has no run");
     assertThat(folder.resolve("files/report.html"))
         .content(UTF_8)
-        .containsSubsequence("Warning", "nothing was compared", "<nav");
+        .containsSubsequence("Warning", "nothing was compared", "</header>");
     assertThat(folder.resolve("kept")).doesNotExist();
     assertThat(folder.resolve("files/summary.md")).content(UTF_8).contains("nothing was compared");
   }

@@ -4,6 +4,7 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -58,7 +59,10 @@ public record Course(
     Optional<Course> course =
         switch (limit.kind()) {
           case LATENCY -> ChartedLimit.of(judged).map(it -> times(report, part, it.statistic()));
-          case ERROR_RATE -> Optional.of(failures(report, part));
+          // Nothing ends while a service hangs, so only its throughput shows that.
+          case ERROR_RATE ->
+              Optional.of(failures(report, part))
+                  .filter(any -> limit.faults().stream().noneMatch(Fault.Hang.class::isInstance));
           case THROUGHPUT -> Optional.of(successes(report, part));
           case TARGET -> ofTarget(report, limit);
           default -> Optional.empty();
@@ -178,8 +182,11 @@ public record Course(
                     " for any "
                         + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
             .orElse(" overall");
-    Limit line = new Limit(result.bound(), new ThresholdWords(result).limit() + span);
-    return new Course(result.description(), name, label, measured, warmUp, Optional.of(line));
+    ThresholdWords words = new ThresholdWords(result);
+    Optional<Limit> line =
+        Optional.of(new Limit(result.bound(), words.limit() + span))
+            .filter(any -> !words.mustSucceedOnce());
+    return new Course(result.description(), name, label, measured, warmUp, line);
   }
 
   /** A line that never leaves zero is an empty chart. */

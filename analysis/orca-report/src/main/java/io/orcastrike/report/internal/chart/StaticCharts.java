@@ -12,6 +12,8 @@ public final class StaticCharts {
   private static final int MAX_POINTS = 150;
 
   private static final int SHADES = 8;
+  private static final int TALL = 190;
+  private static final int LOW = 112;
 
   private final ChartTimeline timeline;
   private final Axis time;
@@ -35,10 +37,10 @@ public final class StaticCharts {
   public HtmlWriter figure(Course course) {
     Course.Values measured = course.measured();
     double bound = course.limit().map(Course.Limit::bound).orElse(Double.NaN);
-    double top = Axis.upTo(1.05 * max(measured.values(), new double[] {bound})).max();
+    double top = Axis.upTo(max(measured.values(), new double[] {bound})).max();
     Axis y = new Axis(0, top, Axis.Scale.LINEAR, course.label());
     SvgChart plot =
-        new SvgChart(course.title() + " over the run", time, y, SvgChart.NARROW, 190)
+        new SvgChart(course.title() + " over the run", time, y, SvgChart.NARROW, TALL)
             .line("", ChartColor.GREY, false, course.warmUp().seconds(), course.warmUp().values())
             .line(course.name(), ChartColor.BLUE, false, measured.seconds(), measured.values());
     course
@@ -59,27 +61,26 @@ public final class StaticCharts {
 
   /**
    * Returns a small chart of the iterations that were due in each second, and of those that began.
+   *
+   * @param isFirst whether no chart stands above it, so that it is tall and explains the marks
    */
-  public HtmlWriter arrivals(int height) {
+  public HtmlWriter smallArrivals(boolean isFirst) {
     double[] due = timeline.perSecond(Interval::dueIterations);
     double[] started = timeline.perSecond(Interval::startedIterations);
-    return marked(
-        new SvgChart(
-                "Load over the run", time, Axis.upTo(max(due, started)), SvgChart.NARROW, height)
+    Axis y = Axis.upTo(1.05 * max(due, started));
+    SvgChart plot =
+        new SvgChart("Load over the run", time, y, SvgChart.NARROW, isFirst ? TALL : LOW)
             .line("planned", ChartColor.GREY, true, timeline.middles(), due)
-            .line("sent", ChartColor.GREEN, false, timeline.middles(), started));
+            .line("sent", ChartColor.GREEN, false, timeline.middles(), started);
+    return isFirst ? marked(plot) : markedWithoutLegend(plot);
   }
 
-  /** Returns a small chart of the users. */
-  public HtmlWriter users(int height) {
+  /** Returns a small chart of the users, to stand below another. */
+  public HtmlWriter smallUsers() {
     double[] users = timeline.each(Interval::users);
-    return marked(
-        new SvgChart(
-                "Users over the run",
-                time,
-                Axis.upTo(Math.max(1, max(users))),
-                SvgChart.NARROW,
-                height)
+    Axis y = Axis.upTo(Math.max(1, 1.05 * max(users)));
+    return markedWithoutLegend(
+        new SvgChart("Users over the run", time, y, SvgChart.NARROW, LOW)
             .line("", ChartColor.GREEN, false, timeline.middles(), users));
   }
 
@@ -204,10 +205,16 @@ public final class StaticCharts {
   }
 
   private HtmlWriter marked(SvgChart plot) {
+    timeline.marks().stream()
+        .filter(ChartTimeline.Mark::isPeriod)
+        .forEach(mark -> plot.legendOfBand(mark.label(), mark.ink()));
+    return markedWithoutLegend(plot);
+  }
+
+  private HtmlWriter markedWithoutLegend(SvgChart plot) {
     for (ChartTimeline.Mark mark : timeline.marks()) {
       if (mark.isPeriod()) {
         plot.band(mark.ink(), (double) mark.second(), (double) mark.toSecond(), mark.text());
-        plot.legendOfBand(mark.label(), mark.ink());
       } else {
         plot.mark(mark.ink(), (double) mark.second(), mark.text());
       }

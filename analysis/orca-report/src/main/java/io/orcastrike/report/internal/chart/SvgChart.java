@@ -18,7 +18,7 @@ public final class SvgChart {
   private static final int TOP = 16;
   private static final int MAX_KEYS = 10;
 
-  private static final double BAND_OPACITY = 0.16;
+  private static final double BAND_OPACITY = 0.13;
 
   private final Axis x;
   private final Axis y;
