@@ -11,7 +11,8 @@ import java.util.function.UnaryOperator;
  *
  * @param tool what started the run
  * @param run the command that starts it again, without its scale and its seed
- * @param search the command that searches for the capacity of the same test
+ * @param search the command that searches for the capacity of the same test, without its highest
+ *     load, its hold time and its number of trials
  * @param check the command that tries single iterations of the same test
  * @param folder the run's folder, quoted for a shell; empty for {@code orca-out/<run id>}
  */

@@ -1,7 +1,8 @@
 package io.orcastrike.report;
 
 import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.capacity.EarlyEnd;
+import io.orcastrike.report.capacity.DecidingRuns;
+import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
 import io.orcastrike.report.file.CapacityJson;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.ResultJson;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -82,13 +82,8 @@ final class CapacityFiles {
     return String.format(Locale.ROOT, "trial-%02d", number);
   }
 
-  /**
-   * Writes the search result, unless no trial ran.
-   *
-   * @param best the trial to show in the report
-   * @param failed the run that ended the search early
-   */
-  void write(CapacitySearchResult result, Optional<RunReport> best, Optional<EarlyEnd> failed) {
+  /** Writes the search result, unless no trial ran. */
+  void write(CapacitySearchResult result, DecidingRuns runs) {
     Path folder = base;
     if (folder == null) {
       return;
@@ -96,12 +91,14 @@ final class CapacityFiles {
     write(folder.resolve(CapacityJson.NAME), file -> CapacityJson.write(folder, result));
     write(
         folder.resolve("summary.md"),
-        file -> AtomicFile.write(file, SummaryMarkdown.text(result, best, failed)));
-    best.ifPresent(
-        report ->
-            write(
-                folder.resolve(ReportPage.NAME),
-                ReportPage.of(report).capacity(result, failed)::writeTo));
+        file -> AtomicFile.write(file, SummaryMarkdown.text(result, runs)));
+    runs.best()
+        .map(TrialRun::report)
+        .ifPresent(
+            report ->
+                write(
+                    folder.resolve(ReportPage.NAME),
+                    ReportPage.of(report).capacity(result, runs)::writeTo));
   }
 
   /** Returns a sink that writes the result of the current trial. */

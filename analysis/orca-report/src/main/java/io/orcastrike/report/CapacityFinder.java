@@ -7,6 +7,8 @@ import io.orcastrike.core.Run;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.capacity.DecidingRuns;
+import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultDataBuilder;
 import io.orcastrike.result.RunReport;
@@ -14,6 +16,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -84,8 +87,7 @@ public final class CapacityFinder {
    * @param verdict passed if a passing load was found, failed if no load passed, inconclusive if
    *     all results were mixed or the drones or the trials did not suffice; or that of whatever
    *     ended the search early
-   * @param best the run at the highest passing load, or the last trial if none passed
-   * @param failed the run that did not take place as planned, and so ended the search
+   * @param runs the runs that explain it
    * @param files the files of the search that were written, without those of its trials
    * @param warnings about files that could not be written, and about sinks that failed
    */
@@ -93,8 +95,7 @@ public final class CapacityFinder {
   public record Result(
       CapacitySearchResult search,
       Verdict verdict,
-      Optional<RunReport> best,
-      Optional<EarlyEnd> failed,
+      DecidingRuns runs,
       List<Path> files,
       List<String> warnings) {
     /** Copies the lists. */
@@ -107,6 +108,16 @@ public final class CapacityFinder {
     public Capacity capacity() {
       return search.capacity();
     }
+
+    /** Returns the run at the highest passing load, or the last trial if none passed. */
+    public Optional<RunReport> best() {
+      return runs.best().map(TrialRun::report);
+    }
+
+    /** Returns the run that did not take place as planned, and so ended the search. */
+    public Optional<EarlyEnd> failed() {
+      return runs.earlyEnd();
+    }
   }
 
   /**
@@ -114,7 +125,7 @@ public final class CapacityFinder {
    * search has learned the length of a journey.
    */
   public List<String> warnings() {
-    return trials.settings().warnings();
+    return trials.settings().warnings(true);
   }
 
   /** Like {@link #find(Listener)}, without a listener. */
@@ -137,25 +148,29 @@ public final class CapacityFinder {
     trials.run(listener);
     SearchSettings settings = trials.settings();
     CapacitySearch search = settings.search();
+    DecidingRuns runs = trials.deciding();
+    List<String> warnings = new ArrayList<>(settings.warnings(runs.highestPass().isPresent()));
+    warnings.addAll(files.warnings());
     List<String> thresholds = settings.thresholds().stream().map(Threshold::toString).toList();
     CapacitySearchResult result =
         CapacitySearchResultDataBuilder.builder()
             .plan(settings.plan().name())
             .test(test)
+            .planned(settings.evaluator().planned())
             .search(search)
             .settle(settings.settle())
             .hold(settings.hold())
             .outcome(search.ending(trials.trials()))
             .capacity(search.conclude(thresholds, trials.trials()))
-            .warnings(settings.warnings())
+            .warnings(List.copyOf(warnings))
             .build();
-    files.write(result, trials.best(), trials.failed());
-    return new Result(
-        result, verdict(result), trials.best(), trials.failed(), files.written(), files.warnings());
+    files.write(result, runs);
+    return new Result(result, verdict(result), runs, files.written(), files.warnings());
   }
 
   private Verdict verdict(CapacitySearchResult result) {
-    Optional<Verdict> ended = trials.ended().or(() -> trials.failed().map(EarlyEnd::verdict));
+    Optional<Verdict> ended =
+        trials.ended().or(() -> trials.deciding().earlyEnd().map(EarlyEnd::verdict));
     return ended.orElse(
         switch (result.outcome()) {
           case FOUND, NEVER_FAILED -> Verdict.PASSED;
@@ -199,11 +214,11 @@ public final class CapacityFinder {
     final Supplier<Orca.Builder> runs;
     List<Threshold> thresholds = List.of();
     OptionalDouble from = OptionalDouble.empty();
-    double to = 10_000_000;
+    double to = CapacitySearch.DEFAULT_MAX;
     double precision = 0.05;
     Duration hold = Duration.ofSeconds(30);
     Duration settle = Duration.ofSeconds(5);
-    int maxTrials = 20;
+    int maxTrials = CapacitySearch.DEFAULT_TRIALS;
     int repeats = 3;
     @Nullable Path folder;
     @Nullable Path parent;

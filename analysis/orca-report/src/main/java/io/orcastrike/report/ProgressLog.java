@@ -4,7 +4,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.internal.table.TrialTable;
+import io.orcastrike.report.internal.answer.TrialFigures;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Distribution;
@@ -99,15 +99,7 @@ public final class ProgressLog implements ResultSink {
 
   /** Returns the result of a trial of a capacity search as one line. */
   public static String line(int number, Capacity.Trial trial) {
-    String outcome =
-        switch (trial.outcome()) {
-          case PASSED -> "passed";
-          case FAILED -> "failed";
-          case INVALID -> "could not be judged";
-        };
-    String line = "Trial %s %s at %s".formatted(number, outcome, trial.unit().words(trial.load()));
-    String why = TrialTable.why(trial);
-    return why.isEmpty() ? line : line + ": " + TerminalText.harmless(why);
+    return TerminalText.harmless(TrialFigures.line(number, trial));
   }
 
   private static String line(Progress progress) {

@@ -155,19 +155,24 @@ record SearchSettings(
             Formats.duration(settle.plus(journey.length()).plus(hold)));
   }
 
-  /** Returns what the trials may miss, and what the answer leaves out. */
-  List<String> warnings() {
+  /**
+   * Returns what the answer leaves out, and what the trials may miss.
+   *
+   * @param mayPass false if no trial passed, so that none can have passed wrongly
+   */
+  List<String> warnings(boolean mayPass) {
     List<String> warnings = new ArrayList<>();
     if (search.unit() == LoadUnit.ARRIVALS_PER_SECOND) {
-      overshoot().ifPresent(warnings::add);
+      overshoot().filter(any -> mayPass).ifPresent(warnings::add);
       for (Workload workload : Inspection.workloads(plan)) {
         if (workload.profile() instanceof Users users) {
           warnings.add(
               "only the arrival rate is searched: every trial also has the %s of workload \"%s\""
-                  .formatted(LoadUnit.USERS.text(users.maxUsers()), workload.name()));
+                  .formatted(Formats.plural(users.maxUsers(), "user"), workload.name()));
         }
       }
-    } else if (thresholds.stream().noneMatch(each -> each.metric() instanceof Metric.Latency)) {
+    } else if (mayPass
+        && thresholds.stream().noneMatch(each -> each.metric() instanceof Metric.Latency)) {
       warnings.add(
           "no latency threshold: users wait for a slow target, so the search goes on until requests"
               + " fail; add a threshold such as p95 < 800 ms");

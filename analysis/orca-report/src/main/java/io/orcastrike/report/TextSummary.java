@@ -4,7 +4,6 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.answer.Answer;
-import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.Line;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.CapacityText;
@@ -64,9 +63,9 @@ public final class TextSummary {
   /** Returns the summary of a capacity search: the load that was found, and the trials. */
   @Experimental
   public static TextSummary of(CapacityFinder.Result found) {
-    return new TextSummary(
-            new CapacityText(new CapacityAnswer(found.search(), found.best(), found.failed())))
-        .warnings(found.warnings());
+    List<String> told = found.search().warnings();
+    return new TextSummary(new CapacityText(found.search(), found.runs()))
+        .warnings(found.warnings().stream().filter(each -> !told.contains(each)).toList());
   }
 
   /** Sets whether the text has ANSI colors. */

@@ -2,8 +2,8 @@ package io.orcastrike.report;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
-import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Notice;
@@ -36,9 +36,7 @@ final class TrialRunner {
   private final CapacityFiles files;
   private final List<Trial> trials = new ArrayList<>();
   private final CountDownLatch stopped = new CountDownLatch(1);
-  private Optional<RunReport> best = Optional.empty();
-  private double bestKept;
-  private Optional<EarlyEnd> failed = Optional.empty();
+  private DecidingRuns deciding = DecidingRuns.NONE;
   private volatile SearchSettings settings;
   private volatile @Nullable Run current;
   private volatile @Nullable Ending end;
@@ -65,7 +63,7 @@ final class TrialRunner {
 
   /** Pauses to let the target recover, then tells whether to continue. */
   private boolean shouldContinue() throws InterruptedException {
-    return failed.isEmpty()
+    return deciding.earlyEnd().isEmpty()
         && !stopped.await(
             current == null ? 0 : settings.settle().toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -98,18 +96,18 @@ final class TrialRunner {
     Optional<Trial> trial = settings.evaluator().of(load, report);
     Optional<EarlyEnd> outlasted = settings.evaluator().outlasted(report);
     if (outlasted.isPresent()) {
-      failed = outlasted;
+      deciding = deciding.endedBy(outlasted.get());
     } else if (trial.isEmpty() || deliveries.failed()) {
       fail(report, deliveries);
     } else if (settings.journey().length().isZero() && learnJourney(report)) {
       files.setTrialAside();
       listener.planned(settings.trialTime());
-    } else if (bestKept == 0 && settings.evaluator().lacksData(report)) {
+    } else if (deciding.highestPass().isEmpty() && settings.evaluator().lacksData(report)) {
       fail(report, deliveries); // less load would not give more data
     } else {
       trials.add(trial.get());
       listener.finished(trials.size(), trial.get());
-      keep(trial.get(), report);
+      deciding = deciding.plus(trial.get(), report);
     }
   }
 
@@ -118,7 +116,7 @@ final class TrialRunner {
         Stream.concat(
                 deliveries.failures().stream(), report.reasons().stream().map(Notice::toString))
             .findFirst();
-    failed = Optional.of(new EarlyEnd(report, deliveries.outcome(report), reason));
+    deciding = deciding.endedBy(new EarlyEnd(report, deliveries.outcome(report), reason));
   }
 
   /** Tells whether the run showed long journeys. */
@@ -132,28 +130,12 @@ final class TrialRunner {
     return settings;
   }
 
-  /** Keeps the report of the highest passing load, or the latest if none has passed. */
-  private void keep(Trial trial, RunReport report) {
-    if (trial.outcome() == Outcome.PASSED && trial.load() >= bestKept) {
-      bestKept = trial.load();
-      best = Optional.of(report);
-    } else if (bestKept == 0) {
-      best = Optional.of(report);
-    }
-  }
-
   List<Trial> trials() {
     return List.copyOf(trials);
   }
 
-  /** The report of the trial to show. */
-  Optional<RunReport> best() {
-    return best;
-  }
-
-  /** The run that did not take place as planned, and ended the search. */
-  Optional<EarlyEnd> failed() {
-    return failed;
+  DecidingRuns deciding() {
+    return deciding;
   }
 
   /** What ended the search from outside. */

@@ -237,8 +237,8 @@ class EmbeddingTest {
     assertThat(result.capacity().low()).hasValue(40);
     assertThat(result.files()).isEmpty();
     assertThat(TextSummary.of(result).text())
-        .startsWith("NEVER FAILED")
-        .containsSubsequence("handles at least 40 arrivals a second", "trials, by load", "rate/s");
+        .containsSubsequence(
+            "all requests together", "CAPACITY", "at least 40 arrivals a second", "2 times the 20");
     assertThat(ProgressLog.line(2, result.capacity().trials().getLast()))
         .startsWith("Trial 2 passed at 40 arrivals a second");
   }

@@ -198,7 +198,6 @@ public final class OrcaRunner {
     } catch (TestNotFoundException e) {
       throw new AssertionError(e.getMessage(), e);
     }
-    result.warnings().forEach(OrcaRunner::warn);
     String link = publish(folder, before);
     String text = TextSummary.of(result).brief().stripTrailing();
     if (result.verdict() != Verdict.PASSED) {

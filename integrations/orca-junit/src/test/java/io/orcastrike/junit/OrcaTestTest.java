@@ -315,7 +315,7 @@ class OrcaTestTest {
     assertThat(results.testEvents().failed().map(OrcaTestTest::failure))
         .singleElement()
         .asString()
-        .contains("UNFINISHED  ", "no lower load has passed", "/neverPasses/report.html");
+        .contains("UNFINISHED  ", "cannot serve", "/neverPasses/report.html");
   }
 
   @Test

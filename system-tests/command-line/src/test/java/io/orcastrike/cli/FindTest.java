@@ -53,16 +53,10 @@ class FindTest {
     assertThat(console.out()).containsOnlyOnce("no latency threshold");
     assertThat(exitCode).as(console.err()).isZero();
     assertThat(console.out())
-        .startsWith("FOUND  slots: handles 238 arrivals a second, but not 260")
+        .startsWith("CAPACITY  slots can serve about 238 arrivals a second, 2.38 times the 100")
         .containsSubsequence(
-            "238 arrivals a second passed in one trial",
-            "260 arrivals a second failed in one trial",
-            "Report   ",
-            "report.html",
-            "Repeat   orca find Slots.java --threshold 'errorRate < 1%' --precision 10% --hold 1s",
-            "thresholds",
-            "failed requests: limit 1%",
-            "trials, by load");
+            "238 arrivals a second", "260 arrivals a second", "Report   ", "report.html")
+        .doesNotContain("all requests together");
     JsonNode found = SwarmResult.parse(Files.readString(folder.resolve("found/capacity.json")));
     List<JsonNode> trials = new ArrayList<>();
     found.at("/capacity/trials").forEach(trials::add);
@@ -88,8 +82,8 @@ class FindTest {
     JsonNode trial = SwarmResult.parse(console.out()).at("/capacity/trials/0");
     assertThat(trial.path("outcome").asText()).isEqualTo("FAILED");
     assertThat(trial.path("p95Micros").asLong()).isGreaterThan(500_000);
-    assertThat(trial.path("reason").asText()).startsWith("responses were too slow");
-    assertThat(trial.at("/breaches/0").asText()).matches("p95.* was .*, limit 200 ms");
+    assertThat(trial.at("/thresholds/0/state").asText()).isEqualTo("FAILED");
+    assertThat(console.err()).containsPattern("p95.* was .*, limit 200 ms");
   }
 
   @Test
@@ -114,6 +108,19 @@ class FindTest {
   }
 
   @Test
+  void proposesACommandWithEachOptionOnce() throws Exception {
+    write("", ".threshold(Metric.errorRate().below(0.01))");
+
+    assertThat(find("--from", "20", "--to", "20")).isZero();
+
+    assertThat(console.out())
+        .containsOnlyOnce("--to")
+        .containsOnlyOnce("--hold")
+        .containsOnlyOnce("--trials")
+        .contains("--from 20 ", "--to 200 ", "--hold 1s", "--trials 9");
+  }
+
+  @Test
   void failsWhenNoRatePasses() throws Exception {
     write("throw new IllegalStateException(\"down\");", "");
     int exitCode =
@@ -127,9 +134,9 @@ class FindTest {
             "--quiet");
     assertThat(exitCode).isEqualTo(99);
     assertThat(console.out())
-        .startsWith("NEVER PASSED  slots: cannot handle even 10 arrivals a second")
-        .containsSubsequence("failed in one trial", "was 100%, limit 1%", "no lower load")
-        .doesNotContain("trials, by load");
+        .startsWith("NEVER PASSED  slots cannot serve 10 arrivals a second")
+        .containsSubsequence("100%", "1%", "Cause", "down")
+        .doesNotContain("all requests together");
   }
 
   @Test
@@ -145,8 +152,8 @@ class FindTest {
                     + " IllegalStateException(\"no\"); }\n}\n"));
     assertThat(find()).isEqualTo(4);
     assertThat(console.out())
-        .startsWith("UNFINISHED  slots: no load could be judged")
-        .contains("ended the search: NOT PREPARED, setUp failed");
+        .startsWith("UNFINISHED  no result for slots: no load could be judged")
+        .containsIgnoringWhitespaces("ended the search: NOT PREPARED, setUp failed");
   }
 
   @Test
@@ -204,16 +211,14 @@ class FindTest {
         "Thread.sleep(20); it.require(\"has a seat\", it.user() < 3);");
     assertThat(find("--out", "found")).as(console.err()).isZero();
     assertThat(console.out())
-        .startsWith("FOUND  closed: handles 3 users (")
-        .containsPattern("\\([\\d.]+ requests a second\\), but not 4")
-        .contains("3 users passed in one trial")
-        .containsPattern("users +requests/s +errors");
+        .startsWith("CAPACITY  closed can serve about 3 users, 1.5 times the 2 in the plan")
+        .contains("requests a second");
     assertThat(console.err()).contains("Trial 1 passed at 2 users");
     JsonNode found = SwarmResult.parse(Files.readString(folder.resolve("found/capacity.json")));
     assertThat(found.at("/capacity/unit").asText()).isEqualTo("USERS");
     assertThat(Files.readString(folder.resolve("found/report.html")))
-        .contains("FOUND: handles 3 users", "by number of users");
-    assertThat(folder.resolve("found/summary.md")).content().contains("handles 3 users");
+        .contains("can serve about 3 users", "by users");
+    assertThat(folder.resolve("found/summary.md")).content().contains("can serve about 3 users");
   }
 
   private void writeLoad(String profile, String body) throws Exception {

@@ -100,7 +100,7 @@ class ProcessTest {
     awaitLine(process, "Trial 1 passed at 50 arrivals a second");
     signal(process, "TERM");
     assertThat(out(process))
-        .startsWith("UNFINISHED  found: so far handles at least 50 arrivals a second")
+        .startsWith("UNFINISHED  found can serve at least 50 arrivals a second")
         .contains("report.html");
     assertThat(process.waitFor()).isEqualTo(143);
   }

@@ -9,8 +9,7 @@ record CapacityData(
     LoadUnit unit,
     OptionalDouble low,
     OptionalDouble high,
-    List<Trial> trials,
-    String conclusion)
+    List<Trial> trials)
     implements Capacity {
   CapacityData {
     thresholds = List.copyOf(thresholds);

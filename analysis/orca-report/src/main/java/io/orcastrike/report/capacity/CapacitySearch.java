@@ -46,6 +46,15 @@ public record CapacitySearch(
     double precision,
     int repeats,
     int maxTrials) {
+  /** The highest load that a search tries by default. */
+  public static final double DEFAULT_MAX = 10_000_000;
+
+  /** The number of trials that a search may take by default. */
+  public static final int DEFAULT_TRIALS = 20;
+
+  /** The most trials that a search can be allowed. */
+  public static final int MAX_TRIALS = 200;
+
   private static final double STEP = 2;
 
   /** Rounds loads to three digits. The rounding error is below any allowed precision. */
@@ -56,7 +65,7 @@ public record CapacitySearch(
     if (!(min > 0 && min <= from && from <= max) || Double.isInfinite(max)) {
       throw new IllegalArgumentException(
           "loads must satisfy 0 < min <= from <= max, were %s, %s and %s"
-              .formatted(min, from, max));
+              .formatted(Formats.exact(min), Formats.exact(from), Formats.exact(max)));
     }
     if (unit == LoadUnit.USERS && (min % 1 != 0 || from % 1 != 0 || max % 1 != 0)) {
       throw new IllegalArgumentException(
@@ -69,7 +78,7 @@ public record CapacitySearch(
     if (repeats < 1 || repeats > 20) {
       throw new IllegalArgumentException("repeats must be 1 to 20, was " + repeats);
     }
-    if (maxTrials < 1 || maxTrials > 200) {
+    if (maxTrials < 1 || maxTrials > MAX_TRIALS) {
       throw new IllegalArgumentException("trials must be 1 to 200, was " + maxTrials);
     }
   }
@@ -103,7 +112,8 @@ public record CapacitySearch(
    * @param thresholds the thresholds to meet
    */
   public Capacity conclude(List<String> thresholds, List<Trial> trials) {
-    return new CapacitySummary(unit, ending(trials), trials).capacity(thresholds);
+    TrialsByLoad tried = new TrialsByLoad(trials);
+    return new CapacityData(thresholds, unit, tried.low(), tried.high(), trials);
   }
 
   /** Returns the load from the first rule that proposes one, ignoring the limit on trials. */

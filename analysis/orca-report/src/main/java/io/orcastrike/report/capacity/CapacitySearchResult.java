@@ -1,6 +1,7 @@
 package io.orcastrike.report.capacity;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.result.Load;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,6 +18,9 @@ public interface CapacitySearchResult {
   /** Returns where the test came from. */
   String test();
 
+  /** Returns the plan's highest load, of only those workloads that the search varies. */
+  Load planned();
+
   /** Returns how the loads were chosen. */
   CapacitySearch search();
 
@@ -32,6 +36,9 @@ public interface CapacitySearchResult {
   /** Returns what was found. */
   Capacity capacity();
 
-  /** Returns what trials with these settings may miss, and what the answer leaves out. */
+  /**
+   * Returns what trials with these settings may miss, what the answer leaves out, and what the
+   * sinks of the trials could not do.
+   */
   List<String> warnings();
 }

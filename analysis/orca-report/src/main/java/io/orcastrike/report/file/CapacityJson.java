@@ -14,7 +14,7 @@ import java.nio.file.Path;
 @Experimental
 public final class CapacityJson {
   /** The version of the document's schema. */
-  public static final String SCHEMA = "orca.capacity/3";
+  public static final String SCHEMA = "orca.capacity/4";
 
   /** The file's name. */
   public static final String NAME = "capacity.json";

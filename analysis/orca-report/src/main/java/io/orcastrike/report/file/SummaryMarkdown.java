@@ -4,10 +4,8 @@ import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.wrapped;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.capacity.EarlyEnd;
+import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
@@ -19,7 +17,6 @@ import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.StepTable;
-import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
@@ -34,7 +31,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -65,19 +61,12 @@ public final class SummaryMarkdown implements OutcomeSink {
     AtomicFile.write(folder.resolve("summary.md"), text(report, deliveries));
   }
 
-  /**
-   * Returns the summary of a capacity search.
-   *
-   * @param best the run at the highest passing load, or of another trial
-   * @param failed the run that ended the search early
-   */
-  public static String text(
-      CapacitySearchResult search, Optional<RunReport> best, Optional<EarlyEnd> failed) {
-    StringBuilder document = begin(new CapacityAnswer(search, best, failed).answer());
-    Table<Capacity.Trial> trials =
-        Table.of(search.capacity().trials()).text("trial", trial -> Formats.words(trial.outcome()));
-    return document
-        + MarkdownTables.table(TrialTable.addTo(trials, search.capacity().unit()).withoutDetails());
+  /** Returns the summary of a capacity search. */
+  public static String text(CapacitySearchResult search, DecidingRuns runs) {
+    return begin(CapacityAnswer.of(search, runs))
+        + folded(
+            "All requests together, by trial",
+            MarkdownTables.table(TrialTable.of(search).withoutDetails()));
   }
 
   /** Writes the comment for a pull request to a file, creating its folder if needed. */

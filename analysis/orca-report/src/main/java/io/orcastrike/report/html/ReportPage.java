@@ -2,9 +2,8 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.capacity.EarlyEnd;
+import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
@@ -14,7 +13,6 @@ import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +30,7 @@ public final class ReportPage {
   private final List<String> warnings;
   private final @Nullable RunReport earlier;
   private final @Nullable Comparison comparison;
-  private final @Nullable CapacityAnswer capacity;
+  private final @Nullable CapacitySection capacity;
 
   private ReportPage(
       RunReport report,
@@ -40,7 +38,7 @@ public final class ReportPage {
       List<String> warnings,
       @Nullable RunReport earlier,
       @Nullable Comparison comparison,
-      @Nullable CapacityAnswer capacity) {
+      @Nullable CapacitySection capacity) {
     this.report = report;
     this.deliveries = deliveries;
     this.warnings = List.copyOf(warnings);
@@ -71,20 +69,11 @@ public final class ReportPage {
     return new ReportPage(report, deliveries, warnings, earlierReport, change, capacity);
   }
 
-  /**
-   * Returns the page of a capacity search, with this run as one of its trials.
-   *
-   * @param failed the run that ended the search early
-   */
+  /** Returns the page of a capacity search, whose best trial is this run. */
   @Experimental
-  public ReportPage capacity(CapacitySearchResult search, Optional<EarlyEnd> failed) {
+  public ReportPage capacity(CapacitySearchResult search, DecidingRuns runs) {
     return new ReportPage(
-        report,
-        deliveries,
-        warnings,
-        earlier,
-        comparison,
-        new CapacityAnswer(search, Optional.of(report), failed));
+        report, deliveries, warnings, earlier, comparison, new CapacitySection(search, runs));
   }
 
   /** Returns the page. */
@@ -92,7 +81,7 @@ public final class ReportPage {
     HtmlWriter html = new HtmlWriter();
     String title =
         capacity != null
-            ? capacity.headline()
+            ? capacity.answer().headline()
             : "%s %s".formatted(report.info().plan(), deliveries.outcome(report));
     PageFrame frame = PageFrame.begin(html, title, false, !report.profiles().isEmpty());
     writeSections(html);
@@ -115,7 +104,7 @@ public final class ReportPage {
       HeaderSection.write(
           body.top(), report, RunAnswer.of(report, deliveries).withWarnings(warnings));
     } else {
-      CapacitySection.write(body.top(), capacity, report.info().runId());
+      capacity.write(body.top());
     }
     RunSections.write(body, report, deliveries, earlier);
     body.writeTo(html);

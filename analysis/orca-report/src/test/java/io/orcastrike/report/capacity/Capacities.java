@@ -1,6 +1,7 @@
 package io.orcastrike.report.capacity;
 
 import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
+import io.orcastrike.result.Load;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -11,11 +12,14 @@ public final class Capacities {
 
   private Capacities() {}
 
-  /** Returns the result of a search that ended with this capacity. */
-  public static CapacitySearchResult result(CapacitySearch search, Capacity capacity) {
+  /** Returns the result of a search that began at the plan's load, and ended with this capacity. */
+  public static CapacitySearchResultData result(CapacitySearch search, Capacity capacity) {
     return new CapacitySearchResultData(
         "bank",
         "Bank",
+        search.unit() == LoadUnit.USERS
+            ? Load.NONE.with(0, (long) search.from())
+            : Load.NONE.with(search.from(), 0),
         search,
         Duration.ZERO,
         Duration.ofSeconds(30),
@@ -28,9 +32,7 @@ public final class Capacities {
       List<String> thresholds,
       OptionalDouble low,
       OptionalDouble high,
-      List<Capacity.Trial> trials,
-      String conclusion) {
-    return new CapacityData(
-        thresholds, LoadUnit.ARRIVALS_PER_SECOND, low, high, trials, conclusion);
+      List<Capacity.Trial> trials) {
+    return new CapacityData(thresholds, LoadUnit.ARRIVALS_PER_SECOND, low, high, trials);
   }
 }

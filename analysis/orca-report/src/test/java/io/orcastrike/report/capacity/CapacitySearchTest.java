@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.testkit.SampleReports;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -39,12 +42,7 @@ class CapacitySearchTest {
     Capacity found = SEARCH.conclude(List.of("p95 < 1 ms"), trials);
     assertThat(found.low()).hasValue(673);
     assertThat(found.high()).hasValue(703);
-    assertThat(found.conclusion()).isEqualTo("handles 673 arrivals a second, but not 703");
-    assertThat(answer(SEARCH, trials))
-        .contains(
-            "673 arrivals a second passed 3 of 3 trials",
-            "703 arrivals a second failed 3 of 3 trials")
-        .doesNotContain("mixed");
+
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.FOUND);
   }
 
@@ -104,7 +102,7 @@ class CapacitySearchTest {
     Capacity found = SEARCH.conclude(List.of(), more);
     assertThat(found.low().getAsDouble()).isBetween(640.0, 672.0);
     assertThat(found.high()).hasValue(703);
-    assertThat(answer(SEARCH, more)).contains("results were mixed from ");
+    assertThat(answer(SEARCH, more).trust()).startsWith("Rough").contains("disagreed");
     assertThat(SEARCH.ending(more)).isEqualTo(SearchOutcome.FOUND);
   }
 
@@ -129,11 +127,7 @@ class CapacitySearchTest {
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.LIMITED_BY_ORCA);
     assertThat(found.low().getAsDouble()).isBetween(283.0, 300.0);
     assertThat(found.high()).isEmpty();
-    assertThat(answer(SEARCH, trials))
-        .containsSubsequence(
-            "handles at least",
-            "At 308 arrivals a second, Orca reached its own limit",
-            "INVALID it was");
+    assertThat(found.outOfReach()).hasValue(308);
     assertThat(trials.stream().filter(trial -> trial.load() == 400)).hasSize(2);
     assertThat(ratesOf(trials)).allMatch(rate -> rate <= 400);
   }
@@ -147,8 +141,9 @@ class CapacitySearchTest {
             SimulatedTarget.trial(50, INVALID));
     CapacitySearch search = new CapacitySearch(LoadUnit.USERS, 100, 50, 100, 0.05, 1, 9);
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.LIMITED_BY_ORCA);
-    assertThat(answer(search, trials))
-        .containsSubsequence("cannot handle 100 users", "At 50 users, Orca reached its own limit");
+    Capacity found = search.conclude(List.of(), trials);
+    assertThat(found.high()).hasValue(100);
+    assertThat(found.outOfReach()).hasValue(50);
   }
 
   @Test
@@ -160,22 +155,17 @@ class CapacitySearchTest {
       trials.add(SimulatedTarget.trial(users, users < 92 ? PASSED : users > 96 ? FAILED : INVALID));
     }
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.FOUND);
-    assertThat(answer(search, trials))
-        .containsSubsequence(
-            "handles 89 users (89 requests a second)",
-            "101 users failed 3 of 3 trials",
-            "At 93 users, Orca reached its own limit");
+    Capacity found = search.conclude(List.of(), trials);
+    assertThat(found.low()).hasValue(89);
+    assertThat(found.high()).hasValue(101);
+    assertThat(found.outOfReach()).hasValue(93);
   }
 
   @Test
   void namesOrcasLimitEvenIfTrialsRunOut() {
     List<Trial> trials = SimulatedTarget.of(700).reachedUpTo(300).trials(SEARCH).subList(0, 4);
-    assertThat(answer(SEARCH, trials))
-        .startsWith("so far ")
-        .contains(
-            "ended after 4 trials",
-            "At 400 arrivals a second, Orca reached its own limit",
-            "INVALID it was");
+    assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.UNFINISHED);
+    assertThat(answer(SEARCH, trials).trust()).contains("could not measure 400 arrivals");
   }
 
   @Test
@@ -201,9 +191,7 @@ class CapacitySearchTest {
     CapacitySearch search = new CapacitySearch(LoadUnit.USERS, 10, 1, 1e7, 0.05, 2, 20);
     List<Trial> trials = SimulatedTarget.of(0).trials(search);
     assertThat(ratesOf(trials)).containsExactly(10.0, 5.0, 2.0, 1.0, 1.0);
-    assertThat(answer(search, trials))
-        .startsWith("cannot handle even 1 user")
-        .contains("1 user failed 2 of 2 trials");
+    assertThat(search.ending(trials)).isEqualTo(SearchOutcome.NEVER_PASSED);
   }
 
   @Test
@@ -236,12 +224,7 @@ class CapacitySearchTest {
     Capacity found = SEARCH.conclude(List.of(), trials);
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.NEVER_PASSED);
     assertThat(found.low()).isEmpty();
-    assertThat(answer(SEARCH, trials))
-        .containsSubsequence(
-            "cannot handle even 1.56 arrivals a second",
-            "failed 3 of 3 trials",
-            "FAILED it was",
-            "no lower load");
+    assertThat(found.high()).hasValue(1.56);
   }
 
   @Test
@@ -253,15 +236,13 @@ class CapacitySearchTest {
       Outcome outcome = trials.size() == 1 ? Outcome.FAILED : Outcome.PASSED;
       trials.add(SimulatedTarget.trial(next.getAsDouble(), outcome));
     }
-    assertThat(answer(search, trials))
-        .contains("results were mixed from 200", "At 200 arrivals a second, FAILED it was")
-        .doesNotContain("--to");
+    assertThat(answer(search, trials).trust()).contains("From 200 arrivals");
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.MIXED);
   }
 
   @Test
   void claimsNothingWithoutTrials() {
-    assertThat(answer(SEARCH, List.of())).startsWith("no load could be judged");
+    assertThat(answer(SEARCH, List.of()).trust()).startsWith("Unusable");
   }
 
   @Test
@@ -271,11 +252,7 @@ class CapacitySearchTest {
     List<Trial> trials = SimulatedTarget.of(9_000).trials(search);
     assertThat(ratesOf(trials)).containsExactly(100.0, 200.0, 400.0, 500.0, 500.0);
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.NEVER_FAILED);
-    assertThat(answer(search, trials))
-        .containsSubsequence(
-            "handles at least 500 arrivals a second",
-            "passed 2 of 2 trials",
-            "reached its highest load");
+    assertThat(answer(search, trials).headline()).contains("at least 500", "5 times");
   }
 
   @Test
@@ -285,20 +262,18 @@ class CapacitySearchTest {
     List<Trial> trials = SimulatedTarget.of(700).trials(search);
     assertThat(trials).hasSize(6);
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.UNFINISHED);
-    assertThat(answer(search, trials))
-        .containsSubsequence(
-            "so far handles 673 arrivals a second, but not 800",
-            "passed in one trial",
-            "failed in one trial",
-            "ended after 6 trials");
+    Capacity found = search.conclude(List.of(), trials);
+    assertThat(found.low()).hasValue(673);
+    assertThat(found.high()).hasValue(800);
   }
 
-  private static String answer(CapacitySearch search, List<Trial> trials) {
-    Capacity found = search.conclude(List.of(), trials);
-    return found.conclusion()
-        + new CapacityAnswer(Capacities.result(search, found), Optional.empty(), Optional.empty())
-            .answer()
-            .conclusions();
+  private static Answer answer(CapacitySearch search, List<Trial> trials) {
+    RunReport report = SampleReports.passed();
+    DecidingRuns runs = DecidingRuns.NONE;
+    for (Trial trial : trials) {
+      runs = runs.plus(trial, report);
+    }
+    return CapacityAnswer.of(Capacities.result(search, search.conclude(List.of(), trials)), runs);
   }
 
   @Test
@@ -318,7 +293,12 @@ class CapacitySearchTest {
       }
       assertThat(trials).hasSizeBetween(1, 200);
       Capacity said = search.conclude(List.of(), trials);
-      assertThat(said.conclusion()).isNotBlank();
+      Answer answer = answer(search, trials);
+      if (answer.style() == StatusStyle.GOOD) {
+        assertThat(said.low().orElseThrow()).as("the plan's load").isGreaterThanOrEqualTo(100);
+      }
+      assertThat(answer.trust()).matches("(Reliable|Rough|Unusable)\\. .+");
+      assertThat(answer.figures().getFirst().table().rows()).hasSizeBetween(1, 10);
       if (said.low().isPresent() && said.high().isPresent()) {
         assertThat(said.low().getAsDouble()).isLessThan(said.high().getAsDouble());
       }
@@ -329,7 +309,7 @@ class CapacitySearchTest {
   void rejectsInvalidSettings() {
     assertThatThrownBy(
             () -> new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 100, 200, 300, 0.05, 2, 9))
-        .hasMessage("loads must satisfy 0 < min <= from <= max, were 200.0, 100.0 and 300.0");
+        .hasMessage("loads must satisfy 0 < min <= from <= max, were 200, 100 and 300");
     assertThatThrownBy(
             () -> new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 100, 1, 300, 0.001, 2, 9))
         .hasMessageStartingWith("precision must be 1 to 100%, was 0.1");
@@ -350,9 +330,7 @@ class CapacitySearchTest {
             SimulatedTarget.trial(100, FAILED),
             SimulatedTarget.trial(100, PASSED),
             SimulatedTarget.trial(200, FAILED));
-    assertThat(answer(SEARCH, trials))
-        .startsWith("results were mixed")
-        .doesNotContain("its own limit");
+    assertThat(answer(SEARCH, trials).trust()).startsWith("Unusable").doesNotContain("Orca");
   }
 
   private static CapacitySearch search(double from) {

@@ -12,6 +12,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Script;
 import io.orcastrike.report.CapacityFinder;
+import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.result.Fault;
@@ -45,8 +46,8 @@ class JourneySearchTest {
 
     assertThat(trial.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(trial.errorRate().orElseThrow()).as("one of two steps").isBetween(0.4, 0.6);
-    assertThat(trial.reason()).contains("not crowded");
-    assertThat(trial.breaches().getFirst()).contains("%, limit ");
+    assertThat(trial.reasons().toString()).contains("not crowded");
+    assertThat(ProgressLog.line(1, trial)).contains("%, limit ");
     assertThat(trialTimes).hasSize(2);
     assertThat(trialTimes.getLast()).startsWith("An iteration lasts ");
     assertThat(folder.resolve("trial-00/result.json")).exists();

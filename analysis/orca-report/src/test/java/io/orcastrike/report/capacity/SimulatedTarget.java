@@ -4,6 +4,7 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.internal.capacity.TrialData;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
+import io.orcastrike.result.Load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -33,7 +34,7 @@ record SimulatedTarget(double capacity, double noise, double mishap, double reac
   List<Trial> trials(CapacitySearch search) {
     List<Trial> trials = new ArrayList<>();
     for (OptionalDouble next = search.next(trials); next.isPresent(); next = search.next(trials)) {
-      trials.add(TrialDataBuilder.builder(trial(next.getAsDouble())).unit(search.unit()).build());
+      trials.add(trial(next.getAsDouble()));
     }
     return trials;
   }
@@ -46,16 +47,15 @@ record SimulatedTarget(double capacity, double noise, double mishap, double reac
   }
 
   static TrialData trial(double rate, Outcome outcome) {
-    String reason = outcome == Outcome.PASSED ? "" : outcome + " it was";
+
     return TrialDataBuilder.builder()
         .load(rate)
-        .unit(LoadUnit.ARRIVALS_PER_SECOND)
+        .offered(Load.NONE.with(rate, 0))
         .achieved(OptionalDouble.of(rate))
         .p50Micros(OptionalLong.of(1))
         .p95Micros(OptionalLong.of(2))
         .p99Micros(OptionalLong.of(3))
         .outcome(outcome)
-        .reason(reason)
         .runId("run")
         .build();
   }

@@ -23,11 +23,14 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.InvitationBuilder;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.internal.capacity.Journey;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Load;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
@@ -38,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -73,14 +75,14 @@ class SteadyRunTest {
         .contains(
             TrialDataBuilder.builder()
                 .load(150)
-                .unit(LoadUnit.ARRIVALS_PER_SECOND)
+                .offered(Load.NONE.with(150, 0))
                 .achieved(OptionalDouble.of(150))
                 .errorRate(OptionalDouble.of(0))
                 .p50Micros(report.measured().timesMicros().percentile(50))
                 .p95Micros(report.measured().timesMicros().percentile(95))
                 .p99Micros(report.measured().timesMicros().percentile(99))
                 .outcome(Capacity.Outcome.PASSED)
-                .reason("")
+                .thresholds(report.thresholds())
                 .runId(report.info().runId())
                 .build());
   }
@@ -97,10 +99,8 @@ class SteadyRunTest {
             .await();
     Trial trial = READING.of(100, report).orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
-    assertThat(trial.reason())
-        .startsWith("scenario \"scenario\" (SteadyRunTest.java:")
-        .endsWith(") failed 50 of 100 times: required: every other");
-    assertThat(trial.breaches().getFirst()).endsWith(" was 50%, limit 10%");
+    assertThat(trial.reasons()).isEqualTo(report.reasons());
+    assertThat(ProgressLog.line(1, trial)).endsWith(" was 50%, limit 10%");
     assertThat(trial.errorRate().orElseThrow()).isEqualTo(0.5);
     assertThat(trial.achieved().orElseThrow()).isEqualTo(100);
   }
@@ -116,10 +116,19 @@ class SteadyRunTest {
             .of(100, report)
             .orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
-    assertThat(trial.reason()).contains("% of arrivals hit the in-flight limit");
+    assertThat(trial.thresholds()).anyMatch(each -> each.kind() == Threshold.Kind.DROPPED);
     assertThat(trial.achieved().orElseThrow()).isLessThan(20);
 
     RunReport tolerated = RunReportData.toBuilder(report).verdict(Verdict.PASSED).build();
+    Trial full =
+        new TrialEvaluator(Script.plan(limited, it -> {}), Journey.BRIEF)
+            .of(100, tolerated)
+            .orElseThrow();
+    assertThat(full.outcome()).isEqualTo(Capacity.Outcome.FAILED);
+    assertThat(full.reasons())
+        .flatMap(Notice::faults)
+        .singleElement()
+        .isInstanceOf(Fault.ArrivalsDropped.class);
     assertThat(READING.of(100, tolerated).orElseThrow().outcome())
         .as("with Orca's default limit")
         .isEqualTo(Capacity.Outcome.PASSED);
@@ -139,7 +148,9 @@ class SteadyRunTest {
             .await();
     Trial trial = READING.of(100, report).orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.INVALID);
-    assertThat(trial.reason()).startsWith("drone-1 ran out of open files");
+    assertThat(trial.reasons())
+        .flatMap(Notice::faults)
+        .hasAtLeastOneElementOfType(Fault.DroneShortage.class);
   }
 
   @Test
@@ -211,24 +222,8 @@ class SteadyRunTest {
             .start()
             .await();
 
-    assertThat(READING.of(100, report).orElseThrow().reason())
-        .isEqualTo("number of requests was too low");
-  }
-
-  @Test
-  void givesReasonInWordsAndKeepsDisturbances() throws Exception {
-    RunReport report =
-        steady(PLANNED, it -> {}, 100, Threshold.parse("count > 5000")).start().await();
-    List<Fault> faults =
-        Stream.concat(report.faults().stream(), Stream.of(new Fault.TargetMachineBusy("shop", 0.6)))
-            .toList();
-
-    Trial trial =
-        READING.of(100, RunReportData.toBuilder(report).faults(faults).build()).orElseThrow();
-
-    assertThat(trial.reason()).isEqualTo("number of requests was too low");
-    assertThat(trial.disturbances())
-        .containsExactly("other programs used 60% of the CPU of the target's machine");
+    assertThat(ProgressLog.line(1, READING.of(100, report).orElseThrow()))
+        .endsWith("minimum 500,000");
   }
 
   private static Orca.Builder steady(

@@ -19,6 +19,8 @@ import io.orcastrike.report.InvalidSearchException;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Notice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +51,7 @@ class UserSearchTest {
     // Together, 60 users would wait for up to 1.2 s.
     Trial trial = search(60, body, FAST).maxTrials(1).build().find().capacity().trials().getFirst();
 
-    assertThat(trial.outcome()).as(trial.reason()).isEqualTo(Outcome.PASSED);
+    assertThat(trial.outcome()).as("%s", trial.reasons()).isEqualTo(Outcome.PASSED);
     assertThat(trial.achieved().orElseThrow()).isBetween(15.0, 25.0);
   }
 
@@ -66,7 +68,7 @@ class UserSearchTest {
 
     Trial trial = finder.find().capacity().trials().getFirst();
 
-    assertThat(trial.outcome()).as(trial.reason()).isEqualTo(Outcome.PASSED);
+    assertThat(trial.outcome()).as("%s", trial.reasons()).isEqualTo(Outcome.PASSED);
     assertThat(trial.achieved().orElseThrow()).isBetween(7.0, 13.0);
     assertThat(finder.warnings()).singleElement().asString().startsWith("users were cut off");
   }
@@ -101,7 +103,7 @@ class UserSearchTest {
 
     Trial trial = finder.find().capacity().trials().getFirst();
 
-    assertThat(trial.outcome()).as(trial.reason()).isEqualTo(Outcome.PASSED);
+    assertThat(trial.outcome()).as("%s", trial.reasons()).isEqualTo(Outcome.PASSED);
     assertThat(trial.achieved().orElseThrow()).isBetween(7.0, 13.0);
     assertThat(finder.warnings()).isEmpty();
   }
@@ -147,7 +149,10 @@ class UserSearchTest {
             .getFirst();
 
     assertThat(trial.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(trial.reason()).contains("of its pace");
+    assertThat(trial.reasons())
+        .flatMap(Notice::faults)
+        .hasOnlyElementsOfType(Fault.PaceMissed.class)
+        .isNotEmpty();
   }
 
   @Test
@@ -164,9 +169,10 @@ class UserSearchTest {
             .find();
 
     Trial trial = result.capacity().trials().getFirst();
-    assertThat(trial.outcome()).as(trial.reason()).isEqualTo(Outcome.PASSED);
-    assertThat(trial.reason()).contains("became slower");
-    assertThat(TextSummary.of(result).brief()).containsOnlyOnce("became slower");
+    assertThat(trial.outcome()).as("%s", trial.reasons()).isEqualTo(Outcome.PASSED);
+
+    assertThat(TextSummary.of(result).brief().replaceAll("\\s+", " "))
+        .containsOnlyOnce("became slower");
   }
 
   @Test
@@ -192,7 +198,8 @@ class UserSearchTest {
     CapacityFinder.Result result = search(4, body, login).settle(ofSeconds(2)).build().find();
 
     assertThat(result.capacity().trials()).isEmpty();
-    assertThat(TextSummary.of(result).text()).contains("ended the search", "has no data");
+    assertThat(TextSummary.of(result).text())
+        .containsIgnoringWhitespaces("ended the search", "has no data");
   }
 
   @Test

@@ -12,6 +12,11 @@ import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Load;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,13 +35,15 @@ class CapacityJsonTest {
   @Test
   void writesSearchResult() throws IOException {
     JsonNode json = document();
-    assertThat(json.get("schema").asText()).isEqualTo("orca.capacity/3");
+    assertThat(json.get("schema").asText()).isEqualTo("orca.capacity/4");
     assertThat(json.get("outcome").asText()).isEqualTo("LIMITED_BY_ORCA");
     assertThat(json.at("/capacity/low").asDouble()).isEqualTo(100);
     assertThat(json.at("/capacity/high").isNull()).isTrue();
+    assertThat(json.at("/planned/arrivals/perSecond").asDouble()).isEqualTo(150);
+    assertThat(json.at("/capacity/trials/0/thresholds/0/state").asText()).isEqualTo("PASSED");
     assertThat(json.get("holdSeconds").asDouble()).isEqualTo(1.5);
     assertThat(json.at("/capacity/trials/0/p95Micros").asLong()).isEqualTo(2);
-    assertThat(json.at("/capacity/trials/1/reason").asText()).isEqualTo(Reports.HOSTILE);
+    assertThat(json.at("/capacity/trials/1/reasons/0/text").asText()).isEqualTo(Reports.HOSTILE);
   }
 
   @Test
@@ -52,6 +59,7 @@ class CapacityJsonTest {
     return new CapacitySearchResultData(
         "shop",
         Reports.HOSTILE,
+        Load.NONE.with(150, 0),
         new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 100, 1, 1e7, 0.05, 3, 20),
         Duration.ZERO,
         Duration.ofMillis(1_500),
@@ -63,28 +71,30 @@ class CapacityJsonTest {
             List.of(
                 TrialDataBuilder.builder()
                     .load(100)
-                    .unit(LoadUnit.ARRIVALS_PER_SECOND)
+                    .offered(Load.NONE.with(100, 0))
                     .achieved(OptionalDouble.of(99.9))
                     .p50Micros(OptionalLong.of(1))
                     .p95Micros(OptionalLong.of(2))
                     .p99Micros(OptionalLong.of(3))
                     .errorRate(OptionalDouble.of(0.25))
                     .outcome(Outcome.PASSED)
-                    .reason("")
+                    .thresholds(SampleReports.passed().thresholds())
                     .runId("run-1")
                     .build(),
                 TrialDataBuilder.builder()
                     .load(200)
-                    .unit(LoadUnit.ARRIVALS_PER_SECOND)
+                    .offered(Load.NONE.with(200, 0))
                     .achieved(OptionalDouble.of(1))
                     .p50Micros(OptionalLong.of(1))
                     .p95Micros(OptionalLong.of(2))
                     .p99Micros(OptionalLong.of(3))
                     .outcome(Outcome.INVALID)
-                    .reason(Reports.HOSTILE)
+                    .reasons(
+                        List.of(
+                            FaultWording.ALONE.notice(
+                                new Fault.Message(Notice.Kind.DRONE, Reports.HOSTILE))))
                     .runId("run-2")
-                    .build()),
-            "in plain words"),
+                    .build())),
         List.of("no latency threshold"));
   }
 

@@ -9,6 +9,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
+import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.RunAnswer;
@@ -17,6 +18,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Launch;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -29,6 +31,7 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -37,8 +40,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -326,44 +327,27 @@ class ReportPageTest {
   }
 
   @Test
-  void showsCapacityAndTrials() {
-    Capacity capacity =
-        Capacities.of(
-            List.of("p95 < 100 ms"),
-            OptionalDouble.of(800),
-            OptionalDouble.of(900),
-            List.of(
-                trial(800, 40_000, Capacity.Outcome.PASSED, ""),
-                trial(900, 140_000, Capacity.Outcome.FAILED, "p95 was <140> ms")),
-            "The target keeps 800/s.");
+  void showsASearchInPlaceOfTheAnswerOfItsTrial() {
+    Capacity.Trial trial =
+        TrialDataBuilder.builder()
+            .load(800)
+            .offered(Load.NONE.with(800, 0))
+            .outcome(Capacity.Outcome.INVALID)
+            .reasons(List.of(FaultWording.ALONE.notice(new Fault.RunFailed("<lost>"))))
+            .runId("run")
+            .build();
     CapacitySearch search =
         new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 800, 1, 900, 0.2, 1, 9);
     String html =
         ReportPage.of(REPORT)
-            .capacity(Capacities.result(search, capacity), Optional.empty())
+            .capacity(
+                Capacities.result(search, search.conclude(List.of(), List.of(trial))),
+                DecidingRuns.NONE.plus(trial, REPORT))
             .html();
-    assertThat(html).doesNotContain("id=\"overview\"", "orca find");
-    assertThat(between(html, "<header", "</header>"))
-        .contains("FOUND", "800 arrivals a second passed", "900 arrivals a second failed")
-        .contains("The target keeps 800/s.")
-        .contains("<svg class=\"static\"")
-        .contains("p95 was &lt;140&gt; ms");
-    assertThat(ReportPage.of(REPORT).html()).doesNotContain("id=\"capacity\"");
-  }
 
-  private static Capacity.Trial trial(
-      double rate, long p95, Capacity.Outcome outcome, String reason) {
-    return TrialDataBuilder.builder()
-        .load(rate)
-        .unit(LoadUnit.ARRIVALS_PER_SECOND)
-        .achieved(OptionalDouble.of(rate))
-        .p50Micros(OptionalLong.of(5_000))
-        .p95Micros(OptionalLong.of(p95))
-        .p99Micros(OptionalLong.of(2 * p95))
-        .outcome(outcome)
-        .reason(reason)
-        .runId("run " + rate)
-        .build();
+    assertThat(html).containsOnlyOnce("id=\"verdict\"");
+    assertThat(between(html, "<header", "</header>")).contains("UNFINISHED", "&lt;lost&gt;");
+    assertThat(ReportPage.of(REPORT).html()).doesNotContain("id=\"capacity\"");
   }
 
   @Test

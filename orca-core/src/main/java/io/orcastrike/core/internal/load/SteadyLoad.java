@@ -157,7 +157,7 @@ public record SteadyLoad(double amount, Duration settle, Duration journey, Durat
   }
 
   private ArrivalRate arrivals(ArrivalRate planned, double rate) {
-    Rate kept = Rate.perSecond(rate);
+    Rate kept = new Rate(rate, planned.start().unit());
     ArrivalRate steady =
         settle.isZero()
             ? LoadProfile.arrivalRate(kept)

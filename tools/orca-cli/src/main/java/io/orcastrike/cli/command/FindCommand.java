@@ -206,7 +206,13 @@ public final class FindCommand implements Callable<Integer> {
       load.applyTo(builder, test);
       probes.applyTo(builder, console);
       return builder
-          .launch(new Launch(Launch.Tool.COMMAND_LINE, next(), "", "", ""))
+          .launch(
+              new Launch(
+                  Launch.Tool.COMMAND_LINE,
+                  command(options.flags()),
+                  command(options.fixedFlags()),
+                  "",
+                  ""))
           .secrets(new TestEnvironment(console.environment()))
           .clock(console.clock());
     } catch (CliException e) {
@@ -293,11 +299,8 @@ public final class FindCommand implements Callable<Integer> {
       console.print(CapacityJson.text(found.search()));
       found.failed().map(CapacityText::endedBy).ifPresent(console.screen()::line);
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
-    } else if (output.quiet) {
-      console.printSummary(summary.brief());
-      found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      console.printSummary(common.verbose ? summary.text() : summary.brief());
+      console.printSummary(common.verbose && !output.quiet ? summary.text() : summary.brief());
     }
   }
 
@@ -308,14 +311,14 @@ public final class FindCommand implements Callable<Integer> {
         : output.out.resolve(file.getFileName());
   }
 
-  private String next() {
+  private String command(String searchFlags) {
     return "orca find "
         + ShellQuoting.quote(test)
         + (swarms.on == null ? drones.flags() : swarms.flags() + team.flags())
         + maven.flags()
         + probes.flags()
         + output.sinks.flags()
-        + options.flags()
+        + searchFlags
         + load.flags();
   }
 }

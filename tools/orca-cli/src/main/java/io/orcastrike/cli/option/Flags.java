@@ -67,6 +67,7 @@ final class Flags {
       case Duration time -> Formats.argument(time);
       case LossPolicy policy -> LossPolicyConverter.text(policy);
       case Double share when isPercent -> PercentConverter.text(share);
+      case Double number -> Formats.exact(number);
       default -> shown(option, value);
     };
   }

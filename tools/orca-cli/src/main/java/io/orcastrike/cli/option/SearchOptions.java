@@ -4,6 +4,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.InvalidSearchException;
+import io.orcastrike.report.capacity.CapacitySearch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ import picocli.CommandLine.Option;
 
 /** Options for the capacity search. */
 public final class SearchOptions {
-  private static final double MAX_LOAD = 10_000_000;
 
   @Option(
       names = "--threshold",
@@ -37,7 +37,7 @@ public final class SearchOptions {
       names = "--to",
       paramLabel = "LOAD",
       description = "Highest load to try, in arrivals per second or users.")
-  private double to = MAX_LOAD;
+  private double to = CapacitySearch.DEFAULT_MAX;
 
   @Option(
       names = "--precision",
@@ -64,7 +64,7 @@ public final class SearchOptions {
       names = "--trials",
       paramLabel = "N",
       description = "Maximum number of trials; 20 by default.")
-  private int trials = 20;
+  private int trials = CapacitySearch.DEFAULT_TRIALS;
 
   @Option(
       names = "--repeats",
@@ -82,6 +82,11 @@ public final class SearchOptions {
   /** Returns these options as flags. */
   public String flags() {
     return Flags.of(this, new SearchOptions());
+  }
+
+  /** Returns the flags without those that an answer adds when it proposes another search. */
+  public String fixedFlags() {
+    return Flags.of(this, new SearchOptions(), "--to", "--hold", "--trials");
   }
 
   /** Returns the error for invalid settings, with the options to try. */

@@ -120,7 +120,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
       return worst.description()
           + (worst.state() == State.NO_DATA ? " has no data" : " is uncertain");
     }
-    return fault().flatMap(this::clause).orElseGet(this::figure);
+    return fault().flatMap(this::clause).orElseGet(() -> figure(worst));
   }
 
   private Optional<String> clause(Fault fault) {
@@ -168,8 +168,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
     return alike == failed ? with : 2 * alike > failed ? ", most" + with : "";
   }
 
-  private String figure() {
-    ThresholdResult worst = worst();
+  static String figure(ThresholdResult worst) {
     return switch (worst.kind()) {
       case FINAL_CHECK -> "the " + worst.description() + " failed";
       case LEDGER -> "the number of %s was %s".formatted(worst.description(), worst.observedText());
@@ -240,6 +239,10 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   /** Returns the result that decided it: for a limit on each request, that of the worst. */
   public ThresholdResult worst() {
+    return worst(limit);
+  }
+
+  static ThresholdResult worst(ThresholdResult limit) {
     return limit.requests().stream().findFirst().orElse(limit);
   }
 

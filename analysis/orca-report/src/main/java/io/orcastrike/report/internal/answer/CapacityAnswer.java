@@ -5,66 +5,45 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.capacity.DecidingRuns;
+import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
 import io.orcastrike.report.capacity.EarlyEnd;
+import io.orcastrike.report.capacity.SearchOutcome;
+import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.table.LowestFailure;
-import io.orcastrike.result.Notice;
-import io.orcastrike.result.RunReport;
-import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.Fault;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The first lines of a capacity search's result, as every output shows them.
- *
- * @param shown the run of one of the trials
- * @param failed the run that ended the search early
- */
-public record CapacityAnswer(
-    CapacitySearchResult result, Optional<RunReport> shown, Optional<EarlyEnd> failed) {
-  private static final int MAX_TEXTS = 3;
+/** Chooses the {@link Answer} of a capacity search, which compares its result with the plan. */
+public final class CapacityAnswer {
+  private final CapacitySearchResult search;
+  private final DecidingRuns runs;
+  private final Capacity capacity;
+  private final LoadScale scale;
 
-  public String outcome() {
-    return Formats.words(result.outcome());
+  /** The highest load that always passed, or 0. */
+  private final double low;
+
+  /** The lowest load that always failed, or infinity. */
+  private final double high;
+
+  private CapacityAnswer(CapacitySearchResult search, DecidingRuns runs) {
+    this.search = search;
+    this.runs = runs;
+    capacity = search.capacity();
+    scale = new LoadScale(search.planned());
+    low = capacity.low().orElse(0);
+    high = capacity.high().orElse(Double.POSITIVE_INFINITY);
   }
 
-  /** Returns what follows the outcome in the first line. */
-  public String headline() {
-    return result.plan() + ": " + capacity().conclusion();
-  }
-
-  public StatusStyle style() {
-    return switch (result.outcome()) {
-      case FOUND, NEVER_FAILED -> StatusStyle.GOOD;
-      case NEVER_PASSED -> StatusStyle.BAD;
-      case MIXED, LIMITED_BY_ORCA, UNFINISHED -> StatusStyle.DOUBTFUL;
-    };
-  }
-
-  public Capacity capacity() {
-    return result.capacity();
-  }
-
-  public Answer answer() {
-    return new Answer(
-        style(),
-        outcome(),
-        headline(),
-        shown.map(run -> RunAnswer.subject(run.info())).orElse(List.of()),
-        List.of(),
-        Stream.concat(trials().stream(), why().stream()).toList(),
-        LowestFailure.of(capacity()).stream()
-            .map(each -> Line.text(each.lines().getFirst()))
-            .toList(),
-        warnings(),
-        "",
-        next().stream().map(Line::text).toList());
+  public static Answer of(CapacitySearchResult search, DecidingRuns runs) {
+    return new CapacityAnswer(search, runs).answer();
   }
 
   /** Says which run ended the search. */
@@ -76,146 +55,188 @@ public record CapacityAnswer(
             end.reason().map(text -> ", " + text).orElse(""));
   }
 
-  /** Returns the thresholds to meet, in words. */
-  public List<String> limits() {
-    return shown.stream()
-        .flatMap(run -> run.thresholds().stream())
-        .filter(each -> each.origin() == ThresholdResult.Origin.PLAN)
-        .map(each -> new ThresholdWords(each).rule())
-        .toList();
+  private Answer answer() {
+    return new Answer(
+        style(),
+        isComplete() ? "CAPACITY" : Formats.words(search.outcome()),
+        low > 0 ? comparedWithPlan() : withoutCapacity(),
+        tested(),
+        List.of(new TrialFigures(capacity, runs).figures()),
+        why(),
+        runs.lowestFailure().map(CapacityAnswer::cause).orElse(List.of()),
+        warnings(),
+        trust(),
+        new SearchSteps(search, runs).next());
   }
 
-  /** Returns the evidence for both ends of the range. */
-  private List<String> trials() {
+  private boolean isComplete() {
+    return search.outcome() == SearchOutcome.FOUND
+        || search.outcome() == SearchOutcome.NEVER_FAILED;
+  }
+
+  private StatusStyle style() {
+    if (high <= scale.amount() || search.outcome() == SearchOutcome.NEVER_PASSED) {
+      return StatusStyle.BAD;
+    }
+    return isComplete() && low >= scale.amount() ? StatusStyle.GOOD : StatusStyle.DOUBTFUL;
+  }
+
+  private String comparedWithPlan() {
+    boolean isNarrow = search.outcome() == SearchOutcome.FOUND;
+    // Rounded down, so that it promises no more than was measured.
+    double times = Math.floor(100 * low / scale.amount() + 1e-9) / 100;
+    String relation;
+    if (high <= scale.amount()) {
+      relation = isNarrow ? "fewer than" : "but not";
+    } else if (low < scale.amount()) {
+      relation = "but was not shown to serve";
+    } else if (times > 1) {
+      relation = Formats.number(times) + " times";
+    } else {
+      relation = low > scale.amount() ? "a little more than" : "which is just";
+    }
+    return "%s can serve %s %s, %s the %s in the plan"
+        .formatted(
+            search.plan(),
+            isNarrow ? "about" : "at least",
+            scale.of(low),
+            relation,
+            scale.isUsers() ? Formats.count(search.planned().users()) : search.planned());
+  }
+
+  private String withoutCapacity() {
+    if (!isUsable()) {
+      return "no result for %s: %s"
+          .formatted(
+              search.plan(),
+              runs.highestPass().isPresent()
+                  ? "no load passed reliably"
+                  : "no load could be judged");
+    }
+    return "%s cannot serve %s, the lowest load that was judged; the plan has %s"
+        .formatted(search.plan(), scale.of(high), search.planned());
+  }
+
+  private boolean isUsable() {
+    return low > 0 || (capacity.high().isPresent() && runs.highestPass().isEmpty());
+  }
+
+  private List<String> tested() {
     List<String> lines = new ArrayList<>();
-    capacity().low().ifPresent(load -> lines.add(tally(load, Outcome.PASSED, "passed")));
-    capacity().high().ifPresent(load -> lines.add(tally(load, Outcome.FAILED, "failed")));
-    double high = capacity().high().orElse(Double.POSITIVE_INFINITY);
-    firstFailure()
-        .filter(trial -> trial.load() < high)
-        .ifPresent(trial -> lines.add("results were mixed from " + words(trial.load())));
+    runs.best()
+        .ifPresent(
+            run -> {
+              lines.addAll(RunAnswer.subject(run.report().info()));
+              lines.add(
+                  "%s, measured for %s at a steady load"
+                      .formatted(
+                          Formats.plural(capacity.trials().size(), "trial"),
+                          Formats.duration(search.hold())));
+            });
+    // A number of users says little without their pauses.
+    capacity.trials().stream()
+        .filter(trial -> scale.isUsers() && trial.load() == low)
+        .flatMapToDouble(trial -> trial.achieved().stream())
+        .average()
+        .ifPresent(
+            rate ->
+                lines.add(
+                    "%s made %s requests a second".formatted(scale.of(low), Formats.number(rate))));
     return lines;
   }
 
-  private String tally(double load, Outcome outcome, String verb) {
-    List<Outcome> all =
-        capacity().trials().stream()
-            .filter(trial -> trial.load() == load)
-            .map(Trial::outcome)
-            .toList();
-    if (all.size() == 1) {
-      return "%s %s in one trial".formatted(words(load), verb);
-    }
-    return "%s %s %s of %s"
-        .formatted(
-            words(load),
-            verb,
-            all.stream().filter(outcome::equals).count(),
-            Formats.plural(all.size(), "trial"));
-  }
-
+  /** Returns what the table does not say of the lowest failure, and what ended the search. */
   private List<String> why() {
     List<String> lines = new ArrayList<>();
-    failure()
+    runs.lowestFailure()
         .ifPresent(
-            trial -> {
-              lines.add("At %s, %s".formatted(words(trial.load()), trial.reason()));
-              lines.addAll(first(trial.breaches()));
-            });
-    lastAt(capacity().outOfReach(), trial -> trial.outcome() == Outcome.INVALID)
-        .ifPresent(
-            trial -> {
-              lines.add("At %s, Orca reached its own limit:".formatted(words(trial.load())));
-              lines.add(trial.reason());
-            });
-    failed.map(CapacityAnswer::endedBy).ifPresent(lines::add);
+            run ->
+                Stream.concat(
+                        Stream.of(TrialFigures.otherReasons(run.trial())),
+                        Breach.all(run.report()).stream().map(Breach::explanation))
+                    .filter(text -> !text.isEmpty())
+                    .forEach(text -> lines.add(at(run.trial(), text))));
+    runs.earlyEnd().map(CapacityAnswer::endedBy).ifPresent(lines::add);
     return lines;
   }
 
-  /** Returns all warnings, of which the answer has the first few. */
-  public List<String> warnings() {
-    Stream<String> ofTrial =
-        shown.stream()
-            .flatMap(run -> run.warnings().stream().filter(CapacityAnswer::concernsSearch))
-            .map(each -> "In the trial that the report shows, " + each.text());
-    return Stream.of(disturbances(), ofTrial.toList(), result.warnings())
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  private static boolean concernsSearch(Notice warning) {
-    return warning.kind() == Notice.Kind.DEFAULT_THRESHOLD
-        || warning.kind() == Notice.Kind.OMITTED_THRESHOLDS;
-  }
-
-  /** Returns what disturbed the trials at the ends of the range. One trial stands for all. */
-  private List<String> disturbances() {
-    Predicate<Trial> isDisturbed = trial -> !trial.disturbances().isEmpty();
-    return failure()
-        .filter(isDisturbed)
-        .or(() -> lastAt(capacity().high(), isDisturbed))
-        .or(() -> lastAt(capacity().low(), isDisturbed))
-        .stream()
-        .flatMap(
-            trial ->
-                trial.disturbances().stream()
-                    .map(text -> "At %s, %s".formatted(words(trial.load()), text)))
-        .toList();
-  }
-
-  private Optional<Trial> lastAt(OptionalDouble load, Predicate<Trial> wanted) {
-    return capacity().trials().reversed().stream()
-        .filter(trial -> load.equals(OptionalDouble.of(trial.load())) && wanted.test(trial))
-        .findFirst();
-  }
-
-  /** Returns the failed trial that the answer explains. */
-  private Optional<Trial> failure() {
-    return LowestFailure.of(capacity()).map(LowestFailure::trial).or(this::firstFailure);
-  }
-
-  /** Returns the last failed trial at the lowest load that ever failed. */
-  private Optional<Trial> firstFailure() {
-    return capacity().trials().reversed().stream()
-        .filter(trial -> trial.outcome() == Outcome.FAILED)
-        .min(Comparator.comparingDouble(Trial::load));
-  }
-
-  private List<String> next() {
-    if (failed.isPresent()) {
-      return List.of("Fix what ended the search, and run it again.");
+  private static List<Line> cause(TrialRun failure) {
+    List<Line> lines = new ArrayList<>(new Cause(failure.report()).lines());
+    if (lines.isEmpty()) {
+      lines.add(Line.text("Not known."));
     }
-    int count = capacity().trials().size();
-    return switch (result.outcome()) {
-      case FOUND -> List.of();
-      case LIMITED_BY_ORCA -> List.of("Give Orca more resources or more drones, and search again.");
-      case NEVER_FAILED -> List.of("The search reached its highest load. Raise that with --to.");
-      case MIXED -> List.of("The trials contradict each other. Measure for longer with --hold.");
-      case NEVER_PASSED ->
-          List.of("The search tries no lower load. Check the service and the limits.");
-      case UNFINISHED ->
-          count == 0
-              ? List.of()
-              : List.of(
-                  "The search ended after %s. %s"
-                      .formatted(
-                          Formats.plural(count, "trial"),
-                          count < result.search().maxTrials()
-                              ? "Run it again to its end."
-                              : "Allow more with --trials."));
-    };
+    lines.addFirst(Line.text("Why %s failed:".formatted(failure.trial().offered())));
+    return lines;
   }
 
-  private String words(double load) {
-    return capacity().unit().words(load);
+  /** A warning that both deciding trials have is given once. */
+  private List<String> warnings() {
+    Set<String> seen = new HashSet<>();
+    List<String> lines = new ArrayList<>(search.warnings());
+    runs.lowestFailure().ifPresent(run -> run.trial().reasons().forEach(it -> seen.add(it.text())));
+    for (TrialRun run :
+        Stream.concat(runs.best().stream(), runs.lowestFailure().stream()).toList()) {
+      RunAnswer.warnings(run.report()).stream()
+          .filter(seen::add)
+          .forEach(text -> lines.add(at(run.trial(), text)));
+    }
+    return lines;
   }
 
-  private static List<String> first(List<String> texts) {
-    return texts.size() <= MAX_TEXTS + 1
-        ? texts
-        : Stream.concat(
-                texts.stream().limit(MAX_TEXTS),
-                Stream.of("and %s more".formatted(texts.size() - MAX_TEXTS)))
+  private String trust() {
+    List<String> doubts = doubts();
+    if (isUsable() && doubts.isEmpty()) {
+      return "Reliable. Repeated trials agreed, and Orca kept up with the load.";
+    }
+    return doubts.stream()
+        .map(each -> Line.sentence(each).text())
+        .collect(Collectors.joining(" ", isUsable() ? "Rough. " : "Unusable. ", ""));
+  }
+
+  private List<String> doubts() {
+    List<String> doubts = new ArrayList<>();
+    // A busy machine can make a trial fail, but not pass.
+    runs.lowestFailure().ifPresent(run -> doubts.addAll(doubts(run, any -> true)));
+    if (!doubts.isEmpty()) {
+      doubts.add("the capacity may be higher");
+    }
+    runs.highestPass().ifPresent(run -> doubts.addAll(doubts(run, it -> !Trust.addsTime(it))));
+    SearchSteps.outOfReach(capacity)
+        .ifPresent(
+            trial ->
+                doubts.add(
+                    "Orca could not measure %s: %s"
+                        .formatted(trial.offered(), TrialFigures.otherReasons(trial))));
+    runs.lowestFailure()
+        .map(TrialRun::trial)
+        .filter(
+            trial -> runs.highestPass().stream().anyMatch(it -> it.trial().load() >= trial.load()))
+        .ifPresent(
+            trial -> doubts.add("from %s on, the trials disagreed".formatted(trial.offered())));
+    if (search.outcome() == SearchOutcome.UNFINISHED) {
+      doubts.add("the search ended before it was complete");
+    } else if (count(low, Outcome.PASSED) == 1 || count(high, Outcome.FAILED) == 1) {
+      doubts.add("no second trial confirmed the result");
+    }
+    return doubts;
+  }
+
+  private static List<String> doubts(TrialRun run, Predicate<Fault> matters) {
+    return new Trust(run.report())
+        .doubts().stream()
+            .filter(each -> each.faults().stream().anyMatch(matters))
+            .filter(each -> !run.trial().reasons().contains(each))
+            .map(each -> at(run.trial(), each.text()))
             .toList();
+  }
+
+  private long count(double load, Outcome outcome) {
+    return capacity.trials().stream()
+        .filter(trial -> trial.load() == load && trial.outcome() == outcome)
+        .count();
+  }
+
+  private static String at(Trial trial, String clause) {
+    return "At %s, %s".formatted(trial.offered(), clause);
   }
 }

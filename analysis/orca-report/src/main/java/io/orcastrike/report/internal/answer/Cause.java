@@ -203,6 +203,16 @@ final class Cause {
                 });
   }
 
+  /** Like {@link #remedy}, for a trial: it needs no search, and takes no warm-up from the plan. */
+  Optional<List<Line>> remedyInSearch() {
+    if (!isSlow() && !failed.isEmpty()) {
+      return remedy();
+    }
+    return knownRemedy()
+        .or(() -> NextSteps.firstAdvice(warnings(Fault.Disturbance.class::isInstance)))
+        .or(() -> report.probes().isEmpty() ? Optional.of(steps.probe()) : Optional.empty());
+  }
+
   /** Returns the step against what was measured to be the cause, if anything was. */
   Optional<List<Line>> knownRemedy() {
     return NextSteps.firstAdvice(warnings(this::includes))

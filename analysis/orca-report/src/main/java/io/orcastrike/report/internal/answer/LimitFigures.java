@@ -118,7 +118,7 @@ public record LimitFigures(RunReport report) {
     };
   }
 
-  private static String measured(ThresholdResult limit) {
+  static String measured(ThresholdResult limit) {
     if (limit.kind() == Threshold.Kind.FINAL_CHECK) {
       return Formats.words(limit.state()).toLowerCase(Locale.ROOT);
     }

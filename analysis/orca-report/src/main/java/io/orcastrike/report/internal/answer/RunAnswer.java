@@ -60,6 +60,11 @@ public final class RunAnswer {
     return new RunAnswer(report, deliveries).answer();
   }
 
+  /** Returns the warnings that bear on a run's verdict, with any that its headline gives. */
+  static List<String> warnings(RunReport report) {
+    return new RunAnswer(report, Deliveries.NONE).warningTexts();
+  }
+
   private Answer answer() {
     Verdict outcome = deliveries.outcome(report);
     String headline = headline();
@@ -166,9 +171,12 @@ public final class RunAnswer {
   }
 
   private boolean isOtherReason(Notice reason) {
+    return isAboutNoLimit(reason) && !Trust.isDoubt(reason);
+  }
+
+  static boolean isAboutNoLimit(Notice reason) {
     return reason.kind() != Notice.Kind.THRESHOLD
-        && reason.kind() != Notice.Kind.ENDED_BY_THRESHOLD
-        && !Trust.isDoubt(reason);
+        && reason.kind() != Notice.Kind.ENDED_BY_THRESHOLD;
   }
 
   /** Leaves out what Cause and Trust say, and what only repeats a broken limit. */

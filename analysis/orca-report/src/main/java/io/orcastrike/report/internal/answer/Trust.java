@@ -38,7 +38,12 @@ record Trust(RunReport report) {
         || fault instanceof Fault.FailuresHidden;
   }
 
-  private static boolean wasLate(Fault fault) {
+  /** Tells whether a fault can have made times longer, and can have done nothing else. */
+  static boolean addsTime(Fault fault) {
+    return fault instanceof Fault.Disturbance || fault instanceof Fault.Lag;
+  }
+
+  static boolean wasLate(Fault fault) {
     return fault instanceof Fault.Lag
         || fault instanceof Fault.ThresholdsUndecided
         || (fault instanceof Fault.LoadNotGenerated && !(fault instanceof Fault.DroneShortage));
@@ -78,8 +83,7 @@ record Trust(RunReport report) {
     } else if (!hasTimes()) {
       clauses.add("the times may be mostly Orca's own delay, so they are not shown");
     } else if (report.validity() != Validity.PARTIAL
-        && report.faults().stream()
-            .anyMatch(it -> it instanceof Fault.Disturbance || it instanceof Fault.Lag)) {
+        && report.faults().stream().anyMatch(Trust::addsTime)) {
       clauses.add(consequence());
     }
     return clauses.stream()
@@ -114,7 +118,7 @@ record Trust(RunReport report) {
   }
 
   /** Notices with the same advice describe the same trouble, so the first stands for all. */
-  private List<Notice> doubts() {
+  List<Notice> doubts() {
     Set<String> seen = new HashSet<>();
     return Stream.concat(report.reasons().stream(), report.warnings().stream())
         .filter(Trust::isDoubt)

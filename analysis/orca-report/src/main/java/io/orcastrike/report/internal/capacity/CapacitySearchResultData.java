@@ -4,6 +4,7 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
+import io.orcastrike.result.Load;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.List;
 public record CapacitySearchResultData(
     String plan,
     String test,
+    Load planned,
     CapacitySearch search,
     Duration settle,
     Duration hold,

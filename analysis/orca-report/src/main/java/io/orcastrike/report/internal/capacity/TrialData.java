@@ -2,7 +2,9 @@ package io.orcastrike.report.internal.capacity;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.capacity.LoadUnit;
+import io.orcastrike.result.Load;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.ThresholdResult;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -14,24 +16,21 @@ import java.util.OptionalLong;
 @RecordBuilder
 public record TrialData(
     double load,
-    LoadUnit unit,
+    Load offered,
     OptionalDouble achieved,
     OptionalLong p50Micros,
     OptionalLong p95Micros,
     OptionalLong p99Micros,
     OptionalDouble errorRate,
     Capacity.Outcome outcome,
-    String reason,
-    List<String> breaches,
-    List<String> diagnosis,
-    List<String> disturbances,
+    List<ThresholdResult> thresholds,
+    List<Notice> reasons,
     String runId)
     implements Capacity.Trial {
   /** Copies the lists. */
   public TrialData {
-    breaches = List.copyOf(breaches);
-    diagnosis = List.copyOf(diagnosis);
-    disturbances = List.copyOf(disturbances);
+    thresholds = List.copyOf(thresholds);
+    reasons = List.copyOf(reasons);
   }
 
   @Override

@@ -3,29 +3,29 @@ package io.orcastrike.report.internal.capacity;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.Durations;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.LoadUnit;
-import io.orcastrike.report.internal.answer.Breach;
+import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Finding;
-import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.WorkloadResult;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.FaultWording;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -64,25 +64,24 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         : LoadUnit.ARRIVALS_PER_SECOND;
   }
 
+  /** Returns the plan's highest load, of the workloads that a search varies. */
+  public Load planned() {
+    double highest = SteadyLoad.highest(plan);
+    return SteadyLoad.varied(plan).getFirst().profile() instanceof ArrivalRate rate
+        ? new Load(new Rate(highest, rate.start().unit()), 0)
+        : Load.NONE.with(0, (long) highest);
+  }
+
   /** Returns the trial at a load, or empty if the run did not take place as planned. */
   public Optional<Trial> of(double load, RunReport report) {
-    double atLimit = shareAtLimit(report);
-    boolean isFull = atLimit > MAX_AT_LIMIT;
-    String full = Formats.percent(atLimit) + " of arrivals hit the in-flight limit";
+    List<Notice> behind = Stream.concat(dropsAtLimit(report), missedPaces(report)).toList();
     return switch (report.verdict()) {
-      case PASSED -> {
-        Optional<String> shortfall = isFull ? Optional.of(full) : shortfall(report);
-        yield Optional.of(
-            trial(
-                load,
-                report,
-                shortfall.isPresent() ? Outcome.FAILED : Outcome.PASSED,
-                shortfall.or(() -> warnings(report).map(Notice::text).findFirst()).orElse("")));
-      }
-      case FAILED ->
-          Optional.of(trial(load, report, Outcome.FAILED, isFull ? full : reason(report)));
+      case PASSED ->
+          Optional.of(
+              trial(load, report, behind.isEmpty() ? Outcome.PASSED : Outcome.FAILED, behind));
+      case FAILED -> Optional.of(trial(load, report, Outcome.FAILED, report.reasons()));
       case INCONCLUSIVE, INVALID ->
-          Optional.of(trial(load, report, Outcome.INVALID, reason(report)));
+          Optional.of(trial(load, report, Outcome.INVALID, report.reasons()));
       case INTERNAL_ERROR,
           USAGE,
           NO_QUORUM,
@@ -93,11 +92,6 @@ public record TrialEvaluator(Plan plan, Journey journey) {
           UNKNOWN ->
           Optional.empty();
     };
-  }
-
-  /** Returns the default thresholds that a run broke with only a warning. */
-  private static Stream<Notice> warnings(RunReport report) {
-    return report.warnings().stream().filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD);
   }
 
   /**
@@ -117,7 +111,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   }
 
   /** Users who fall behind their pace have not passed at that load. */
-  private Optional<String> shortfall(RunReport report) {
+  private Stream<Notice> missedPaces(RunReport report) {
     return report.warnings().stream()
         .filter(
             warning ->
@@ -125,9 +119,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
                     .anyMatch(
                         it ->
                             it instanceof Fault.PaceMissed missed
-                                && searched().contains(missed.workload())))
-        .map(Notice::text)
-        .findFirst();
+                                && searched().contains(missed.workload())));
   }
 
   /** Returns what a run shows of the iterations. An overload distorts the length of a visit. */
@@ -171,7 +163,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
             && report.faults(Fault.LoadNotGenerated.class).isEmpty()
             && failures(report).allMatch(NEED_TIME::contains);
     return (report.verdict() == Verdict.PASSED || isUnfinished)
-        && shareAtLimit(report) <= MAX_AT_LIMIT;
+        && dropsAtLimit(report).findAny().isEmpty();
   }
 
   private static Stream<Threshold.Kind> failures(RunReport report) {
@@ -180,11 +172,11 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .map(ThresholdResult::kind);
   }
 
-  private Trial trial(double load, RunReport report, Outcome outcome, String reason) {
+  private Trial trial(double load, RunReport report, Outcome outcome, List<Notice> reasons) {
     Distribution successes = report.measured().timesMicros();
     return TrialDataBuilder.builder()
         .load(load)
-        .unit(unit(plan))
+        .offered(new LoadScale(planned()).of(load))
         .achieved(
             unit(plan) == LoadUnit.USERS ? report.measured().throughput() : achieved(load, report))
         .p50Micros(successes.percentile(50))
@@ -192,10 +184,8 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .p99Micros(successes.percentile(99))
         .errorRate(report.measured().errorRate())
         .outcome(outcome)
-        .reason(reason)
-        .breaches(breaches(report))
-        .diagnosis(diagnosis(report))
-        .disturbances(disturbances(report))
+        .thresholds(judged(report))
+        .reasons(reasons)
         .runId(report.info().runId())
         .build();
   }
@@ -230,62 +220,43 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .collect(Collectors.toSet());
   }
 
-  /** A threshold on each request is represented by its worst request. */
-  private static List<String> breaches(RunReport report) {
+  private static List<ThresholdResult> judged(RunReport report) {
+    List<String> broken =
+        report.faults(Fault.ThresholdNotPassed.class).stream()
+            .map(each -> each.threshold().expression())
+            .toList();
     return report.thresholds().stream()
-        .filter(each -> each.state() == ThresholdResult.State.FAILED)
-        .map(each -> each.requests().isEmpty() ? each : each.requests().getFirst())
-        .map(each -> new ThresholdWords(each).breach())
-        .toList();
-  }
-
-  private static List<String> diagnosis(RunReport report) {
-    if (!report.findings().isEmpty()) {
-      return report.findings().stream().map(Finding::text).toList();
-    }
-    return report.warnings().stream()
-        .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
-        .map(Notice::toString)
+        .filter(
+            each ->
+                each.origin() == ThresholdResult.Origin.PLAN || broken.contains(each.expression()))
         .toList();
   }
 
   /** Leaves out Orca's default limit, which says nothing about the target. */
-  private double shareAtLimit(RunReport report) {
-    IterationTotals totals =
-        Inspection.workloads(plan).stream()
-            .filter(each -> each.profile() instanceof ArrivalRate rate && rate.maxInFlight() > 0)
-            .flatMap(each -> Stream.ofNullable(report.workloads().get(each.name())))
-            .map(WorkloadResult::iterationTotals)
-            .reduce(IterationTotals.ZERO, IterationTotals::plus);
-    return totals.planned() == 0 ? 0 : (double) totals.dropped().limit() / totals.planned();
-  }
-
-  /** Where Orca reached a limit, names every such limit, or the threshold that failed anyway. */
-  private static String reason(RunReport report) {
-    List<String> limits =
-        report.reasons().stream()
-            .filter(each -> each.faults().stream().anyMatch(TrialEvaluator::isLimitOfOrca))
-            .map(Notice::toString)
-            .toList();
-    if (!limits.isEmpty() && report.verdict() != Verdict.FAILED) {
-      return String.join("; ", limits);
+  private Stream<Notice> dropsAtLimit(RunReport report) {
+    List<Fault.ArrivalsDropped> drops = new ArrayList<>();
+    for (Workload workload : Inspection.workloads(plan)) {
+      WorkloadResult result = report.workloads().get(workload.name());
+      if (result != null
+          && workload.profile() instanceof ArrivalRate rate
+          && rate.maxInFlight() > 0) {
+        long atLimit = result.iterationTotals().dropped().limit();
+        drops.add(
+            new Fault.ArrivalsDropped(
+                workload.name(),
+                atLimit,
+                result.iterationTotals().planned(),
+                atLimit,
+                Optional.empty(),
+                false));
+      }
     }
-    return Breach.all(report).stream()
-        .map(Breach::clause)
-        .findFirst()
-        .or(() -> report.reasons().stream().map(Notice::toString).findFirst())
-        .orElse("");
-  }
-
-  private static boolean isLimitOfOrca(Fault fault) {
-    return fault instanceof Fault.LoadNotGenerated
-        || (fault instanceof Fault.ArrivalsDropped drops && drops.defaultLimit().isPresent());
-  }
-
-  private static List<String> disturbances(RunReport report) {
-    return report.warnings().stream()
-        .filter(each -> each.faults().stream().anyMatch(Fault.Disturbance.class::isInstance))
-        .map(Notice::text)
-        .toList();
+    boolean isFull =
+        (double) drops.stream().mapToLong(Fault.ArrivalsDropped::atLimit).sum()
+            > MAX_AT_LIMIT
+                * (double) drops.stream().mapToLong(Fault.ArrivalsDropped::planned).sum();
+    return drops.stream()
+        .filter(each -> isFull && each.atLimit() > 0)
+        .map(FaultWording.ALONE::notice);
   }
 }

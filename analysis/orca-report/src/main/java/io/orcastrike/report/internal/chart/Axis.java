@@ -43,6 +43,11 @@ public record Axis(double min, double max, Scale scale, DoubleFunction<String> l
     return new Axis(round(low, false), round(high, true), Scale.LOGARITHMIC, Axis::plain);
   }
 
+  /** Returns the same axis with other labels. */
+  public Axis labelled(DoubleFunction<String> other) {
+    return new Axis(min, max, scale, other);
+  }
+
   boolean isLogarithmic() {
     return scale == Scale.LOGARITHMIC;
   }

@@ -2,35 +2,28 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity.Trial;
-import io.orcastrike.report.capacity.LoadUnit;
+import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.internal.format.LoadScale;
+import java.util.List;
 
-/** The trials of a capacity search. */
+/** What the trials of a search measured of all requests together, which no limit may be about. */
 public final class TrialTable {
   private TrialTable() {}
 
-  /** Returns the figure that failed, which may be in no other column, or else the reason. */
-  public static String why(Trial trial) {
-    return trial.breaches().stream().findFirst().orElse(trial.reason());
-  }
-
-  /** Adds the columns of a trial to a table of trials. */
-  public static Table<Trial> addTo(Table<Trial> trials, LoadUnit unit) {
-    boolean isUsers = unit == LoadUnit.USERS;
-    return trials
-        .number(isUsers ? "users" : "rate/s", Trial::load, Formats::number)
+  public static Table<Trial> of(CapacitySearchResult search) {
+    LoadScale scale = new LoadScale(search.planned());
+    List<Trial> trials = search.capacity().trials();
+    return Table.of(trials)
+        .count("trial", trial -> trials.indexOf(trial) + 1L)
+        .number(scale.unit(), trial -> scale.inUnit(trial.load()), Formats::number)
         .number(
-            isUsers ? "requests/s" : "achieved/s",
-            trial -> trial.achieved().orElse(Double.NaN),
+            scale.isUsers() ? "requests/s" : "served",
+            trial -> scale.inUnit(trial.achieved().orElse(Double.NaN)),
             Formats::threeDigits)
         .errorRate("errors", trial -> trial.errorRate().orElse(Double.NaN))
         .duration("p50 ms", Trial::p50)
-        .detail()
         .duration("p95 ms", Trial::p95)
         .duration("p99 ms", Trial::p99)
-        .detail()
-        .word("thresholds", Trial::outcome)
-        .detail()
-        .text("why", TrialTable::why)
         .text("run", Trial::runId)
         .detail();
   }

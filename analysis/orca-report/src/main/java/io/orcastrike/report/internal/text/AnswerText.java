@@ -5,6 +5,7 @@ import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.Figures;
 import io.orcastrike.report.internal.answer.Line;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,11 +93,12 @@ public record AnswerText(TerminalCapabilities capabilities) {
   /** Returns the lines of a table. Its names are wrapped if it would be too wide. */
   public <R> List<String> lines(Figures<R> figures) {
     Table<R> table = figures.marked(status -> mark(status, capabilities));
+    int names = 1 + (int) figures.table().columns().stream().takeWhile(Column::isNumeric).count();
     List<String> lines =
         new ArrayList<>(
             TextTable.wrapping(
                 table,
-                1,
+                names,
                 capabilities.narrow(),
                 row -> figures.status().apply(row).map(TextStyle::of).orElse(TextStyle.PLAIN)));
     if (!lines.isEmpty() && !figures.note().isEmpty()) {

@@ -49,7 +49,20 @@ class TrialEvaluatorTest {
     Trial trial = trial(run(10).faults(List.of(warning)).build());
 
     assertThat(trial.outcome()).isEqualTo(Outcome.PASSED);
-    assertThat(trial.reason()).isEqualTo("errorRate was 8%");
+    assertThat(trial.reasons()).isEmpty();
+  }
+
+  @Test
+  void givesEveryReasonWhyTrialIsInvalid() {
+    List<Fault> faults =
+        List.of(
+            new Fault.DroneFrozen("d1", ofSeconds(3), 0.3),
+            new Fault.DroneShortage("d2", Fault.Resource.FILES, 9));
+
+    Trial trial = trial(run(10).verdict(Verdict.INVALID).faults(faults).build());
+
+    assertThat(trial.outcome()).isEqualTo(Outcome.INVALID);
+    assertThat(trial.reasons()).flatMap(Notice::faults).containsAll(faults);
   }
 
   @Test

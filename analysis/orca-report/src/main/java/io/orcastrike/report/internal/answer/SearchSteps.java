@@ -1,0 +1,140 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.Capacity.Outcome;
+import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.CapacitySearch;
+import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.capacity.DecidingRuns;
+import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
+import io.orcastrike.report.internal.format.LoadScale;
+import io.orcastrike.result.Launch;
+import io.orcastrike.result.RunReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/** Chooses the step after a capacity search, and words it for the tool that started the search. */
+record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
+  /** Returns the last trial at the load that Orca could not generate. */
+  static Optional<Trial> outOfReach(Capacity capacity) {
+    return capacity.trials().reversed().stream()
+        .filter(trial -> trial.outcome() == Outcome.INVALID)
+        .filter(trial -> capacity.outOfReach().equals(OptionalDouble.of(trial.load())))
+        .findFirst();
+  }
+
+  List<Line> next() {
+    if (runs.earlyEnd().isPresent()) {
+      RunReport run = runs.earlyEnd().get().run();
+      return switch (run.verdict()) {
+        case PASSED, FAILED, INVALID, INCONCLUSIVE -> NextSteps.SOLVE_IT; // it was not the verdict
+        default -> RunAnswer.of(run).next();
+      };
+    }
+    double planned = new LoadScale(result.planned()).amount();
+    double headroom = result.capacity().low().orElse(0) / planned - 1;
+    return switch (result.outcome()) {
+      case UNFINISHED -> finish();
+      case MIXED -> holdLonger();
+      case LIMITED_BY_ORCA -> strengthenOrca();
+      case NEVER_FAILED -> headroom > 0 ? keep(headroom) : searchUpTo(2 * planned);
+      case FOUND, NEVER_PASSED ->
+          headroom > 0
+              ? keep(headroom)
+              : runs.lowestFailure().map(SearchSteps::remedy).orElse(NextSteps.SOLVE_IT);
+    };
+  }
+
+  private List<Line> keep(double headroom) {
+    String how =
+        switch (launch().tool()) {
+          case COMMAND_LINE -> "add --baseline baseline to orca run";
+          case LIBRARY -> "check each run against a Baseline";
+          default -> "run the test with -Dorca.baseline=baseline";
+        };
+    return NextSteps.say(
+        "the plan's load has %s of headroom. To notice when a change uses it up, %s"
+            .formatted(Formats.percent(Math.floor(100 * headroom + 1e-9) / 100), how));
+  }
+
+  private static List<Line> remedy(TrialRun failure) {
+    return new Cause(failure.report())
+        .remedyInSearch()
+        .orElse(NextSteps.say("profile the service at " + failure.trial().offered()));
+  }
+
+  private List<Line> strengthenOrca() {
+    // The usual advice is also to lower the load, which a search has done.
+    return outOfReach(result.capacity()).stream()
+        .flatMap(trial -> trial.reasons().stream())
+        .filter(each -> each.faults().stream().noneMatch(Trust::wasLate))
+        .flatMap(each -> each.advice().stream())
+        .findFirst()
+        .map(NextSteps::say)
+        .orElse(NextSteps.say("give Orca more free processors or more drones, and search again"));
+  }
+
+  private List<Line> finish() {
+    int max = result.search().maxTrials();
+    if (result.capacity().trials().size() < max) {
+      String advice = "run the search to its end";
+      return launch().run().isEmpty()
+          ? NextSteps.say(advice)
+          : step(advice, Line.command(launch().run()));
+    }
+    int more = Math.clamp(2L * max, CapacitySearch.DEFAULT_TRIALS, CapacitySearch.MAX_TRIALS);
+    return again(
+        "allow more trials", result.search().max(), result.hold(), more, "maxTrials(" + more + ")");
+  }
+
+  private List<Line> holdLonger() {
+    Duration hold = Duration.ofSeconds(2 * Math.max(1, result.hold().toSeconds()));
+    return again(
+        "measure each load for longer",
+        result.search().max(),
+        hold,
+        result.search().maxTrials(),
+        "hold(ofSeconds(%s))".formatted(hold.toSeconds()));
+  }
+
+  private List<Line> searchUpTo(double load) {
+    double max = Math.ceil(load);
+    return again(
+        "let the search try higher loads",
+        max,
+        result.hold(),
+        result.search().maxTrials(),
+        "to(%s)".formatted(Formats.exact(max)));
+  }
+
+  /** Returns a search with other settings, which the launch's search command leaves out. */
+  private List<Line> again(String advice, double max, Duration hold, int trials, String call) {
+    if (launch().search().isEmpty()) {
+      String java =
+          launch().tool() == Launch.Tool.JUNIT
+              ? "orca.findCapacity(…, search -> search.%s)"
+              : "CapacityFinder.of(…).%s";
+      return step(advice, Line.quote(java.formatted(call)));
+    }
+    return step(
+        advice,
+        Line.command(
+            launch().search()
+                + (max == CapacitySearch.DEFAULT_MAX ? "" : " --to " + Formats.exact(max))
+                + (" --hold " + Formats.argument(hold))
+                + (" --trials " + trials)));
+  }
+
+  private static List<Line> step(String advice, Line code) {
+    return List.of(Line.text(Line.capitalized(advice) + ":"), code);
+  }
+
+  private Launch launch() {
+    return runs.best()
+        .map(run -> run.report().info().launch())
+        .orElse(Launch.by(Launch.Tool.LIBRARY));
+  }
+}
