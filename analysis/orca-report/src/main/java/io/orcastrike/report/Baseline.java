@@ -2,6 +2,8 @@ package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.compare.BaselineResult;
+import io.orcastrike.report.compare.BaselineResult.Storage;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
@@ -10,8 +12,8 @@ import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HistoryPage;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.answer.BaselineAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
-import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.result.Deliveries;
@@ -24,14 +26,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Compares runs with earlier good runs of the same plan and load, which it stores in a folder.
  *
  * <pre>{@code
- * Baseline.Result result = Baseline.in(Path.of("baseline")).check(run.await(), run.deliveries());
+ * BaselineResult result = Baseline.in(Path.of("baseline")).check(run.await(), run.deliveries());
  * assertTrue(result.passed());
  * }</pre>
  *
@@ -60,7 +61,7 @@ public final class Baseline {
     return in(folder, CompareSettings.DEFAULT);
   }
 
-  /** Like {@link #in(Path)}, with other limits for the changes that matter. */
+  /** Like {@link #in(Path)}, with another minimum for the changes that matter. */
   public static Baseline in(Path folder, CompareSettings settings) {
     return new Baseline(folder, settings, Set.of(), true, false);
   }
@@ -92,110 +93,8 @@ public final class Baseline {
     return new Baseline(folder, settings, ignored, stores, true);
   }
 
-  /** Whether a run became part of the baseline. */
-  @Experimental
-  public enum Storage {
-    /** It was stored. */
-    STORED,
-    /** The baseline is read-only. */
-    READ_ONLY,
-    /** It did not pass, or its results were not delivered. */
-    INELIGIBLE,
-    /** It is worse than the baseline, or not comparable. */
-    REJECTED,
-    /** It could not be written; the warnings say why. */
-    WRITE_FAILED
-  }
-
-  /**
-   * The result of a check.
-   *
-   * @param verdict the run's own {@linkplain Deliveries#outcome outcome}
-   * @param deliveries the run's
-   * @param reference the stored run that stands for the baseline; empty if nothing was compared
-   * @param comparison what changed; empty if nothing was compared
-   * @param notCompared the warning to show beside the verdict if nothing was compared
-   * @param storage whether the run was stored
-   * @param warnings about files that could not be read or written
-   */
-  @Experimental
-  public record Result(
-      Verdict verdict,
-      Deliveries deliveries,
-      Optional<RunReport> reference,
-      Optional<Comparison> comparison,
-      Optional<String> notCompared,
-      Storage storage,
-      List<String> warnings) {
-    private static final int MAX_WARNINGS = 3;
-    private static final String ACCEPT_IN_CI =
-        "the label `accept-baseline` from Orca's CI guide, or with `ORCA_BASELINE_ACCEPT=true`"
-            + " for one build";
-
-    /** Copies the warnings. */
-    public Result {
-      warnings = List.copyOf(warnings);
-    }
-
-    /** Tells whether the run passed, and is accepted or no worse than the baseline, if any. */
-    public boolean passed() {
-      return exitCode() == 0;
-    }
-
-    /** Returns the run's exit code, unless it passed and the comparison rejects it. */
-    public int exitCode() {
-      return verdict == Verdict.PASSED && comparison.isPresent() && !isAccepted()
-          ? comparison.get().outcome().exitCode()
-          : verdict.exitCode();
-    }
-
-    private boolean isAccepted() {
-      return comparison.filter(Comparison::accepted).isPresent();
-    }
-
-    /**
-     * Returns a comment for a pull request, in Markdown.
-     *
-     * @param report the run that was checked
-     */
-    public String summary(RunReport report) {
-      String warningLines =
-          Stream.concat(notCompared.stream(), warnings.stream())
-              .limit(MAX_WARNINGS)
-              .map(each -> "⚠️ " + MarkdownFormatter.plain(each) + "\n\n")
-              .collect(Collectors.joining());
-      String note = "**Baseline:** " + note(ACCEPT_IN_CI) + ".";
-      return comparison.isPresent()
-          ? SummaryMarkdown.text(
-              reference.orElseThrow(), report, comparison.get(), deliveries, warningLines + note)
-          : warningLines + note + "\n\n" + SummaryMarkdown.text(report, deliveries);
-    }
-
-    /**
-     * Says what became of the run.
-     *
-     * @param accept the setting with which the reader accepts a run
-     */
-    public String note(String accept) {
-      String advice = "run not stored. If the change is intended, accept it with " + accept;
-      return switch (storage) {
-        case STORED -> isAccepted() ? "run accepted, and stored as the new level" : "run stored";
-        case REJECTED -> advice;
-        case INELIGIBLE -> "run not stored: it did not pass, or its results were not delivered";
-        case WRITE_FAILED -> "run not stored: it could not be written";
-        case READ_ONLY -> {
-          if (isAccepted()) {
-            yield "run accepted, but not stored. The first run after the merge may need accepting"
-                + " too";
-          }
-          yield passed() ? "run not stored: the baseline is read-only" : advice;
-        }
-      };
-    }
-  }
-
   /** Like {@link #check(RunReport, Deliveries)}, without deliveries. */
-  public Result check(RunReport report) {
+  public BaselineResult check(RunReport report) {
     return check(report, Deliveries.NONE);
   }
 
@@ -203,7 +102,7 @@ public final class Baseline {
    * Compares a run with the baseline, and stores it if it passed and is no worse or accepted. A run
    * whose deliveries {@linkplain Deliveries#failed failed} is neither compared nor stored.
    */
-  public Result check(RunReport report, Deliveries deliveries) {
+  public BaselineResult check(RunReport report, Deliveries deliveries) {
     Verdict outcome = deliveries.outcome(report);
     boolean isGood = BaselineFolder.isGood(report) && !deliveries.failed();
     BaselineFolder runs = new BaselineFolder(folder, ignored, report);
@@ -238,58 +137,43 @@ public final class Baseline {
       }
     }
     boolean accepted = accepts && isGood && storage != Storage.WRITE_FAILED;
+    BaselineResult result =
+        new BaselineResult(
+            report,
+            deliveries,
+            reference,
+            accepted ? comparison.map(RunComparer::accepted) : comparison,
+            changes,
+            storage,
+            warnings);
+    List<String> unrecorded = new ArrayList<>();
     if (stores) {
+      String headline = new BaselineAnswer(result).answer().headline();
       HistoryFolder.of(folder, report, ignored)
-          .add(RunRecord.of(report, deliveries, comparison, accepted), warnings::add);
+          .add(RunRecord.of(report, deliveries, comparison, accepted, headline), unrecorded::add);
     }
-    return new Result(
-        outcome,
-        deliveries,
-        reference,
-        accepted ? comparison.map(RunComparer::accepted) : comparison,
-        comparison.isPresent()
-            ? Optional.empty()
-            : Optional.of(notCompared(report, deliveries, changes)),
-        storage,
-        warnings);
-  }
-
-  private static String notCompared(RunReport report, Deliveries deliveries, List<String> changes) {
-    if (deliveries.failed()) {
-      return "nothing was compared: the results were not delivered";
-    }
-    return "%snothing was compared: %s"
-        .formatted(
-            report.verdict() == Verdict.PASSED ? "PASSED, but " : "",
-            changes.isEmpty()
-                ? "the baseline has no run of this plan and load"
-                : String.join(", ", changes));
+    return result.withWarnings(unrecorded);
   }
 
   /**
    * Like {@link #check(RunReport, Deliveries)}, and adds the result to the run's files. That
-   * replaces {@code summary.md} and {@code report.html}. With a comparison, it also writes {@code
-   * comparison.json} and replaces {@code junit.xml}. {@code history.html} charts the runs that were
-   * checked, whatever their result, except by a read-only baseline. A file that cannot be written
-   * becomes a warning.
+   * replaces {@code summary.md}, {@code report.html} and {@code junit.xml}. With a comparison, it
+   * also writes {@code comparison.json}. {@code history.html} charts the runs that were checked,
+   * whatever their result, except by a read-only baseline. A file that cannot be written becomes a
+   * warning.
    *
    * @param files the folder to write to, which is created if needed
    */
-  public Result check(RunReport report, Deliveries deliveries, Path files) {
-    Result result = check(report, deliveries);
-    List<String> warnings = new ArrayList<>(result.warnings);
+  public BaselineResult check(RunReport report, Deliveries deliveries, Path files) {
+    BaselineResult result = check(report, deliveries);
+    List<String> warnings = new ArrayList<>();
     try {
-      AtomicFile.write(files.resolve("summary.md"), result.summary(report));
-      if (result.reference.isPresent() && result.comparison.isPresent()) {
-        ComparisonJson.write(files, result.reference.get(), report, result.comparison.get());
-        ReportPage.of(report, deliveries)
-            .against(result.reference.get(), result.comparison.get())
-            .writeTo(files.resolve(ReportPage.NAME));
-        JUnitXml.write(files, report, result.comparison.get());
-      } else {
-        ReportPage.of(report, deliveries)
-            .warnings(result.notCompared.stream().toList())
-            .writeTo(files.resolve(ReportPage.NAME));
+      AtomicFile.write(files.resolve("summary.md"), SummaryMarkdown.text(result));
+      ReportPage.of(result).writeTo(files.resolve(ReportPage.NAME));
+      JUnitXml.write(files, result);
+      if (result.comparison().isPresent()) {
+        ComparisonJson.write(
+            files, result.reference().orElseThrow(), report, result.comparison().get());
       }
     } catch (IOException e) {
       warnings.add("cannot write the comparison: " + e);
@@ -308,13 +192,6 @@ public final class Baseline {
     } catch (IOException e) {
       warnings.add("cannot write history.html: " + e);
     }
-    return new Result(
-        result.verdict,
-        deliveries,
-        result.reference,
-        result.comparison,
-        result.notCompared,
-        result.storage,
-        warnings);
+    return result.withWarnings(warnings);
   }
 }

@@ -1,11 +1,13 @@
 package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.Line;
 import io.orcastrike.report.internal.text.AnswerText;
+import io.orcastrike.report.internal.text.BaselineText;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
 import io.orcastrike.report.internal.text.RunText;
@@ -57,7 +59,14 @@ public final class TextSummary {
   /** Returns the summary of a comparison of two runs: the outcome, and what changed. */
   @Experimental
   public static TextSummary of(RunReport before, RunReport after, Comparison comparison) {
-    return new TextSummary(new ComparisonText(before, after, comparison));
+    return new TextSummary(
+        new ComparisonText(new ComparisonAnswer(before, after, Deliveries.NONE, comparison)));
+  }
+
+  /** Returns the summary of a run with a baseline. Its first line agrees with the exit code. */
+  @Experimental
+  public static TextSummary of(BaselineResult checked) {
+    return new TextSummary(new BaselineText(checked));
   }
 
   /** Returns the summary of a capacity search: the load that was found, and the trials. */
@@ -127,7 +136,7 @@ public final class TextSummary {
 
   /** Names the page, which the other files lie beside, or else all files. */
   private Answer.Part files() {
-    List<Path> reports = files.stream().filter(file -> file.endsWith(ReportPage.NAME)).toList();
+    List<Path> reports = files.stream().filter(file -> file.toString().endsWith(".html")).toList();
     return new Answer.Part(
         reports.isEmpty() ? "Files" : "Report",
         (reports.isEmpty() ? files : reports)

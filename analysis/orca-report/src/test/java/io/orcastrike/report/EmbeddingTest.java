@@ -13,6 +13,7 @@ import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
@@ -161,12 +162,12 @@ class EmbeddingTest {
 
     ResultFiles.in(folder).ended(report, lost);
     assertFilesShow("es is missing data");
-    Baseline.Result checked =
+    BaselineResult checked =
         Baseline.in(folder.resolve("kept")).accepting().check(report, lost, folder);
 
     assertFilesShow("es is missing data");
     assertThat(checked.exitCode()).isEqualTo(5);
-    assertThat(checked.storage()).isEqualTo(Baseline.Storage.INELIGIBLE);
+    assertThat(checked.storage()).isEqualTo(BaselineResult.Storage.INELIGIBLE);
     Path json = folder.resolve("result.json");
     assertThat(json).content().contains("\"exitCode\" : 5");
     assertThat(ResultJson.read(json).verdict()).isEqualTo(Verdict.PASSED);
@@ -197,7 +198,7 @@ class EmbeddingTest {
         TextSummary.of(before, after, RunComparer.runs(before, after, CompareSettings.DEFAULT));
 
     assertThat(summary.brief()).startsWith("WORSE").contains("\"browse\" rose");
-    assertThat(summary.text()).startsWith(summary.brief()).contains("Before: run");
+    assertThat(summary.text()).endsWith(summary.brief()).contains("Before: run");
   }
 
   @Test
@@ -205,11 +206,11 @@ class EmbeddingTest {
     Baseline baseline = Baseline.in(folder);
     for (int day = 1; day <= 3; day++) {
       assertThat(baseline.check(new SimulatedRun(day).day(day).report()).storage())
-          .isEqualTo(Baseline.Storage.STORED);
+          .isEqualTo(BaselineResult.Storage.STORED);
     }
     RunReport slower = new SimulatedRun(4).day(4).slower(3).report();
 
-    assertThat(baseline.check(slower).storage()).isEqualTo(Baseline.Storage.REJECTED);
+    assertThat(baseline.check(slower).storage()).isEqualTo(BaselineResult.Storage.REJECTED);
     assertThat(baseline.readOnly().accepting().check(slower).passed()).isTrue();
     assertThat(baseline.check(slower).passed()).isFalse();
     assertThat(baseline.accepting().check(slower).comparison().orElseThrow().accepted()).isTrue();

@@ -18,8 +18,6 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.core.internal.leader.SimulatedRun;
-import io.orcastrike.report.compare.CompareSettings;
-import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Launch;
@@ -51,7 +49,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The answers of the {@link Gallery} for runs, most of them in simulated time, and comparisons. */
+/** The answers of the {@link Gallery} for runs, most of them in simulated time. */
 @Timeout(120)
 class GalleryTest {
   private static final ArrivalRate ARRIVALS =
@@ -526,27 +524,6 @@ class GalleryTest {
     assertAnswer(
         verdict.name().toLowerCase(Locale.ROOT).replace('_', '-'),
         validity == Validity.NO_LOAD ? report.measured(StatsData.NONE) : report);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "comparison-worse, 3",
-    "comparison-unchanged, 1",
-    "comparison-better, 0.3",
-    "comparison-may-be-slower, 1.5"
-  })
-  void compares(String name, double factor) throws Exception {
-    RunReport before = new GalleryTest().paying(100);
-    RunReport after = paying((int) (100 * factor));
-
-    Gallery.assertIs(
-        name,
-        TextSummary.of(before, after, RunComparer.runs(before, after, CompareSettings.DEFAULT)));
-  }
-
-  private RunReport paying(int millis) throws Exception {
-    buyers().scenario("buy", it -> call(it, "pay", millis + it.number() % 7));
-    return report().build();
   }
 
   private Plan.Builder buyers() {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.core.RandomCases;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.internal.history.HistoryFolder;
@@ -58,14 +59,14 @@ class HistoryTest {
   }
 
   @Test
-  void recordsFiguresWithTheLimitsOfTheComparison() throws IOException {
+  void recordsFiguresWithTheAllowancesOfTheComparison() throws IOException {
     baseline().check(run(1).report());
     Comparison comparison = baseline().check(run(2).errors(0.2).report()).comparison().get();
 
     List<RunRecord> runs = records();
-    assertThat(runs.getFirst().measures()).isNotEmpty().allMatch(each -> each.limit().isEmpty());
+    assertThat(runs.getFirst().measures()).isNotEmpty().allMatch(each -> each.allowed().isEmpty());
     assertThat(runs.getLast().result()).isEqualTo(Result.WORSE);
-    assertThat(runs.getLast().reason()).isEqualTo(comparison.reasons().getFirst());
+    assertThat(runs.getLast().reason()).contains("error rate of \"browse\" rose");
     List<Measure> measures = runs.getLast().measures();
     assertThat(measures)
         .filteredOn(each -> each.kind() == Measure.Kind.ERRORS)
@@ -77,7 +78,7 @@ class HistoryTest {
           .anyMatch(
               change ->
                   change.after() == measure.value()
-                      && change.limit() == measure.limit().orElseThrow());
+                      && change.allowed() == measure.allowed().orElseThrow());
     }
   }
 
@@ -100,7 +101,8 @@ class HistoryTest {
 
     history()
         .add(
-            RunRecord.of(run(1).report(), Deliveries.NONE, Optional.empty(), false), warning -> {});
+            RunRecord.of(run(1).report(), Deliveries.NONE, Optional.empty(), false, ""),
+            warning -> {});
 
     assertThat(records.toFile().list()).hasSize(2_000).doesNotContain("0000000000000-old.json");
   }
@@ -151,7 +153,7 @@ class HistoryTest {
           /measures/0/kind  | null
           /measures/0/value | null
           /measures/0/value | 1.7e308
-          /measures/0/limit | "Infinity"
+          /measures/0/allowed | "Infinity"
           /labels/test      | null
           /startedAt        | "+1000000000-01-01T00:00:00Z"
           """)
@@ -160,7 +162,7 @@ class HistoryTest {
     Path record = onlyFileIn(history().path());
     replace(record, JSON.readTree(record.toFile()), pointer, value);
 
-    Baseline.Result result = baseline().readOnly().check(run(1).report(), Deliveries.NONE, folder);
+    BaselineResult result = baseline().readOnly().check(run(1).report(), Deliveries.NONE, folder);
 
     assertThat(result.passed()).isTrue();
     assertThat(result.warnings())
@@ -176,10 +178,10 @@ class HistoryTest {
     Path stored = onlyFileIn(folder.resolve("kept"));
     replace(stored, JSON.readTree(stored.toFile()), "/schema", "\"orca.result/3\"");
 
-    Baseline.Result result = baseline().check(run(2).report());
+    BaselineResult result = baseline().check(run(2).report());
 
     assertThat(result.comparison()).isEmpty();
-    assertThat(result.storage()).isEqualTo(Baseline.Storage.STORED);
+    assertThat(result.storage()).isEqualTo(BaselineResult.Storage.STORED);
     assertThat(result.warnings())
         .singleElement()
         .asString()
@@ -257,7 +259,7 @@ class HistoryTest {
   void warnsIfThePageCannotBeWritten() throws IOException {
     Files.createDirectories(folder.resolve("history.html/occupied"));
 
-    Baseline.Result result = baseline().check(run(1).report(), Deliveries.NONE, folder);
+    BaselineResult result = baseline().check(run(1).report(), Deliveries.NONE, folder);
 
     assertThat(result.passed()).isTrue();
     assertThat(result.warnings()).singleElement().asString().contains("cannot write history.html");

@@ -10,6 +10,7 @@ import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.Deliveries;
@@ -111,19 +112,23 @@ public final class OrcaRunner {
     RunReport report = ended.await();
     Deliveries deliveries = ended.deliveries();
     deliveries.warnings().forEach(OrcaRunner::warn);
-    Optional<Baseline.Result> checked =
+    Optional<BaselineResult> checked =
         baseline.filter(any -> !isSmoke()).map(it -> it.check(report, deliveries, folder));
-    checked.ifPresent(result -> result.warnings().forEach(OrcaRunner::warn));
+
     if (!isSmoke() && expected == Verdict.PASSED) {
       addToJob(
           () ->
               checked
-                  .map(it -> it.summary(report))
+                  .map(SummaryMarkdown::text)
                   .orElseGet(() -> SummaryMarkdown.text(report, deliveries)));
     } else if (baseline.isPresent()) {
       String warning = "a smoke run is not compared with the baseline: pass -Dorca.smoke=false";
       warn(warning);
       addToJob(() -> "⚠️ " + warning + "\n");
+    }
+    if (checked.isPresent()) {
+      assertPassed(checked.get(), link);
+      return report;
     }
     if (report.verdict() != expected && deliveries.outcome(report) == expected) {
       print(TextSummary.of(report, deliveries).brief().stripTrailing() + link);
@@ -136,23 +141,16 @@ public final class OrcaRunner {
     assertVerdict(report, expected);
     // The report of a smoke run is of use only when the test fails, and the error then links to it.
     print(summary(report) + (isSmoke() ? "" : link));
-    checked.ifPresent(result -> assertPassed(result, report));
+
     return report;
   }
 
-  private static void assertPassed(Baseline.Result result, RunReport report) {
-    result.notCompared().ifPresent(OrcaRunner::warn);
-    String comparison =
-        result
-            .comparison()
-            .map(
-                changes -> TextSummary.of(result.reference().orElseThrow(), report, changes).text())
-            .orElse("");
-    String text = comparison + "baseline: " + result.note("-Dorca.baselineAccept=true");
+  private static void assertPassed(BaselineResult result, String link) {
+    String answer = TextSummary.of(result).brief().stripTrailing();
     if (!result.passed()) {
-      throw new AssertionError(text);
+      throw new AssertionError(answer); // withPlaces adds the link
     }
-    print(text);
+    print(answer + link);
   }
 
   private static void addToJob(Supplier<String> markdown) {

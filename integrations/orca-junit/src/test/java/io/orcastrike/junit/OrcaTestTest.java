@@ -290,7 +290,7 @@ class OrcaTestTest {
     settings.put("orca.baseline", reports.resolve("kept").toString());
     settings.put("orca.baselineIgnore", "renamed");
     assertThat(failure(run(Examples.Compared.class), "losesStep"))
-        .hasMessageContainingAll("baseline: run not stored", "wait is no longer reached")
+        .hasMessageContainingAll("This run was not stored", "\"wait\" is no longer reached")
         .hasMessageContaining("-Dorca.baselineAccept");
   }
 
@@ -340,7 +340,7 @@ class OrcaTestTest {
     settings.put("orca.baseline", reports.resolve("kept").toString());
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     run(Examples.Moving.class, printed).testEvents().assertStatistics(stats -> stats.succeeded(1));
-    assertThat(printed.toString(UTF_8)).contains("PASSED, but nothing was compared");
+    assertThat(printed.toString(UTF_8)).contains("nothing was compared");
 
     settings.put("orca.baselineReadOnly", "true");
     settings.put("orca.baselineAccept", "");
@@ -349,7 +349,7 @@ class OrcaTestTest {
 
     settings.put("orca.baselineAccept", "true");
     run(Examples.Moving.class, printed).testEvents().assertStatistics(stats -> stats.succeeded(1));
-    assertThat(printed.toString(UTF_8)).contains("accepted, though NOT COMPARABLE");
+    assertThat(printed.toString(UTF_8)).contains("ACCEPTED, though NOT COMPARABLE");
 
     settings.put("orca.baselineIgnore", "port, millis");
     printed.reset();

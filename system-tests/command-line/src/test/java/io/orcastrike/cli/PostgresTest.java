@@ -169,8 +169,8 @@ class PostgresTest {
 
       Comparison comparison = RunComparer.runs(before, after, CompareSettings.DEFAULT);
 
-      assertThat(String.join(" ", comparison.reasons()))
-          .contains("\"select name from pets where owner = ?\" reads more");
+      assertThat(TextSummary.of(before, after, comparison).text())
+          .containsIgnoringWhitespaces("\"select name from pets where owner = ?\" reads more");
       assertThat(after.statements().getFirst().tables().get("pets"))
           .isBetween(20_000L, 40_000L); // rows that were analyzed at once may count twice
     }

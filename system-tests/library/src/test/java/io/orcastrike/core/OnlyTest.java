@@ -9,6 +9,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.Baseline;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -74,7 +75,8 @@ class OnlyTest {
   void keepsBaselinesApart(@TempDir Path folder) throws Exception {
     Baseline baseline = Baseline.in(folder);
 
-    assertThat(baseline.check(test().start().await()).storage()).isEqualTo(Baseline.Storage.STORED);
+    assertThat(baseline.check(test().start().await()).storage())
+        .isEqualTo(BaselineResult.Storage.STORED);
     assertThat(baseline.check(test().only("buy").start().await()).reference()).isEmpty();
   }
 }

@@ -11,6 +11,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.report.Baseline;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -41,7 +42,8 @@ class PauseScaleTest {
     assertThat(shortened.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(shortened.info().pauseScale()).isEqualTo(0.000_001);
     assertThat(SummaryMarkdown.text(skipped)).contains("with all pauses multiplied by 0\n");
-    assertThat(Baseline.in(folder).check(shortened).storage()).isEqualTo(Baseline.Storage.STORED);
+    assertThat(Baseline.in(folder).check(shortened).storage())
+        .isEqualTo(BaselineResult.Storage.STORED);
     assertThat(Baseline.in(folder).check(skipped).reference()).isEmpty();
   }
 

@@ -7,9 +7,9 @@ import java.util.List;
  * the next.
  *
  * <p>A change is the logarithm of a ratio. The average includes one assumed change, so the first
- * run already gives a limit. After one, two, three and four equal runs, a time may rise by 82%,
- * 35%, 22% and 20%. {@code RealSeriesTest}, {@code BaselineYearTest} and {@code CostComparisonTest}
- * judge the constants.
+ * run already gives an allowance. After one, two, three and four equal runs, a time may rise by
+ * 82%, 35%, 22% and 20%. {@code RealSeriesTest}, {@code BaselineYearTest} and {@code
+ * CostComparisonTest} judge the constants.
  *
  * @param multiple how many average changes are allowed
  * @param assumed the assumed change
@@ -41,7 +41,10 @@ record Allowance(double multiple, double assumed, double min, double max, double
         Math.max(maxChange, share));
   }
 
-  /** Returns the limit divided by the level, given the sizes of the changes between stored runs. */
+  /**
+   * Returns the allowed value divided by the level, given the sizes of the changes between stored
+   * runs.
+   */
   double factor(List<Double> changes) {
     double sum = changes.stream().mapToDouble(each -> Math.min(each, maxChange)).sum();
     double average = (assumed + sum) / (1 + changes.size());

@@ -9,10 +9,10 @@ record ChangeData(
     String figure,
     double before,
     double after,
-    double limit,
+    double allowed,
     Comparison.Outcome outcome)
     implements Comparison.Change {
   ChangeData rated(Comparison.Outcome other) {
-    return new ChangeData(key, kind, figure, before, after, limit, other);
+    return new ChangeData(key, kind, figure, before, after, allowed, other);
   }
 }

@@ -53,7 +53,7 @@ final class ChangeDetector {
   /** The longest iteration that is short, as a share of the load's duration. */
   private static final double SHORT = 0.1;
 
-  /** A time has no limit if not even this multiple would be significant. */
+  /** A time has no allowance if not even this multiple would be significant. */
   private static final double MAX_FACTOR = 100;
 
   private static final int BISECTIONS = 20;
@@ -84,10 +84,10 @@ final class ChangeDetector {
 
   /** The mean size of a step's answers, in bytes. */
   private record Resized(Selector step, double was, double is) {
-    String sentence() {
-      return "the answers of \"%s\" %s from %s to %s"
+    String sentence(List<Selector> among) {
+      return "the answers of %s %s from %s to %s; the result holds only if that is intended"
           .formatted(
-              Subjects.name(step),
+              Subjects.words(step, among),
               is < was ? "shrank" : "grew",
               Formats.bytes(Math.round(was)),
               Formats.bytes(Math.round(is)));
@@ -186,24 +186,18 @@ final class ChangeDetector {
     return all;
   }
 
-  /** Describes the answers that changed in size, and the figures that may be worse. */
-  List<String> warnings() {
-    return Stream.concat(
-            resized.stream()
-                .sorted(Comparator.comparingDouble(each -> each.is() / each.was()))
-                .limit(Comparison.DESCRIBED_CHANGES)
-                .map(Resized::sentence),
-            possibly(Outcome.WORSE).stream())
+  /** Describes the answers that changed in size. */
+  List<String> warnings(List<Selector> among) {
+    return resized.stream()
+        .sorted(Comparator.comparingDouble(each -> each.is() / each.was()))
+        .limit(ChangeOrder.MAX_NAMED)
+        .map(each -> each.sentence(among))
         .toList();
   }
 
-  /** Describes the figures that went one way, but not far enough to count. */
-  List<String> possibly(Outcome way) {
-    List<String> lines = new ArrayList<>(ChangeSummary.ofPossible(possible, way));
-    if (!lines.isEmpty() && allBefore.size() < History.RUNS_PER_LEVEL) {
-      lines.add("add runs to tell such a change from chance");
-    }
-    return lines;
+  /** Returns the figures that moved, but not far enough to count. */
+  List<Change> possible() {
+    return ChangeOrder.named(possible);
   }
 
   /** Tells whether {@link #of} found that the target completed less than was due. */
@@ -328,9 +322,10 @@ final class ChangeDetector {
               EventShare is = share.apply(pair.is());
               DoublePredicate isWorse =
                   value -> isMore(new EventShare(value * is.all(), is.all()), was);
-              double limit = limit(was.value(), is.value(), 1, isWorse);
-              Outcome outcome = outcome(is.value() > limit, isMore(was, is));
-              found.add(new ChangeData(key, kind, figure, was.value(), is.value(), limit, outcome));
+              double allowed = allowed(was.value(), is.value(), 1, isWorse);
+              Outcome outcome = outcome(is.value() > allowed, isMore(was, is));
+              found.add(
+                  new ChangeData(key, kind, figure, was.value(), is.value(), allowed, outcome));
             });
   }
 
@@ -346,21 +341,22 @@ final class ChangeDetector {
       // Arrivals come at their planned rate however fast the machine is.
       boolean isPlanned = after.hasOnlyArrivals(key.scenario().orElseThrow());
       double factor = isPlanned ? 1 + settings.minChange() : pair.factor();
-      double limit =
-          -limit(
+      double allowed =
+          -allowed(
               -was.value() / factor,
               -is.value(),
               0,
               negated -> was.isAbove(new EventRate(-negated, is.seconds()), deviations));
       Outcome outcome =
           outcome(
-              is.value() < limit, is.value() > factor * was.value() && is.isAbove(was, deviations));
+              is.value() < allowed,
+              is.value() > factor * was.value() && is.isAbove(was, deviations));
       fellBehind |= outcome == Outcome.WORSE && isPlanned;
       boolean isLower =
           was.value() > (1 + settings.minChange()) * is.value() && was.isAbove(is, deviations);
       add(
           new ChangeData(
-              key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), limit, outcome),
+              key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), allowed, outcome),
           outcome(isLower, false));
     }
   }
@@ -379,7 +375,7 @@ final class ChangeDetector {
     double is = later.percentile(percent) / 1e3;
     double minDifference = settings.minDifferenceMicros() / 1e3;
     boolean isFaster = isLonger(earlier, later, percent, deviations);
-    // Scaling up a much faster run would magnify its jitter, and with it the limit.
+    // Scaling up a much faster run would magnify its jitter, and with it the allowance.
     DoublePredicate isSlower =
         value ->
             isLonger(
@@ -387,9 +383,9 @@ final class ChangeDetector {
                 earlier,
                 percent,
                 deviations);
-    double limit = limit(pair.factor() * was, is, MAX_FACTOR * (was + minDifference), isSlower);
-    Outcome outcome = outcome(is > limit, isFaster && was > pair.factor() * is);
-    ChangeData change = new ChangeData(key, Kind.LATENCY, "p" + percent, was, is, limit, outcome);
+    double allowed = allowed(pair.factor() * was, is, MAX_FACTOR * (was + minDifference), isSlower);
+    Outcome outcome = outcome(is > allowed, isFaster && was > pair.factor() * is);
+    ChangeData change = new ChangeData(key, Kind.LATENCY, "p" + percent, was, is, allowed, outcome);
     add(change, outcome(isSlower.test(is), isFaster));
   }
 
@@ -413,14 +409,14 @@ final class ChangeDetector {
     double usual = Math.max(1, was);
     LatencySample expected = pair.is().atFirst(key).times(usual);
     LatencySample last = pair.is().atLast(key);
-    double limit =
-        limit(
+    double allowed =
+        allowed(
             pair.factor() * usual,
             is,
             MAX_FACTOR * usual,
             value -> isLonger(last.times(value / is), expected, 50, deviations));
     add(
-        new ChangeData(key, Kind.GROWTH, "growth", was, is, limit, outcome(is > limit, false)),
+        new ChangeData(key, Kind.GROWTH, "growth", was, is, allowed, outcome(is > allowed, false)),
         outcome(isLonger(last, expected, 50, deviations), false));
   }
 
@@ -451,14 +447,14 @@ final class ChangeDetector {
   }
 
   /**
-   * Returns the value above which a figure is both more than allowed and significant, or NaN if not
-   * even {@code max} is. The search starts at the measured value, so that value exceeds the limit
-   * exactly if it meets both conditions.
+   * Returns the value above which a figure is both more than tolerated and significant, or NaN if
+   * not even {@code max} is. The search starts at the measured value, so that value exceeds the
+   * result exactly if it meets both conditions.
    */
-  private static double limit(
-      double allowed, double measured, double max, DoublePredicate isSignificant) {
-    boolean isWorse = measured > allowed && isSignificant.test(measured);
-    double low = isWorse ? allowed : Math.max(allowed, measured);
+  private static double allowed(
+      double tolerated, double measured, double max, DoublePredicate isSignificant) {
+    boolean isWorse = measured > tolerated && isSignificant.test(measured);
+    double low = isWorse ? tolerated : Math.max(tolerated, measured);
     double high = isWorse ? measured : max;
     if (isSignificant.test(low)) {
       return low;

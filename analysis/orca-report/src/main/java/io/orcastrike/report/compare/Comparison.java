@@ -12,18 +12,19 @@ import java.util.List;
  */
 @Experimental
 public interface Comparison {
-  /** How many of the {@link #largestChanges} the {@link #reasons} describe at most. */
-  int DESCRIBED_CHANGES = 3;
-
   /** Returns the outcome of all figures together. */
   Outcome outcome();
 
+  /** Returns the exit code of the outcome, or 0 if the run was {@linkplain #accepted accepted}. */
+  default int exitCode() {
+    return accepted() ? 0 : outcome().exitCode();
+  }
+
   /**
-   * Returns the reasons for the outcome, in plain words, the most important first. They describe
-   * the three largest changes, each cost that changed, up to three thresholds that now fail, and
-   * whatever makes the runs hard to compare.
+   * Returns, in plain words, why a regression may have been missed. If there is such a doubt, the
+   * runs are not comparable, unless the later one is worse.
    */
-  List<String> reasons();
+  List<String> doubts();
 
   /** Returns the changes figure by figure, each scenario followed by its steps. */
   List<Change> changes();
@@ -34,26 +35,38 @@ public interface Comparison {
    * percentiles that moved together, only one is included: p95 if it is among them.
    */
   default List<Change> largestChanges() {
-    return ChangeSummary.largest(changes());
+    return ChangeOrder.largest(changes());
   }
 
   /** Returns the changes without those that a step or the requests of the scenario already show. */
   default List<Change> narrowestChanges() {
-    return changes().stream().filter(ChangeSummary.repetitions(changes()).negate()).toList();
+    return changes().stream().filter(ChangeOrder.repetitions(changes()).negate()).toList();
   }
+
+  /**
+   * Returns at most three changes that are larger than the variation within the runs, but within
+   * their allowance. Each is rated by its direction. They do not affect the outcome.
+   */
+  List<Change> possibleChanges();
+
+  /**
+   * Returns the SQL statements that read more per call, if the blocks per iteration could not be
+   * compared.
+   */
+  List<StatementChange> heavierStatements();
 
   /** Returns the costs per iteration that both sides have, whether or not they changed. */
   List<CostChange> costs();
 
   /**
-   * Returns what could not be judged, such as {@code p95 of browse} or {@code SQL statements}:
+   * Returns what could not be judged, such as {@code p95 of "browse"} or {@code SQL statements}:
    * figures that were left out, or that have too little data. They do not affect the outcome.
    */
   List<String> unjudged();
 
   /**
    * Returns what does not affect the outcome, but belongs beside it: answers that halved or doubled
-   * in size, and figures that may be worse.
+   * in size, and costs that may be higher.
    */
   List<String> warnings();
 
@@ -109,7 +122,7 @@ public interface Comparison {
     double after();
 
     /** Returns the value above which the cost is worse. */
-    double limit();
+    double allowed();
 
     /** Returns how the change is rated. */
     Outcome outcome();
@@ -180,9 +193,9 @@ public interface Comparison {
 
     /**
      * Returns the value above which the figure is worse or, for throughput, below which. It is NaN
-     * if the runs have too little data for a limit.
+     * if the runs have too little data for an allowance.
      */
-    double limit();
+    double allowed();
 
     /** Returns how the change is rated. */
     Outcome outcome();

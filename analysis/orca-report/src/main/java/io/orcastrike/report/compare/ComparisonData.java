@@ -7,8 +7,10 @@ import java.util.List;
 @RecordBuilder
 record ComparisonData(
     Outcome outcome,
-    List<String> reasons,
+    List<String> doubts,
     List<Change> changes,
+    List<Change> possibleChanges,
+    List<StatementChange> heavierStatements,
     List<CostChange> costs,
     List<String> unjudged,
     List<String> warnings,
@@ -19,8 +21,10 @@ record ComparisonData(
     boolean accepted)
     implements Comparison {
   ComparisonData {
-    reasons = List.copyOf(reasons);
+    doubts = List.copyOf(doubts);
     changes = List.copyOf(changes);
+    possibleChanges = List.copyOf(possibleChanges);
+    heavierStatements = List.copyOf(heavierStatements);
     costs = List.copyOf(costs);
     unjudged = List.copyOf(unjudged);
     warnings = List.copyOf(warnings);

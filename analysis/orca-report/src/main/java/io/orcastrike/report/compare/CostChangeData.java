@@ -7,7 +7,7 @@ record CostChangeData(
     String name,
     double before,
     double after,
-    double limit,
+    double allowed,
     Comparison.Outcome outcome,
     List<String> methods,
     double explained,

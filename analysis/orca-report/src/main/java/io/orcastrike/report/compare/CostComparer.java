@@ -105,11 +105,11 @@ final class CostComparer {
     return changes;
   }
 
-  /** Names the statements that read more per call, where blocks per iteration are not compared. */
-  Optional<String> heavierCalls() {
-    return heavierCalls.isEmpty()
-        ? Optional.empty()
-        : Optional.of("in the database, " + CostSummary.statements(heavierCalls));
+  /**
+   * Returns the statements that read more per call, where blocks per iteration are not compared.
+   */
+  List<StatementChange> heavierCalls() {
+    return heavierCalls;
   }
 
   /**
@@ -126,7 +126,7 @@ final class CostComparer {
     return unjudged;
   }
 
-  /** Describes the costs that rose far, but not beyond their limits. */
+  /** Describes the costs that rose far, but not beyond their allowances. */
   List<String> warnings() {
     return warnings;
   }
@@ -247,9 +247,9 @@ final class CostComparer {
     Allowance ofAmounts = cost.isCounter() ? Allowance.COUNTER : Allowance.BYTES;
     Allowance allowance = isTime ? Allowance.PROCESSOR : ofAmounts.startingAt(chance);
     double share = allowance.factor(level.changes()) - 1;
-    DoubleUnaryOperator limit = from -> from + Math.max(floor, share * Math.max(floor, from));
+    DoubleUnaryOperator allowed = from -> from + Math.max(floor, share * Math.max(floor, from));
     Outcome outcome =
-        ChangeDetector.outcome(is > limit.applyAsDouble(was), was > limit.applyAsDouble(is));
+        ChangeDetector.outcome(is > allowed.applyAsDouble(was), was > allowed.applyAsDouble(is));
     if (load == Load.HIGHER && !(cost.isCounter() && outcome == Outcome.WORSE)) {
       omit(cost.title(), "At a higher load, only the rise of a counter can be judged.");
       return;
@@ -271,10 +271,7 @@ final class CostComparer {
     } else if (cost.is(Cost.DATABASE_BLOCKS)) {
       // A lost index makes a run erratic, which widens the margin and can hide the increase. Blocks
       // per call do not depend on that margin, so mention them.
-      List<StatementChange> heavier = grown(earlier, later).readingPerCall();
-      if (!heavier.isEmpty()) {
-        notes.add("In the database, " + CostSummary.statements(heavier) + ".");
-      }
+      statements = grown(earlier, later).readingPerCall();
     }
     // A busier database slows down all code that shares its processors or waits for it.
     boolean isSideEffect = isTime && changes.stream().anyMatch(CostComparer::readsMore);
@@ -287,14 +284,14 @@ final class CostComparer {
             cost.name(),
             was,
             is,
-            limit.applyAsDouble(was),
+            allowed.applyAsDouble(was),
             outcome,
             methods.labels(),
             Math.min(1, methods.explained()),
             statements));
     if (outcome == Outcome.NOISE && is - was > Math.max(floor, minChange * was)) {
       warnings.add(
-          "%s per iteration may be higher: from %s to %s"
+          "%s per iteration rose from %s to %s, which may be chance and does not count"
               .formatted(cost.title(), cost.amount(was), cost.amount(is)));
     }
   }
@@ -310,8 +307,9 @@ final class CostComparer {
   }
 
   private static boolean readsMore(CostChange change) {
-    return change.statements().stream()
-        .anyMatch(statement -> statement.kind() == StatementChange.Kind.MORE_BLOCKS);
+    return change.outcome() == Outcome.WORSE
+        && change.statements().stream()
+            .anyMatch(statement -> statement.kind() == StatementChange.Kind.MORE_BLOCKS);
   }
 
   private List<CostResult> figures(List<RunReport> runs, String name) {

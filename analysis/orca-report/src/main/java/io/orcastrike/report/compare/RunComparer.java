@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
@@ -50,8 +51,8 @@ public final class RunComparer {
 
   /**
    * Returns what changed between two builds, each of which ran once or several times. The earlier
-   * runs set the limits as a {@linkplain #history history} does, and the median of the later runs
-   * is judged.
+   * runs set the allowances as a {@linkplain #history history} does, and the median of the later
+   * runs is judged.
    *
    * @throws IllegalArgumentException if a side has no runs
    */
@@ -157,18 +158,6 @@ public final class RunComparer {
     }
     CostComparer costs = new CostComparer(earlier, later, history, load, settings.minChange());
 
-    List<String> broken = broken(before, after);
-    List<String> reasons = new ArrayList<>(ChangeSummary.of(changes, Outcome.WORSE));
-    reasons.addAll(CostSummary.of(costs.changes(), Outcome.WORSE));
-    costs.heavierCalls().ifPresent(reasons::add);
-    broken.stream().limit(Comparison.DESCRIBED_CHANGES).forEach(reasons::add);
-    if (broken.size() > Comparison.DESCRIBED_CHANGES) {
-      reasons.add("in all, %s thresholds now fail".formatted(broken.size()));
-    }
-    List<String> gains = new ArrayList<>(ChangeSummary.of(changes, Outcome.BETTER));
-    gains.addAll(CostSummary.of(costs.changes(), Outcome.BETTER));
-    reasons.addAll(gains);
-
     List<String> doubts =
         new ArrayList<>(all.stream().flatMap(RunComparer::validityProblems).distinct().toList());
     if (changes.isEmpty()) {
@@ -183,41 +172,48 @@ public final class RunComparer {
     doubts.addAll(less.reasons());
     doubts.addAll(costs.doubts());
 
-    boolean hasWorseChange = changes.stream().anyMatch(each -> each.outcome() == Outcome.WORSE);
+    List<Outcome> ratings =
+        Stream.concat(
+                changes.stream().map(Change::outcome),
+                costs.changes().stream().map(Comparison.CostChange::outcome))
+            .toList();
     Outcome outcome;
-    if (hasWorseChange || costs.isWorse() || !broken.isEmpty()) {
-      reasons.addAll(doubts);
+    if (ratings.contains(Outcome.WORSE) || costs.isWorse() || breaksThreshold(before, after)) {
       outcome = Outcome.WORSE;
     } else if (!doubts.isEmpty()) {
-      reasons.addAll(0, doubts);
       outcome = Outcome.NOT_COMPARABLE;
     } else {
-      outcome = gains.isEmpty() ? Outcome.NOISE : Outcome.BETTER;
+      outcome = ratings.contains(Outcome.BETTER) ? Outcome.BETTER : Outcome.NOISE;
     }
+
+    List<Selector> keys = changes.stream().map(Change::key).distinct().toList();
     List<String> unjudged = new ArrayList<>(costs.unjudged());
     changes.stream()
-        .filter(change -> ChangeDetector.isHeadline(change) && Double.isNaN(change.limit()))
-        .map(change -> change.figure() + " of " + Subjects.name(change.key()))
+        .filter(change -> ChangeDetector.isHeadline(change) && Double.isNaN(change.allowed()))
+        .map(change -> change.figure() + " of " + Subjects.words(change.key(), keys))
         .distinct()
         .forEach(unjudged::add);
     List<String> notes = new ArrayList<>();
     SetupDifferences.ofTest(before, after).ifPresent(notes::add);
-    notes.addAll(detector.possibly(Outcome.BETTER));
+
     double minMillis = settings.minDifferenceMicros() / 1e3;
     if (changes.stream()
         .filter(ChangeDetector::isHeadline)
-        .anyMatch(change -> !(change.limit() <= 2 * (change.before() + minMillis)))) {
-      notes.add("Too few or erratic times leave p95 with a wide limit, or none. Run longer.");
+        .anyMatch(change -> !(change.allowed() <= 2 * (change.before() + minMillis)))) {
+      notes.add("Too few or erratic times leave p95 with a wide allowance, or none. Run longer.");
     }
     notes.addAll(detector.notes());
     notes.addAll(costs.notes());
     return comparison
         .outcome(outcome)
-        .reasons(reasons)
+        .doubts(doubts)
         .changes(changes)
+        .possibleChanges(detector.possible())
+        .heavierStatements(costs.heavierCalls())
         .costs(costs.changes())
         .unjudged(unjudged)
-        .warnings(Stream.concat(detector.warnings().stream(), costs.warnings().stream()).toList())
+        .warnings(
+            Stream.concat(detector.warnings(keys).stream(), costs.warnings().stream()).toList())
         .notes(notes)
         .build();
   }
@@ -240,19 +236,17 @@ public final class RunComparer {
     }
   }
 
-  /** Lists the thresholds that passed in the earlier run but not in the later one. */
-  private static List<String> broken(RunReport before, RunReport after) {
-    List<String> broken = new ArrayList<>();
-    for (ThresholdResult was : before.thresholds()) {
-      for (ThresholdResult is : after.thresholds()) {
-        if (was.expression().equals(is.expression())
-            && was.state() == State.PASSED
-            && (is.state() == State.FAILED || is.state() == State.NO_DATA)) {
-          broken.add(ChangeSummary.ofBroken(was, is));
-        }
-      }
-    }
-    return after.verdict() == Verdict.FAILED ? broken : List.of();
+  /** Tells whether the later run failed on a threshold that the earlier run passed. */
+  private static boolean breaksThreshold(RunReport before, RunReport after) {
+    List<String> passed =
+        before.thresholds().stream()
+            .filter(was -> was.state() == State.PASSED)
+            .map(ThresholdResult::expression)
+            .toList();
+    return after.verdict() == Verdict.FAILED
+        && after.thresholds().stream()
+            .filter(is -> is.state() == State.FAILED || is.state() == State.NO_DATA)
+            .anyMatch(is -> passed.contains(is.expression()));
   }
 
   /** Returns the reasons to doubt a run's results. */
@@ -276,11 +270,9 @@ public final class RunComparer {
       return comparison;
     }
     boolean isWorse = comparison.outcome() == Outcome.WORSE;
-    List<String> reasons = new ArrayList<>(comparison.reasons());
-    reasons.addAll(isWorse ? reasons.size() : 0, doubts);
     return ComparisonDataBuilder.builder((ComparisonData) comparison)
         .outcome(isWorse ? Outcome.WORSE : Outcome.NOT_COMPARABLE)
-        .reasons(reasons)
+        .doubts(Stream.concat(doubts.stream(), comparison.doubts().stream()).toList())
         .build();
   }
 
@@ -304,8 +296,10 @@ public final class RunComparer {
   private static Comparison notComparable(ComparisonDataBuilder comparison, List<String> reasons) {
     return comparison
         .outcome(Outcome.NOT_COMPARABLE)
-        .reasons(reasons)
+        .doubts(reasons)
         .changes(List.of())
+        .possibleChanges(List.of())
+        .heavierStatements(List.of())
         .costs(List.of())
         .unjudged(List.of())
         .warnings(List.of())

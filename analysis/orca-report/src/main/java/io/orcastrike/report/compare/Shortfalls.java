@@ -53,8 +53,9 @@ final class Shortfalls {
     was = new RunSamples(before);
     is = new RunSamples(after);
     Set<String> scenarios = RunSamples.scenarios(before);
-    int steps = scenarios.stream().mapToInt(scenario -> was.steps(scenario).size()).sum();
-    significance = Math.log((steps + before.checks().size()) / FALSE_ALARMS);
+    List<Selector> steps =
+        scenarios.stream().flatMap(scenario -> was.steps(scenario).stream()).toList();
+    significance = Math.log((steps.size() + before.checks().size()) / FALSE_ALARMS);
     if (after.info().scale() < before.info().scale()) {
       reasons.add(
           "less load: scale from %s to %s".formatted(before.info().scale(), after.info().scale()));
@@ -65,7 +66,7 @@ final class Shortfalls {
       }
       addScenarios(workload);
     }
-    scenarios.forEach(scenario -> was.steps(scenario).forEach(this::addStep));
+    steps.forEach(step -> addStep(step, Subjects.words(step, steps)));
     before.checks().forEach(this::addCheck);
   }
 
@@ -124,7 +125,7 @@ final class Shortfalls {
   }
 
   /** Counts the warm-up too, since it may end in the middle of an iteration. */
-  private void addStep(Selector step) {
+  private void addStep(Selector step, String name) {
     String scenario = step.scenario().orElseThrow();
     boolean isCutOff = isCutOff(scenario);
     Selector per = isCutOff ? Subjects.requests(scenario) : Subjects.iterations(scenario);
@@ -134,7 +135,7 @@ final class Shortfalls {
         was.total(step, Stats::succeeded) + (now == 0 ? was.total(step, Stats::failed) : 0);
     boolean isRarer =
         addIfRarer(
-            "step " + Subjects.name(step),
+            "step " + name,
             new EventShare(earlier, was.total(per)),
             new EventShare(now, is.total(per, Stats::succeeded)),
             isCutOff ? REQUESTS : ITERATIONS,

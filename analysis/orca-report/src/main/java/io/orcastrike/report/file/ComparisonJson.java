@@ -3,7 +3,9 @@ package io.orcastrike.report.file;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +18,7 @@ import java.nio.file.Path;
 @Experimental
 public final class ComparisonJson {
   /** The version of the document's schema. */
-  public static final String SCHEMA = "orca.comparison/3";
+  public static final String SCHEMA = "orca.comparison/4";
 
   /** The file's name. */
   public static final String NAME = "comparison.json";
@@ -32,7 +34,10 @@ public final class ComparisonJson {
   /** Returns the document, with a line break at its end; every character in it is ASCII. */
   public static String text(RunReport before, RunReport after, Comparison comparison) {
     ObjectNode document = ReportMapper.document(SCHEMA);
-    document.put("exitCode", comparison.accepted() ? 0 : comparison.outcome().exitCode());
+    document.put("exitCode", comparison.exitCode());
+    document.put(
+        "headline",
+        new ComparisonAnswer(before, after, Deliveries.NONE, comparison).answer().headline());
     document.setAll((ObjectNode) ReportMapper.tree(comparison));
     document.set("before", ReportMapper.tree(before.info()));
     document.set("after", ReportMapper.tree(after.info()));

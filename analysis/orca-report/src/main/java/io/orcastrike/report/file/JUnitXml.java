@@ -1,9 +1,10 @@
 package io.orcastrike.report.file;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.BaselineAnswer;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.table.ThresholdRow;
@@ -36,23 +37,31 @@ public final class JUnitXml implements OutcomeSink {
 
   @Override
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
-    AtomicFile.write(folder.resolve("junit.xml"), text(report, deliveries, Optional.empty()));
+    AtomicFile.write(folder.resolve("junit.xml"), text(report, deliveries));
   }
 
-  /** Writes the file with one more test case, which fails if a baseline rejects the run. */
-  public static void write(Path folder, RunReport report, Comparison comparison)
-      throws IOException {
+  /**
+   * Writes the file of a run with a baseline. If anything was compared, it has one more test case,
+   * which fails if the run is worse or not comparable, and was not accepted.
+   */
+  public static void write(Path folder, BaselineResult checked) throws IOException {
+    Answer answer = new BaselineAnswer(checked).answer();
     AtomicFile.write(
-        folder.resolve("junit.xml"), text(report, Deliveries.NONE, Optional.of(comparison)));
+        folder.resolve("junit.xml"),
+        text(checked.report(), checked.deliveries(), answer, checked.comparison()));
   }
 
   /** Returns the document. */
   static String text(RunReport report) {
-    return text(report, Deliveries.NONE, Optional.empty());
+    return text(report, Deliveries.NONE);
+  }
+
+  private static String text(RunReport report, Deliveries deliveries) {
+    return text(report, deliveries, RunAnswer.of(report, deliveries), Optional.empty());
   }
 
   private static String text(
-      RunReport report, Deliveries deliveries, Optional<Comparison> comparison) {
+      RunReport report, Deliveries deliveries, Answer answer, Optional<Comparison> comparison) {
     Verdict outcome = deliveries.outcome(report);
     StringBuilder cases = new StringBuilder();
     int failures = 0;
@@ -70,14 +79,12 @@ public final class JUnitXml implements OutcomeSink {
     } else if (outcome != Verdict.PASSED) {
       errors++;
     }
-    addCase(
-        cases,
-        report,
-        "verdict",
-        seconds(report),
-        problem(RunAnswer.of(report, deliveries), outcome));
+    addCase(cases, report, "verdict", seconds(report), problem(answer, outcome));
     if (comparison.isPresent()) {
-      String problem = problem(comparison.get());
+      String problem =
+          comparison.get().exitCode() == 0
+              ? ""
+              : element("failure", "baseline", AnswerText.plain(answer));
       failures += problem.isEmpty() ? 0 : 1;
       addCase(cases, report, "baseline", "0.000", problem);
     }
@@ -123,14 +130,6 @@ public final class JUnitXml implements OutcomeSink {
       case UNDECIDED -> element("error", "undecided", observed + why);
       case INCONCLUSIVE -> element("error", "inconclusive", observed + why);
     };
-  }
-
-  private static String problem(Comparison comparison) {
-    String message =
-        Formats.words(comparison.outcome()) + ": " + String.join("\n", comparison.reasons());
-    return comparison.accepted() || comparison.outcome().exitCode() == 0
-        ? ""
-        : element("failure", "baseline", message);
   }
 
   private static String problem(Answer answer, Verdict outcome) {

@@ -6,8 +6,10 @@ import static io.orcastrike.report.internal.format.MarkdownFormatter.wrapped;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.BaselineAnswer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.LimitFigures;
@@ -15,14 +17,12 @@ import io.orcastrike.report.internal.answer.Line;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
-import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +43,9 @@ import java.util.stream.Collectors;
 public final class SummaryMarkdown implements OutcomeSink {
   private static final int MAX_FIGURES = 100;
   private static final int MAX_TEXTS = 10;
+  private static final String ACCEPT_IN_CI =
+      "\nIn CI, accept it with the label `accept-baseline` from Orca's guide, or with\n"
+          + "`ORCA_BASELINE_ACCEPT=true` for one build.\n";
 
   private final Path folder;
 
@@ -75,39 +78,26 @@ public final class SummaryMarkdown implements OutcomeSink {
     AtomicFile.write(file, text(before, after, comparison));
   }
 
-  /**
-   * Returns a comment for a pull request. It begins with what changed. The later run's summary
-   * follows, collapsed if the run passed.
-   */
+  /** Returns a comment for a pull request: the answer, with the tables folded away. */
   public static String text(RunReport before, RunReport after, Comparison comparison) {
-    return text(before, after, comparison, Deliveries.NONE, "");
+    ComparisonAnswer answer = new ComparisonAnswer(before, after, Deliveries.NONE, comparison);
+    return begin(answer.answer()) + details(answer) + details(after, Deliveries.NONE);
   }
 
-  /**
-   * Like {@link #text(RunReport, RunReport, Comparison)}, with advice below the largest changes.
-   *
-   * @param deliveries those of the later run
-   * @param advice a paragraph in Markdown; may be empty
-   */
-  public static String text(
-      RunReport before,
-      RunReport after,
-      Comparison comparison,
-      Deliveries deliveries,
-      String advice) {
-    ComparisonAnswer answer = new ComparisonAnswer(before, after, comparison);
-    StringBuilder document = begin(answer.answer());
-    document.append(advice.isEmpty() ? "" : "\n" + advice + "\n");
-    addParagraph(document, answer.notes().stream().map(MarkdownFormatter::plain).toList());
-    document.append(
-        folded(
-            "All figures, changed or not",
-            MarkdownTables.table(ComparisonTables.all(comparison, MAX_FIGURES))));
-    if (after.verdict() != Verdict.PASSED) {
-      return document + "\n" + text(after, deliveries);
-    }
+  /** Returns the summary of a run with a baseline, which would do as a pull request's comment. */
+  public static String text(BaselineResult checked) {
+    BaselineAnswer answer = new BaselineAnswer(checked);
+    return begin(answer.answer())
+        + (checked.isRejected() ? ACCEPT_IN_CI : "")
+        + answer.comparison().map(SummaryMarkdown::details).orElse("")
+        + details(checked.report(), checked.deliveries());
+  }
 
-    return document + folded("The run", "\n" + text(after, deliveries));
+  private static String details(ComparisonAnswer answer) {
+    StringBuilder details =
+        new StringBuilder(MarkdownTables.figures(answer.figures().all(MAX_FIGURES)));
+    addParagraph(details, answer.notes().stream().map(MarkdownFormatter::plain).toList());
+    return folded("The comparison in detail", details.toString());
   }
 
   /**
@@ -177,6 +167,10 @@ public final class SummaryMarkdown implements OutcomeSink {
 
   /** Returns the document. */
   public static String text(RunReport report, Deliveries deliveries) {
+    return begin(RunAnswer.of(report, deliveries)) + details(report, deliveries);
+  }
+
+  private static String details(RunReport report, Deliveries deliveries) {
     MarkdownTables tables = new MarkdownTables(report);
     StringBuilder details = new StringBuilder(tables.requests());
     addParagraph(details, StepTable.notes(report));
@@ -189,8 +183,7 @@ public final class SummaryMarkdown implements OutcomeSink {
         .append(tables.costs());
     addTexts(details, "Warnings", report.warnings().stream().map(Notice::toString).toList());
     addTexts(details, "Sinks", deliveries.sinks().stream().map(Delivery::description).toList());
-    return begin(RunAnswer.of(report, deliveries))
-        + folded("All figures", details.toString())
+    return folded("All figures", details.toString())
         + "\nRun `%s` of `%s`, seed %s, Orca %s\n"
             .formatted(
                 MarkdownFormatter.code(report.info().runId()),

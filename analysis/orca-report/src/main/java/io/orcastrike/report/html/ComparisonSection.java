@@ -1,48 +1,67 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Difference;
+import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.ComparedFigure;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.table.ComparisonTables;
-import io.orcastrike.report.internal.table.ComparisonTables.Row;
 import io.orcastrike.report.internal.table.Table;
+import java.util.Locale;
 
-/** The top of a comparison's page: whether the run is worse than before, and what has changed. */
+/** The top of a comparison's page: the answer, the figure that decided it, and all others. */
 final class ComparisonSection {
   private static final int MAX_ROWS = 800;
 
   private ComparisonSection() {}
 
-  static void write(HtmlWriter html, ComparisonAnswer answer) {
-    Comparison comparison = answer.comparison();
-    html.begin("section", "id", "comparison");
-    AnswerSection.write(html, "change", answer.answer());
-    answer.notes().forEach(note -> html.element("p", note, "class", "quiet", "dir", "auto"));
-    Table<Row> all = ComparisonTables.all(comparison, MAX_ROWS);
-    if (!all.rows().isEmpty()) {
-      html.begin("details").element("summary", "All figures, changed or not");
-      HtmlTable.write(html, "figures-table", "All figures", all, ComparisonSection::style);
-      html.end();
-    }
-    if (!comparison.setUp().isEmpty()) {
-      html.begin("details").element("summary", "Setup differences");
-      HtmlTable.write(
-          html,
-          "set-up-table",
-          "Setup differences",
-          ComparisonTables.setUp(comparison.setUp().stream().limit(MAX_ROWS).toList()));
-      html.end();
-    }
-    html.element("h2", "The later run in detail").end();
+  /** Writes the answer beside a chart of the figure that decided the comparison. */
+  static void writeOpening(
+      HtmlWriter html, String plan, Answer answer, ComparisonAnswer comparison) {
+    html.begin("header");
+    HeaderSection.title(html, plan, comparison.sides());
+    html.begin("div", "class", "opening");
+    AnswerSection.write(html, "verdict", answer);
+    comparison
+        .deciding()
+        .ifPresent(figure -> chart(html, figure, comparison.isDecidedByAllowance()));
+    html.end().end();
   }
 
-  private static String[] style(Row row) {
-    String style =
-        switch (row.outcome()) {
-          case BETTER -> "good";
-          case WORSE -> "bad";
-          case NOISE, NOT_COMPARABLE -> "";
+  private static void chart(HtmlWriter html, ComparedFigure figure, boolean showsAllowed) {
+    double top = Math.max(figure.before(), figure.after());
+    String color =
+        switch (figure.outcome()) {
+          case BETTER -> "a-green";
+          case WORSE -> "a-red";
+          case NOISE, NOT_COMPARABLE -> "a-blue";
         };
-    return new String[] {"class", style};
+    html.begin("figure", "class", "answer", "id", "change");
+    html.element("h2", "Before and after: " + figure.name(), "class", "asked", "dir", "auto");
+    bar(html, "before", figure.text(figure.before()), figure.before() / top, "a-grey");
+    if (showsAllowed) {
+      bar(html, "allowed", figure.text(figure.allowed()), figure.allowed() / top, "a-sky");
+    }
+    bar(html, "after", figure.text(figure.after()), figure.after() / top, color);
+    html.end();
+  }
+
+  private static void bar(HtmlWriter html, String label, String value, double share, String color) {
+    String width = String.format(Locale.ROOT, "%.1f%%", share > 0 ? 100 * share : 0);
+    html.begin("p").text(label + " ").element("strong", value).end();
+    html.begin("svg", "width", "100%", "height", "24", "aria-hidden", "true");
+    html.begin("rect", "class", color, "width", width, "height", "24", "rx", "3").end().end();
+  }
+
+  /** Writes the figures, the differences in setup and the notes. */
+  static void writeDetails(HtmlWriter html, ComparisonAnswer comparison) {
+    html.section("comparison", "Comparison");
+    comparison.notes().forEach(note -> html.element("p", note, "class", "quiet", "dir", "auto"));
+    AnswerSection.write(html, "all", comparison.figures().all(MAX_ROWS));
+    Table<Difference> setUp = comparison.figures().setUp(MAX_ROWS);
+    if (!setUp.rows().isEmpty()) {
+      html.element("h3", "Setup differences");
+      HtmlTable.write(html, "set-up-table", "Setup differences", setUp);
+    }
+    html.end();
   }
 }

@@ -106,7 +106,7 @@ public final class HistoryPage {
 
   private void legend(Map<Integer, String> marks) {
     html.begin("p", "class", "quiet");
-    html.text("A dashed line is the limit that applied to each run. Shaded runs: ");
+    html.text("A dashed line is the value that the baseline allowed for each run. Shaded runs: ");
     html.element("span", "worse or failed", "class", "key red").text(" ");
     html.element("span", "accepted as the new level", "class", "key green").text(" ");
     html.element("span", "not judged", "class", "key grey");

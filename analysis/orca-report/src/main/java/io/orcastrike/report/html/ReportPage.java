@@ -3,7 +3,10 @@ package io.orcastrike.report.html;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.BaselineAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
@@ -12,7 +15,6 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,21 +29,21 @@ public final class ReportPage {
 
   private final RunReport report;
   private final Deliveries deliveries;
-  private final List<String> warnings;
+  private final @Nullable BaselineAnswer baseline;
   private final @Nullable RunReport earlier;
-  private final @Nullable Comparison comparison;
+  private final @Nullable ComparisonAnswer comparison;
   private final @Nullable CapacitySection capacity;
 
   private ReportPage(
       RunReport report,
       Deliveries deliveries,
-      List<String> warnings,
+      @Nullable BaselineAnswer baseline,
       @Nullable RunReport earlier,
-      @Nullable Comparison comparison,
+      @Nullable ComparisonAnswer comparison,
       @Nullable CapacitySection capacity) {
     this.report = report;
     this.deliveries = deliveries;
-    this.warnings = List.copyOf(warnings);
+    this.baseline = baseline;
     this.earlier = earlier;
     this.comparison = comparison;
     this.capacity = capacity;
@@ -54,26 +56,34 @@ public final class ReportPage {
 
   /** Returns the page of a run. */
   public static ReportPage of(RunReport report, Deliveries deliveries) {
-    return new ReportPage(report, deliveries, List.of(), null, null, null);
+    return new ReportPage(report, deliveries, null, null, null, null);
   }
 
-  /** Returns the page with further warnings beside its verdict. */
+  /** Returns the page of a run with a baseline, and with the stored run laid over it. */
   @Experimental
-  public ReportPage warnings(List<String> others) {
-    return new ReportPage(report, deliveries, others, earlier, comparison, capacity);
+  public static ReportPage of(BaselineResult checked) {
+    BaselineAnswer answer = new BaselineAnswer(checked);
+    return new ReportPage(
+        checked.report(),
+        checked.deliveries(),
+        answer,
+        checked.reference().orElse(null),
+        answer.comparison().orElse(null),
+        null);
   }
 
   /** Returns the page with an earlier run laid over it, and with what has changed since. */
   @Experimental
   public ReportPage against(RunReport earlierReport, Comparison change) {
-    return new ReportPage(report, deliveries, warnings, earlierReport, change, capacity);
+    ComparisonAnswer answer = new ComparisonAnswer(earlierReport, report, Deliveries.NONE, change);
+    return new ReportPage(report, deliveries, null, earlierReport, answer, capacity);
   }
 
   /** Returns the page of a capacity search, whose best trial is this run. */
   @Experimental
   public ReportPage capacity(CapacitySearchResult search, DecidingRuns runs) {
     return new ReportPage(
-        report, deliveries, warnings, earlier, comparison, new CapacitySection(search, runs));
+        report, deliveries, baseline, earlier, comparison, new CapacitySection(search, runs));
   }
 
   /** Returns the page. */
@@ -82,7 +92,7 @@ public final class ReportPage {
     String title =
         capacity != null
             ? capacity.answer().headline()
-            : "%s %s".formatted(report.info().plan(), deliveries.outcome(report));
+            : "%s %s".formatted(report.info().plan(), answer().outcome());
     PageFrame frame = PageFrame.begin(html, title, false, !report.profiles().isEmpty());
     writeSections(html);
     frame.endSections();
@@ -97,17 +107,25 @@ public final class ReportPage {
   /** Writes the sections inside the page's frame. */
   void writeSections(HtmlWriter html) {
     PageBody body = new PageBody();
-    if (comparison != null && earlier != null) {
-      ComparisonSection.write(body.top(), new ComparisonAnswer(earlier, report, comparison));
-    }
-    if (capacity == null) {
-      HeaderSection.write(
-          body.top(), report, RunAnswer.of(report, deliveries).withWarnings(warnings));
-    } else {
+    if (capacity != null) {
       capacity.write(body.top());
+    } else if (comparison != null && (baseline == null || baseline.isComparisonDecisive())) {
+      ComparisonSection.writeOpening(body.top(), report.info().plan(), answer(), comparison);
+    } else {
+      HeaderSection.write(body.top(), report, answer());
+    }
+    if (comparison != null) {
+      ComparisonSection.writeDetails(body.folded(), comparison);
     }
     RunSections.write(body, report, deliveries, earlier);
     body.writeTo(html);
+  }
+
+  private Answer answer() {
+    if (baseline != null) {
+      return baseline.answer();
+    }
+    return comparison != null ? comparison.answer() : RunAnswer.of(report, deliveries);
   }
 
   /** Writes the page to a file atomically, creating its folder if needed. */

@@ -24,23 +24,16 @@ class ComparisonAnswerTest {
   private static final String LOAD = "300 users for 10 minutes";
 
   @Test
-  void opensWithVerdictsLoadAndLargestDifferences() {
+  void opensWithTheNewVerdictAndTheLargestChange() {
     RunReport before = run(new SimulatedRun(1).steps(4).slower(5).verdict(Verdict.FAILED), LOAD);
     RunReport after = run(new SimulatedRun(2).steps(4), LOAD);
-    List<String> reasons = compare(before, after).reasons();
+    String largest = Comparisons.changed(compare(before, after)).getFirst();
 
-    assertThat(reasons).hasSize(3).allMatch(reason -> reason.startsWith("p95 of \"browse / step"));
+    assertThat(largest).startsWith("p95 of \"step");
     for (String output : outputs(before, after)) {
       assertThat(output)
-          .containsSubsequence(
-              "BETTER",
-              reasons.getFirst(),
-              "FAILED before, PASSED now",
-              LOAD,
-              reasons.getLast(),
-              "limit",
-              "browse / step")
-          .doesNotContain("Next");
+          .containsSubsequence("BETTER", "now passes", largest, LOAD)
+          .doesNotContain("allowed", "Cause");
     }
   }
 
@@ -49,9 +42,7 @@ class ComparisonAnswerTest {
     RunReport run = run(new SimulatedRun(1).steps(1), LOAD);
 
     for (String output : outputs(run, run)) {
-      assertThat(output.split("<details>", -1)[0])
-          .contains("NO CLEAR CHANGE", "p95", "limit")
-          .doesNotContain("p50", "throughput");
+      assertThat(output).contains("NO CLEAR CHANGE", "p95").doesNotContain("p50", "throughput");
     }
   }
 
@@ -61,9 +52,7 @@ class ComparisonAnswerTest {
     RunReport after = run(new SimulatedRun(2).verdict(Verdict.FAILED), LOAD);
 
     assertThat(SummaryMarkdown.text(before, after, compare(before, after)))
-        .startsWith("## ❌ Orca: BETTER shop")
-        .contains("still FAILED")
-        .contains("See the later run's own result");
+        .startsWith("## ❌ BETTER: shop still fails");
   }
 
   @Test
@@ -75,11 +64,9 @@ class ComparisonAnswerTest {
   }
 
   @Test
-  void suggestsProbesIfTheTargetIsSlower() {
+  void suggestsAProbeIfTheTargetIsSlower() {
     assertThat(outputs(run(new SimulatedRun(1), LOAD), run(new SimulatedRun(2).slower(2), LOAD)))
-        .allMatch(
-            output ->
-                output.contains("find the cause, run again with the JVM and database probes"));
+        .allMatch(output -> output.contains("with a probe"));
   }
 
   @Test
@@ -93,8 +80,8 @@ class ComparisonAnswerTest {
             .build();
 
     assertThat(outputs(run(new SimulatedRun(1), LOAD), after))
-        .allMatch(output -> output.contains("in the later run, 26 threads were sleeping"));
-    assertThat(outputs(after, after)).noneMatch(output -> output.contains("in the later run"));
+        .allMatch(output -> output.contains("26 threads were sleeping"));
+    assertThat(outputs(after, after)).noneMatch(output -> output.contains("26 threads"));
   }
 
   @Test
@@ -105,7 +92,7 @@ class ComparisonAnswerTest {
     RunReport before = run(new SimulatedRun(1), LOAD);
     RunReport slower = run(new SimulatedRun(2).slower(2), LOAD);
     RunReport profiled = RunReportData.toBuilder(slower).profiles(List.of(profile)).build();
-    String advice = "open the flame graph";
+    String advice = "Open the flame graph";
 
     assertThat(outputs(before, profiled)).allMatch(output -> output.contains(advice));
     assertThat(outputs(before, slower)).noneMatch(output -> output.contains(advice));
@@ -115,11 +102,11 @@ class ComparisonAnswerTest {
   @Test
   void suggestsARepeatOnlyForARunThatPassed() {
     RunReport before = run(new SimulatedRun(1), LOAD);
-    RunReport passed = run(new SimulatedRun(2).slower(2), LOAD);
-    RunReport failed = run(new SimulatedRun(2).slower(2).verdict(Verdict.FAILED), LOAD);
+    RunReport passed = run(new SimulatedRun(2).errors(0.05), LOAD);
+    RunReport failed = run(new SimulatedRun(2).errors(0.05).verdict(Verdict.FAILED), LOAD);
 
-    assertThat(outputs(before, passed)).allMatch(output -> output.contains("rule out chance"));
-    assertThat(outputs(before, failed)).noneMatch(output -> output.contains("rule out chance"));
+    assertThat(outputs(before, passed)).allMatch(output -> output.contains("stays worse"));
+    assertThat(outputs(before, failed)).noneMatch(output -> output.contains("stays worse"));
   }
 
   @Test
@@ -133,8 +120,8 @@ class ComparisonAnswerTest {
 
     for (String output : outputs(RunComparer.median(noisy), after, comparison)) {
       assertThat(output)
-          .contains("NO CLEAR CHANGE", "3 earlier runs", "add runs")
-          .containsPattern("may be slower: p95 from 80\\.\\d ms to 12\\d ms, limit 16\\d ms");
+          .contains("NO CLEAR CHANGE", "3 earlier runs", "more runs")
+          .containsPattern("rose from 80\\.\\d ms to 12\\d ms \\(allowed: 16\\d ms");
     }
   }
 
@@ -144,10 +131,13 @@ class ComparisonAnswerTest {
 
   private static List<String> outputs(RunReport before, RunReport after, Comparison comparison) {
     String page = ReportPage.of(after).against(before, comparison).html();
-    return List.of(
-        TextSummary.of(before, after, comparison).unicode(true).text(),
-        SummaryMarkdown.text(before, after, comparison).split("<summary>The run", -1)[0],
-        page.substring(page.indexOf("<main>"), page.indexOf("<header")).replace("&quot;", "\""));
+    return Stream.of(
+            TextSummary.of(before, after, comparison).unicode(true).brief(),
+            SummaryMarkdown.text(before, after, comparison).split("<details>", -1)[0],
+            page.substring(page.indexOf("id=\"verdict\""), page.indexOf("</header>"))
+                .replace("&quot;", "\""))
+        .map(output -> output.replaceAll("\\s+", " "))
+        .toList();
   }
 
   private static Comparison compare(RunReport before, RunReport after) {

@@ -1,5 +1,7 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.report.internal.answer.ComparedFigure;
+import io.orcastrike.report.internal.answer.ComparedFigures;
 import io.orcastrike.report.internal.format.Subjects;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +22,26 @@ public final class Comparisons {
 
   private Comparisons() {}
 
+  static Comparison of(List<Comparison.Change> changes) {
+    return ComparisonDataBuilder.builder((ComparisonData) faster("")).changes(changes).build();
+  }
+
+  /** Returns a clause for each figure that clearly changed. */
+  static List<String> changed(Comparison comparison) {
+    return new ComparedFigures(comparison).changed().stream().map(ComparedFigure::clause).toList();
+  }
+
+  /** Returns a clause for each figure that went one way, but not far enough to count. */
+  static List<String> possibly(Comparison.Outcome way, Comparison comparison) {
+    return new ComparedFigures(comparison)
+        .possibly(way).stream().map(ComparedFigure::clause).toList();
+  }
+
   /** Returns a comparison in which the p95 of a scenario has halved. */
   public static Comparison faster(String scenario) {
     return new ComparisonData(
         Comparison.Outcome.BETTER,
-        List.of("p95 of \"browse\" fell from 20.0 ms to 10.0 ms"),
+        List.of(),
         List.of(
             new ChangeData(
                 Subjects.requests(scenario),
@@ -34,6 +51,8 @@ public final class Comparisons {
                 10,
                 24,
                 Comparison.Outcome.BETTER)),
+        List.of(),
+        List.of(),
         List.of(),
         List.of(),
         List.of(),

@@ -1,5 +1,7 @@
 package io.orcastrike.report.compare;
 
+import static io.orcastrike.report.compare.Comparisons.changed;
+import static io.orcastrike.report.compare.Comparisons.possibly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -7,6 +9,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.answer.Regression;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.ProbeResult;
@@ -40,26 +43,27 @@ class CostComparisonTest {
 
     Comparison comparison = judged(history, change);
 
-    String allocation =
-        "allocation per iteration rose by 14% (758 kB to 865 kB), mostly in Owners.show";
-    String statements = "SQL statements rose from 9 to 20 per iteration";
+    String allocation = "allocation per iteration rose from 758 kB to 865 kB";
+    String method = "mostly in Owners.show";
+    String statements = "SQL statements per iteration";
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(comparison.reasons()).containsExactly(allocation, statements);
+    assertThat(changed(comparison)).containsExactly(allocation, statements + " rose from 9 to 20");
     assertThat(SummaryMarkdown.text(PLAIN, change, comparison))
-        .startsWith("## ❌ Orca: WORSE shop: allocation")
-        .containsSubsequence(allocation, statements, "9.45");
+        .startsWith("## ❌ WORSE: shop")
+        .containsSubsequence(allocation, statements, "9.45", method);
     assertThat(TextSummary.of(PLAIN, change, comparison).text())
-        .containsIgnoringWhitespaces(allocation, statements, "9.45");
+        .containsIgnoringWhitespaces(allocation, statements, "9.45", method);
     assertThat(ReportPage.of(change).against(PLAIN, comparison).html())
-        .contains("3 earlier runs", allocation, statements, "9.45");
+        .contains("3 earlier runs", allocation, statements, "9.45", method);
   }
 
   @Test
   void namesNoMethodFromFewSamples() {
     Comparison comparison = judged(List.of(run(bytes(758, 200, 0.1))), run(bytes(865, 307, 0.1)));
 
-    assertThat(comparison.reasons())
-        .containsExactly("allocation per iteration rose by 14% (758 kB to 865 kB)");
+    assertThat(changed(comparison))
+        .containsExactly("allocation per iteration rose from 758 kB to 865 kB");
+    assertThat(Regression.grown(comparison)).isEmpty();
   }
 
   @ParameterizedTest
@@ -93,8 +97,7 @@ class CostComparisonTest {
             .toList();
     RunReport slower = new SimulatedRun(9).slower(1.4).report();
 
-    assertThat(judged(history.subList(2, 3), slower).warnings())
-        .anyMatch(text -> text.contains("may be slower"));
+    assertThat(possibly(Outcome.WORSE, judged(history.subList(2, 3), slower))).isNotEmpty();
     assertThat(judged(history, slower).outcome()).isEqualTo(Outcome.NOISE);
     assertThat(judged(history, new SimulatedRun(9).slower(6).report()).outcome())
         .isEqualTo(Outcome.WORSE);
@@ -117,7 +120,7 @@ class CostComparisonTest {
             run(new CostResultData("sqlStatements", 7, 0.4, 1, List.of())));
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
-    assertThat(comparison.costs().getFirst().limit()).isCloseTo(7.7, within(0.01));
+    assertThat(comparison.costs().getFirst().allowed()).isCloseTo(7.7, within(0.01));
   }
 
   @ParameterizedTest
@@ -171,9 +174,8 @@ class CostComparisonTest {
     Comparison comparison = judged(history("processorMillis", 950, 1050, 1000), change);
 
     assertThat(SummaryMarkdown.text(PLAIN, change, comparison))
-        .startsWith(
-            "## ⚠️ Orca: NO CLEAR CHANGE shop: nothing is clearly worse, but see the warning\n")
-        .contains("processor time per iteration may be higher");
+        .startsWith("## ⚠️ NO CLEAR CHANGE, with a warning")
+        .contains("processor time per iteration rose");
   }
 
   @Test
@@ -213,8 +215,8 @@ class CostComparisonTest {
     RunReport failed = RunReportData.toBuilder(run(sql(20))).verdict(Verdict.FAILED).build();
 
     assertThat(SummaryMarkdown.text(PLAIN, failed, judged(List.of(run(sql(9))), failed)))
-        .containsSubsequence("WORSE", "SQL statements rose", "FAILED now", "## ❌", "FAILED")
-        .doesNotContain("<summary>The run");
+        .containsSubsequence("## ❌ WORSE", "now fails", "SQL statements per iteration rose")
+        .containsOnlyOnce("## ");
   }
 
   @Test
@@ -245,8 +247,8 @@ class CostComparisonTest {
     Comparison comparison =
         judged(List.of(run(sql(9))), run(sql(9), cost("httpCalls", 1), cost("orders_total", 1)));
 
-    assertThat(comparison.reasons())
-        .containsExactly("outgoing HTTP calls rose from 0 to 1 per iteration");
+    assertThat(changed(comparison))
+        .containsExactly("outgoing HTTP calls per iteration rose from 0 to 1");
     assertThat(comparison.notes()).contains("Only one side has a figure for orders_total.");
   }
 
@@ -279,8 +281,8 @@ class CostComparisonTest {
 
   @Test
   void showsSmallChangeOfCounterWithMoreDigits() {
-    assertThat(judged(List.of(run(sql(1.16))), run(sql(1.24))).reasons())
-        .containsExactly("SQL statements rose from 1.16 to 1.24 per iteration");
+    assertThat(changed(judged(List.of(run(sql(1.16))), run(sql(1.24)))))
+        .containsExactly("SQL statements per iteration rose from 1.16 to 1.24");
   }
 
   @Test

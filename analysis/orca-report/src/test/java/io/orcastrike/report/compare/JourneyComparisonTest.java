@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import static io.orcastrike.report.compare.Comparisons.changed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -26,10 +27,10 @@ class JourneyComparisonTest {
             looping(1).endless("a", 20, 60),
             looping(2).with(run -> run.stepSeconds = 1).endless("a", 20, 60));
     assertThat(slower.outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(slower.reasons())
-        .anyMatch(reason -> reason.startsWith("fewer requests of visit succeed"))
-        .anyMatch(reason -> reason.contains("\"visit / buy\" rose"))
-        .noneMatch(reason -> reason.contains("reached"));
+    assertThat(changed(slower))
+        .anyMatch(reason -> reason.startsWith("throughput of all requests fell"))
+        .anyMatch(reason -> reason.contains("\"buy\" rose"));
+    assertThat(slower.doubts()).noneMatch(reason -> reason.contains("reached"));
     assertThat(slower.largestChanges())
         .extracting(Change::key, Change::kind, Change::outcome)
         .contains(tuple(Subjects.requests("visit"), Change.Kind.LATENCY, Outcome.WORSE));
@@ -43,8 +44,8 @@ class JourneyComparisonTest {
             looping(2).with(run -> run.buying = 0).endless("a", 20, 60));
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
-    assertThat(comparison.reasons())
-        .contains("step visit / buy is no longer reached: from 50.0 to 0 times per 100 requests")
+    assertThat(comparison.doubts())
+        .contains("step \"buy\" is no longer reached: from 50.0 to 0 times per 100 requests")
         .anyMatch(reason -> reason.startsWith("check \"paid\" of visit is no longer reached"));
   }
 
@@ -64,7 +65,7 @@ class JourneyComparisonTest {
                 .endless("a", 20, 60));
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
-    assertThat(comparison.reasons())
+    assertThat(comparison.doubts())
         .anyMatch(reason -> reason.startsWith("workload a made fewer requests"));
   }
 
@@ -131,7 +132,7 @@ class JourneyComparisonTest {
                 .with(run -> run.stepSeconds = 0.2)
                 .arrivals("a", 10, 20));
 
-    assertThat(comparison.reasons()).anyMatch(reason -> reason.contains("\"visit / buy\" rose"));
+    assertThat(changed(comparison)).anyMatch(reason -> reason.contains("\"buy\" rose"));
     assertThat(comparison.changes())
         .filteredOn(change -> change.kind() == Change.Kind.THROUGHPUT)
         .singleElement()
@@ -181,7 +182,7 @@ class JourneyComparisonTest {
 
   private static void assertAlike(ModelledRun one, ModelledRun other) {
     for (Comparison comparison : List.of(compare(one, other), compare(other, one))) {
-      assertThat(comparison.outcome()).as("%s", comparison.reasons()).isEqualTo(Outcome.NOISE);
+      assertThat(comparison.outcome()).as("%s", comparison.doubts()).isEqualTo(Outcome.NOISE);
     }
   }
 

@@ -78,14 +78,14 @@ class RealSeriesTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1.82", "2, 1.35", "3, 1.22", "4, 1.2"})
-  void tightensTheLimitWithEachEqualRun(int stored, double factor) {
+  void tightensTheAllowanceWithEachEqualRun(int stored, double factor) {
     RunReport run = run("search:p50", "100", 0, 1);
     assertThat(compare(Collections.nCopies(stored, run), run).changes())
         .filteredOn(change -> change.figure().equals("p50"))
         .isNotEmpty()
         .allSatisfy(
             change ->
-                assertThat(change.limit() / change.before()).isCloseTo(factor, within(0.005)));
+                assertThat(change.allowed() / change.before()).isCloseTo(factor, within(0.005)));
   }
 
   @Test
@@ -93,8 +93,9 @@ class RealSeriesTest {
     String columns = "search:p50,search:p95";
     assertThat(
             compare(List.of(run(columns, "100,110", 0, 1)), run(columns, "40,190", 0, 1))
-                .warnings())
-        .anyMatch(text -> text.contains("may be slower: p95"));
+                .possibleChanges())
+        .anyMatch(
+            each -> each.figure().equals("p95") && each.outcome() == Comparison.Outcome.WORSE);
   }
 
   @Test
@@ -102,9 +103,8 @@ class RealSeriesTest {
     RunReport full = run(List.of(part(Stats.Kind.REQUEST, "search", new double[] {50, 60}, 724)));
     RunReport hollow = run(List.of(part(Stats.Kind.REQUEST, "search", new double[] {5, 6}, 12)));
     assertThat(TextSummary.of(full, hollow, compare(List.of(full), hollow)).brief())
-        .startsWith("BETTER  shop: p95")
-        .containsIgnoringWhitespaces("but see the warning")
-        .contains("the answers of \"visit / search\" shrank from 724 bytes to 12 bytes");
+        .startsWith("BETTER, with a warning")
+        .contains("the answers of \"search\" shrank from 724 bytes to 12 bytes");
     assertThat(compare(List.of(full), full).warnings()).isEmpty();
   }
 

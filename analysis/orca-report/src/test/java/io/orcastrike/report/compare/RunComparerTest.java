@@ -1,5 +1,7 @@
 package io.orcastrike.report.compare;
 
+import static io.orcastrike.report.compare.Comparisons.changed;
+import static io.orcastrike.report.compare.Comparisons.possibly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -40,20 +42,19 @@ class RunComparerTest {
     RunReport before = new SimulatedRun(1).steps(1).report();
     SimulatedRun faster = new SimulatedRun(2).steps(1).slower(0.7);
     Comparison gain = compare(before, faster.report());
-    assertThat(gain.warnings()).isEmpty();
-    assertThat(gain.notes()).anyMatch(note -> note.contains("may be faster"));
-    assertThat(compare(before, faster.errors(0.05).report()).notes())
-        .noneMatch(note -> note.contains("may be faster"));
+    assertThat(possibly(Outcome.WORSE, gain)).isEmpty();
+    assertThat(possibly(Outcome.BETTER, gain)).isNotEmpty();
+    assertThat(possibly(Outcome.BETTER, compare(before, faster.errors(0.05).report()))).isEmpty();
   }
 
   @Test
-  void warnsOfGrowthWithinItsLimit() {
+  void warnsOfGrowthWithinItsAllowance() {
     assertThat(
             compare(
                     new SimulatedRun(1).slower(1.7).report(),
                     new SimulatedRun(2).leak(0.004).report())
-                .warnings())
-        .anyMatch(text -> text.startsWith("it may be that browse keeps getting slower"));
+                .possibleChanges())
+        .anyMatch(each -> each.kind() == Change.Kind.GROWTH && each.outcome() == Outcome.WORSE);
   }
 
   @Test
@@ -62,7 +63,7 @@ class RunComparerTest {
     Comparison comparison = compare(run, run);
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
     assertThat(comparison.setUp()).isEmpty();
-    assertThat(comparison.reasons()).isEmpty();
+    assertThat(changed(comparison)).isEmpty();
     assertThat(comparison.changes())
         .extracting(Change::figure)
         .containsExactly(
@@ -135,13 +136,13 @@ class RunComparerTest {
     RunReport slow = new SimulatedRun(2).slower(2).report();
     Comparison worse = compare(usual, slow);
     assertThat(worse.outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(worse.reasons())
+    assertThat(changed(worse))
         .singleElement()
         .asString()
         .matches("p95 of \"browse\" rose from [\\d.]+ ms to [\\d.]+ ms");
     Comparison better = compare(slow, usual);
     assertThat(better.outcome()).isEqualTo(Outcome.BETTER);
-    assertThat(better.reasons()).singleElement().asString().startsWith("p95 of \"browse\" fell");
+    assertThat(changed(better)).singleElement().asString().startsWith("p95 of \"browse\" fell");
   }
 
   @Test
@@ -149,10 +150,11 @@ class RunComparerTest {
     Comparison comparison =
         compare(new SimulatedRun(1).report(), new SimulatedRun(2).capacity(0.5).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(comparison.reasons().get(2))
-        .isEqualTo("fewer requests of browse succeed: from 50.0 to 25.0 per second");
-    assertThat(comparison.reasons().get(1)).startsWith("browse keeps getting slower: p50 is ");
-    assertThat(comparison.reasons().get(0)).startsWith("p95 of \"browse\" rose");
+    assertThat(changed(comparison).get(2))
+        .isEqualTo("throughput of \"browse\" fell from 50.0/s to 25.0/s");
+    assertThat(changed(comparison).get(1))
+        .startsWith("slowdown of \"browse\" during the run rose ");
+    assertThat(changed(comparison).get(0)).startsWith("p95 of \"browse\" rose");
   }
 
   @Test
@@ -173,10 +175,10 @@ class RunComparerTest {
         compare(
             new SimulatedRun(1).report(), new SimulatedRun(2).slower(0.5).errors(0.05).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(comparison.reasons())
+    assertThat(changed(comparison))
         .singleElement()
         .asString()
-        .startsWith("browse fails more often: from 0% to ");
+        .startsWith("error rate of \"browse\" rose from 0% to ");
   }
 
   @Test
@@ -218,8 +220,8 @@ class RunComparerTest {
         compare(
             new SimulatedRun(1).report(), new SimulatedRun(2).slower(0.1).failedChecks(1).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(comparison.reasons())
-        .containsExactly("check \"has items\" of browse fails more often: from 0% to 100%");
+    assertThat(changed(comparison))
+        .containsExactly("failures of check \"has items\" in \"browse\" rose from 0% to 100%");
   }
 
   @Test
@@ -228,10 +230,9 @@ class RunComparerTest {
     RunReport broken = new SimulatedRun(2).breaksThreshold().report();
     Comparison comparison = compare(kept, broken);
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(comparison.reasons())
-        .containsExactly(
-            "a threshold now fails: %s, from 45 ms to 81 ms"
-                .formatted(broken.thresholds().getFirst().description()));
+    assertThat(changed(comparison)).isEmpty();
+    assertThat(TextSummary.of(kept, broken, comparison).brief().lines().findFirst().orElseThrow())
+        .containsSubsequence("now fails", "81 ms", "before: 45 ms");
     assertThat(compare(broken, broken).outcome()).isEqualTo(Outcome.NOISE);
     assertThat(compare(broken, kept).outcome()).isEqualTo(Outcome.NOISE);
   }
@@ -263,13 +264,13 @@ class RunComparerTest {
   @Test
   void reportsTheLimitThatDecides() {
     RunReport run = new SimulatedRun(1).rate(2).report();
-    assertThat(change(compare(run, run), "errors").limit()).isBetween(0.001, 0.03);
+    assertThat(change(compare(run, run), "errors").allowed()).isBetween(0.001, 0.03);
     for (int stored : List.of(1, 5)) {
       List<RunReport> before = Collections.nCopies(stored, run);
       Change p95 = change(RunComparer.runs(before, List.of(run), CompareSettings.DEFAULT), "p95");
       for (double share : List.of(0.95, 1.05)) {
         RunReport after =
-            new SimulatedRun(1).rate(2).slower(share * p95.limit() / p95.before()).report();
+            new SimulatedRun(1).rate(2).slower(share * p95.allowed() / p95.before()).report();
         assertThat(
                 change(RunComparer.runs(before, List.of(after), CompareSettings.DEFAULT), "p95")
                     .outcome())
@@ -283,7 +284,7 @@ class RunComparerTest {
     RunReport before = new SimulatedRun(1).rate(1).lasting(10, 10).report();
     RunReport after = new SimulatedRun(1).rate(1).lasting(10, 10).slower(30).report();
     Change p95 = change(compare(before, after), "p95");
-    assertThat(p95.limit()).isNaN();
+    assertThat(p95.allowed()).isNaN();
     assertThat(compare(before, after).notes()).anyMatch(note -> note.contains("Run longer"));
     assertThat(p95.outcome()).isEqualTo(Outcome.NOISE);
   }
@@ -295,7 +296,7 @@ class RunComparerTest {
     Comparison comparison = RunComparer.runs(List.of(run), List.of(run), coarse);
     Change p95 = change(comparison, "p95");
 
-    assertThat(p95.limit()).isGreaterThan(60_000 + 2 * p95.before());
+    assertThat(p95.allowed()).isGreaterThan(60_000 + 2 * p95.before());
     assertThat(comparison.notes()).noneMatch(note -> note.contains("Run longer"));
   }
 
@@ -339,14 +340,10 @@ class RunComparerTest {
         }) {
       Comparison same = compare(good, new SimulatedRun(2).verdict(verdict).report());
       assertThat(same.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
-      assertThat(same.reasons())
-          .singleElement()
-          .asString()
-          .contains(" was ")
-          .endsWith("so it came");
+      assertThat(same.doubts()).singleElement().asString().contains(" was ").endsWith("so it came");
       Comparison slow = compare(good, new SimulatedRun(2).slower(2).verdict(verdict).report());
       assertThat(slow.outcome()).isEqualTo(Outcome.WORSE);
-      assertThat(slow.reasons().getLast()).endsWith("so it came");
+      assertThat(slow.doubts().getLast()).endsWith("so it came");
     }
     assertThat(compare(good, new SimulatedRun(2).incomplete().report()).outcome())
         .isEqualTo(Outcome.NOT_COMPARABLE);
@@ -357,11 +354,11 @@ class RunComparerTest {
     RunReport run = new SimulatedRun(1).report();
     Comparison plans = compare(run, new SimulatedRun(2).plan("other").report());
     assertThat(plans.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
-    assertThat(plans.reasons())
+    assertThat(plans.doubts())
         .containsExactly("cannot compare runs of different plans: \"shop\" and \"other\"");
     Comparison nothing = compare(run, new SimulatedRun(2).lasting(0, 10).report());
     assertThat(nothing.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
-    assertThat(nothing.reasons())
+    assertThat(nothing.doubts())
         .singleElement()
         .asString()
         .contains("no measured scenario in common");

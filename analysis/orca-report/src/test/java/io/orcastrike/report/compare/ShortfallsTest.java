@@ -27,16 +27,16 @@ class ShortfallsTest {
     assertNotComparable(
         shop(1, run -> {}),
         shop(2, run -> run.buying = 0),
-        "step visit / buy is no longer reached: from 100 to 0 times per 100 iterations");
+        "step \"buy\" is no longer reached: from 100 to 0 times per 100 iterations");
     assertNotComparable(
         new ModelledRun(1).iterations("a", 2, 1),
         new ModelledRun(2).with(run -> run.buying = 0).iterations("a", 2, 1),
-        "step visit / buy is no longer reached");
+        "step \"buy\" is no longer reached");
   }
 
   @Test
   void reportsStepThatIsReachedLessOften() {
-    String reason = "step visit / buy is reached less often";
+    String reason = "step \"buy\" is reached less often";
     assertNotComparable(shop(1, run -> {}), shop(2, run -> run.buying = 0.1), reason);
     assertNotComparable(shop(1, run -> run.purchases = 5), shop(2, run -> {}), reason);
   }
@@ -46,7 +46,7 @@ class ShortfallsTest {
     assertNotComparable(
         shop(1, run -> run.buying = 0.05),
         shop(2, run -> run.buying = 0),
-        "step visit / buy is no longer reached");
+        "step \"buy\" is no longer reached");
   }
 
   @Test
@@ -179,7 +179,7 @@ class ShortfallsTest {
     assertThat(compare(fast, slow).largestChanges())
         .extracting(Change::key, Change::kind, Change::outcome)
         .contains(tuple(Subjects.iterations("visit"), Change.Kind.THROUGHPUT, Outcome.WORSE));
-    assertThat(compare(fast, slow).reasons()).noneMatch(reason -> reason.contains("less load"));
+    assertThat(compare(fast, slow).doubts()).noneMatch(reason -> reason.contains("less load"));
     assertThat(compare(slow, fast).outcome()).isEqualTo(Outcome.BETTER);
   }
 
@@ -258,9 +258,9 @@ class ShortfallsTest {
 
   private static void assertNotComparable(ModelledRun before, ModelledRun after, String reason) {
     Comparison comparison = compare(before.report(), after.report());
-    assertThat(comparison.reasons()).anyMatch(each -> each.startsWith(reason));
+    assertThat(comparison.doubts()).anyMatch(each -> each.startsWith(reason));
     assertThat(comparison.outcome())
-        .as("%s", comparison.reasons())
+        .as("%s", comparison.doubts())
         .isEqualTo(Outcome.NOT_COMPARABLE);
   }
 

@@ -1,5 +1,7 @@
 package io.orcastrike.report.compare;
 
+import static io.orcastrike.report.compare.Comparisons.changed;
+import static io.orcastrike.report.internal.answer.Regression.grown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
@@ -37,21 +39,23 @@ class StatementComparisonTest {
 
     Comparison comparison = judged(before, after);
 
-    assertThat(comparison.reasons())
+    assertThat(changed(comparison))
         .containsExactly(
-            "database blocks rose from 10 to 766 per iteration: \"select a from pets\" reads more"
-                + " (blocks per call: 3 to 381)",
-            "processor time per iteration rose by 100% (2 ms to 4 ms)");
+            "database blocks per iteration rose from 10 to 766",
+            "processor time per iteration rose from 2 ms to 4 ms");
+    assertThat(grown(comparison))
+        .containsExactly("\"select a from pets\" reads more (blocks per call: 3 to 381)");
     assertThat(SummaryMarkdown.text(before, after, comparison))
-        .containsIgnoringWhitespaces(": \"select a from pets\" reads more");
+        .containsIgnoringWhitespaces("\"select a from pets\" reads more");
   }
 
   @Test
   void blamesMethodForTimeOnlyIfItsShareGrew() {
     RunReport before = withTime(run(), 2, 0.6);
 
-    assertThat(judged(before, withTime(run(), 4, 0.6)).reasons().getFirst()).endsWith("4 ms)");
-    assertThat(judged(before, withTime(run(), 4, 0.8)).reasons().getFirst())
+    assertThat(judged(before, withTime(run(), 4, 0.6)).costs())
+        .anyMatch(cost -> cost.outcome() == Outcome.WORSE && cost.methods().isEmpty());
+    assertThat(grown(judged(before, withTime(run(), 4, 0.8))).getFirst())
         .endsWith("mostly in org.thymeleaf");
   }
 
@@ -62,8 +66,10 @@ class StatementComparisonTest {
             .faults(List.of(new Fault.DataMissing()))
             .build();
 
-    assertThat(judged(run(statement(PETS, 2, 3, 50_000)), after).reasons())
-        .contains("in the database, \"select a from pets\" reads more (blocks per call: 3 to 381)");
+    RunReport before = run(statement(PETS, 2, 3, 50_000));
+    assertThat(TextSummary.of(before, after, judged(before, after)).brief())
+        .containsIgnoringWhitespaces(
+            "\"select a from pets\" reads more (blocks per call: 3 to 381)");
   }
 
   @Test
@@ -72,22 +78,22 @@ class StatementComparisonTest {
         RunReportData.toBuilder(run(statement(PETS, 1, 487, 90_000)))
             .costs(List.of(new CostResultData("databaseBlocks", 487, 200, 1, List.of())))
             .build();
-    List<RunReport> history = List.of(run(statement(PETS, 1, 3, 30_000)));
+    RunReport before = run(statement(PETS, 1, 3, 30_000));
 
-    assertThat(RunComparer.history(history, Set.of(), after, CompareSettings.DEFAULT).notes())
-        .contains(
-            "In the database, \"select a from pets\" reads more (blocks per call: 3 to 487).");
+    assertThat(TextSummary.of(before, after, judged(before, after)).brief())
+        .containsIgnoringWhitespaces(
+            "\"select a from pets\" reads more (blocks per call: 3 to 487)");
   }
 
   @Test
   void namesStatementThatIsNewOrRunsMoreOften() {
     RunReport after = run(OWNERS, statement(PETS, 14, 3, 100));
 
-    assertThat(judged(run(OWNERS), after).reasons())
-        .startsWith(
-            "database statements rose from 1 to 15 per iteration: \"select a from pets\" is new"
-                + " (calls: 14)");
-    assertThat(judged(run(OWNERS, statement(PETS, 2, 3, 100)), after).reasons().getFirst())
+    Comparison comparison = judged(run(OWNERS), after);
+    assertThat(changed(comparison))
+        .startsWith("database statements per iteration rose from 1 to 15");
+    assertThat(grown(comparison)).startsWith("\"select a from pets\" is new (calls: 14)");
+    assertThat(grown(judged(run(OWNERS, statement(PETS, 2, 3, 100)), after)).getFirst())
         .endsWith("\"select a from pets\" runs more often (calls: 2 to 14)");
   }
 
@@ -162,14 +168,14 @@ class StatementComparisonTest {
     Comparison comparison = RunComparer.runs(before, after, CompareSettings.DEFAULT);
 
     String named = "\"select a from pets\" reads more (blocks per call: 5 to 842)";
-    assertThat(comparison.reasons()).containsExactly("in the database, " + named);
-    assertThat(TextSummary.of(before, after, comparison).text()).contains(named);
-    assertThat(SummaryMarkdown.text(before, after, comparison)).contains(named);
+    assertThat(grown(comparison)).containsExactly(named);
+    assertThat(TextSummary.of(before, after, comparison).text()).containsIgnoringWhitespaces(named);
+    assertThat(SummaryMarkdown.text(before, after, comparison)).containsIgnoringWhitespaces(named);
     assertThat(ReportPage.of(after).against(before, comparison).html())
         .contains(named.replace("\"", "&quot;"));
     assertThat(List.of(comparison, judged(known, after), judged(before, scan)))
         .allMatch(each -> each.outcome() == Outcome.WORSE)
-        .allMatch(each -> each.reasons().getFirst().endsWith(named));
+        .allMatch(each -> grown(each).getFirst().endsWith(named));
   }
 
   @Test
@@ -179,7 +185,7 @@ class StatementComparisonTest {
     Comparison comparison = judged(run, run);
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
-    assertThat(comparison.reasons()).isEmpty();
+    assertThat(comparison.doubts()).isEmpty();
     assertThat(comparison.unjudged()).containsExactly("costs");
     assertThat(comparison.notes())
         .filteredOn(note -> !note.contains("p95"))
@@ -199,7 +205,7 @@ class StatementComparisonTest {
     Comparison comparison = judged(run(OWNERS), cutOff(run(OWNERS)));
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
-    assertThat(comparison.reasons())
+    assertThat(comparison.doubts())
         .singleElement()
         .asString()
         .contains("iterations of the later run were cut off");
@@ -216,7 +222,7 @@ class StatementComparisonTest {
     Comparison comparison = judged(run, failed);
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
-    assertThat(comparison.reasons()).allMatch(reason -> reason.endsWith("check its probes"));
+    assertThat(comparison.doubts()).allMatch(reason -> reason.endsWith("check its probes"));
   }
 
   @Test

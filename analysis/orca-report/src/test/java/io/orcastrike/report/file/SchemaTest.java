@@ -85,6 +85,7 @@ class SchemaTest {
   void matchesComparisonSchema() throws IOException {
     Map<String, Class<?>> others = new LinkedHashMap<>();
     others.put("exitCode", int.class);
+    others.put("headline", String.class);
     others.put("before", RunInfo.class);
     others.put("after", RunInfo.class);
     check(

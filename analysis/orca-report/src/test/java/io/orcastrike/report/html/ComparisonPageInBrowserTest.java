@@ -41,18 +41,13 @@ class ComparisonPageInBrowserTest {
     browser.open(page);
     browser.await("document.querySelector('#chart-curve canvas')");
     assertThat(browser.text("#chart-curve .u-legend")).contains("earlier run");
-    assertThat(
-            browser
-                .run(
-                    "return [...document.querySelectorAll('h2')].map((one) =>"
-                        + " one.textContent).join()")
-                .toString())
-        .containsOnlyOnce("What changed?");
+    assertThat(browser.text("#change"))
+        .containsSubsequence("before", "20.0 ms", "after", "10.0 ms");
     assertThat(browser.complaints()).isEmpty();
-    assertThat(browser.text("main > :first-child"))
+    assertThat(browser.text("#verdict"))
         .contains("BETTER", "p95 of \"browse\" fell from 20.0 ms to 10.0 ms");
-    browser.run("document.querySelectorAll('#comparison details').forEach((d) => d.open = true)");
-    assertThat(browser.text("#figures-table")).contains("20.0 ms", "10.0 ms", "better");
+    browser.run("document.querySelectorAll('details').forEach((d) => d.open = true)");
+    assertThat(browser.text("#all-changes")).contains("20.0 ms", "10.0 ms", "better");
     assertThat(browser.text("#set-up-table")).contains("parameter rate");
   }
 }

@@ -4,6 +4,8 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.junit.LoadTestRunner;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
@@ -126,8 +128,8 @@ final class Benchmark {
         runs.add(submit(new Trial("baseline-" + (runs.size() + 1), Change.NONE)));
       }
       RunReport report = runs.get(i).get();
-      Baseline.Result result = baseline.check(report);
-      stored += result.storage() == Baseline.Storage.STORED ? 1 : 0;
+      BaselineResult result = baseline.check(report);
+      stored += result.storage() == BaselineResult.Storage.STORED ? 1 : 0;
       print("baseline-" + (i + 1), result.storage().name(), report, result);
     }
     System.out.println("baseline: " + stored + " stored, " + (runs.size() - stored) + " rejected");
@@ -141,7 +143,7 @@ final class Benchmark {
     Map<Judgement, Integer> counts = new EnumMap<>(Judgement.class);
     for (Trial trial : trials) {
       RunReport report = runs.get(trial).get();
-      Baseline.Result result = baseline.check(report, Deliveries.NONE, out.resolve(trial.name()));
+      BaselineResult result = baseline.check(report, Deliveries.NONE, out.resolve(trial.name()));
       result.warnings().forEach(System.err::println);
       Judgement judgement = Judgement.of(trial.change(), result.comparison().orElseThrow());
       counts.merge(judgement, 1, Integer::sum);
@@ -166,10 +168,9 @@ final class Benchmark {
   }
 
   private static void print(
-      String name, String judgement, RunReport report, Baseline.Result result) {
+      String name, String judgement, RunReport report, BaselineResult result) {
     String run = report.verdict() + (report.reasons().isEmpty() ? "" : " " + report.reasons());
-    String comparison =
-        result.comparison().map(it -> it.outcome() + " " + it.reasons()).orElse("not compared");
+    String comparison = TextSummary.of(result).brief().lines().findFirst().orElseThrow();
     System.out.println(String.join(" | ", name, judgement, run, comparison));
   }
 }

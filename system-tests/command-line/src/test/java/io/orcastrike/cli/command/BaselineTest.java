@@ -7,14 +7,18 @@ import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.OutputOptions;
-import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.cli.process.CliException;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +42,7 @@ class BaselineTest {
   @Test
   void savesFirstRun() throws Exception {
     assertThat(check(run(1))).isZero();
-    assertThat(console.out()).contains("baseline: run stored");
+    assertThat(out()).contains("This run was stored");
     assertThat(kept()).singleElement().asString().startsWith("shop--001-").endsWith(".json");
     assertThat(folder.resolve("files/comparison.json")).doesNotExist();
   }
@@ -47,9 +51,9 @@ class BaselineTest {
   void savesRunWithoutRegression() throws Exception {
     check(run(1));
     assertThat(check(run(2))).isZero();
-    assertThat(console.out())
-        .containsSubsequence("NO CLEAR CHANGE", "After: run 002-")
-        .contains("baseline: run stored");
+    assertThat(out())
+        .containsSubsequence("NO CLEAR CHANGE", "1 earlier run")
+        .contains("This run was stored");
     assertThat(kept()).hasSize(2);
     assertThat(folder.resolve("files/comparison.json")).content().contains("\"NOISE\"");
   }
@@ -58,25 +62,25 @@ class BaselineTest {
   void exitsWith99AndDiscardsRegression() throws Exception {
     learn(run -> run);
     assertThat(check(run(4).slower(3))).isEqualTo(99);
-    assertThat(console.out())
-        .containsSubsequence("WORSE", "3 earlier runs", "After: run 004-")
-        .contains("run not stored. If the change is intended, accept it with --baseline-accept");
+    assertThat(out())
+        .containsSubsequence("WORSE", "3 earlier runs")
+        .contains("This run was not stored", "orca run Shop.java --baseline-accept");
     assertThat(folder.resolve("files/junit.xml"))
         .content(UTF_8)
-        .contains("failures=\"1\"", "<failure type=\"baseline\" message=\"WORSE: ");
+        .contains("failures=\"1\"", "<failure type=\"baseline\" message=\"WORSE  shop");
     assertThat(kept()).hasSize(3);
   }
 
   @Test
-  void onlyWarnsOfATimeWithinItsAllowance() {
+  void onlyWarnsOfATimeWithinItsAllowance() throws Exception {
     check(run(1));
 
     assertThat(check(run(2).slower(1.3))).isZero();
-    assertThat(console.out()).contains("may be slower");
+    assertThat(out()).contains("may be chance");
   }
 
   @Test
-  void namesNewStepAndSaysHowToAcceptIt() {
+  void namesNewStepAndSaysHowToAcceptIt() throws Exception {
     learn(run -> run.steps(1));
 
     assertThat(check(run(4).steps(2).slower(3))).isEqualTo(99);
@@ -87,7 +91,7 @@ class BaselineTest {
   }
 
   @Test
-  void doesNotHeadAnAcceptedRunAsAFailure() {
+  void doesNotHeadAnAcceptedRunAsAFailure() throws Exception {
     learn(run -> run);
     options.accept = true;
 
@@ -95,11 +99,11 @@ class BaselineTest {
     assertThat(folder.resolve("files/junit.xml")).content(UTF_8).contains("failures=\"0\"");
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .startsWith("## ✅ Orca: accepted, though WORSE shop");
+        .startsWith("## ✅ ACCEPTED, though WORSE: shop");
   }
 
   @Test
-  void acceptsRemovedStepButNoFailedRun() {
+  void acceptsRemovedStepButNoFailedRun() throws Exception {
     learn(run -> run.steps(1));
 
     options.accept = true;
@@ -107,7 +111,7 @@ class BaselineTest {
     assertThat(check(run(5))).isZero();
     options.accept = false;
 
-    assertThat(console.out()).containsOnlyOnce("run accepted, and stored as the new level");
+    assertThat(out()).containsOnlyOnce("stored as the new level");
     assertThat(check(run(6))).isZero();
   }
 
@@ -120,11 +124,9 @@ class BaselineTest {
     assertThat(check(run(4).slower(0.3))).isZero();
 
     assertThat(kept()).hasSize(3);
-    assertThat(folder.resolve("files/summary.md"))
-        .content(UTF_8)
-        .startsWith("## ✅ Orca: BETTER shop");
-    assertThat(folder.resolve("job.md")).content(UTF_8).containsOnlyOnce("BETTER shop");
-    assertThat(folder.resolve("files/report.html")).content(UTF_8).contains("BETTER shop");
+    assertThat(folder.resolve("files/summary.md")).content(UTF_8).startsWith("## ✅ BETTER: shop");
+    assertThat(folder.resolve("job.md")).content(UTF_8).containsOnlyOnce("BETTER: shop");
+    assertThat(folder.resolve("files/report.html")).content(UTF_8).contains("shop BETTER");
   }
 
   @Test
@@ -136,32 +138,32 @@ class BaselineTest {
 
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .startsWith("⚠️ PASSED, but nothing was compared")
-        .contains("skipping a baseline run");
+        .startsWith("## ⚠️ PASSED")
+        .contains("nothing was compared", "skipping a baseline run");
   }
 
   @Test
-  void namesOtherLoadOfPullRequestUntilItIsAccepted() {
+  void namesOtherLoadOfPullRequestUntilItIsAccepted() throws Exception {
     check(run(1));
     options.readOnly = true;
 
     assertThat(check(run(2).lasting(130, 10))).isEqualTo(98);
-    assertThat(console.out()).contains("NOT COMPARABLE", "the duration changed from");
+    assertThat(out()).contains("NOT COMPARABLE", "the duration changed from");
 
     options.accept = true;
     assertThat(check(run(2).lasting(130, 10))).isZero();
-    assertThat(console.out()).contains("accepted, though NOT COMPARABLE");
-    assertThat(folder.resolve("files/report.html")).content(UTF_8).contains("accepted, though");
+    assertThat(out()).contains("ACCEPTED, though NOT COMPARABLE");
+    assertThat(folder.resolve("files/report.html")).content(UTF_8).contains("ACCEPTED, though");
     assertThat(folder.resolve("files/comparison.json"))
         .content()
         .contains("\"accepted\" : true", "\"exitCode\" : 0");
   }
 
   @Test
-  void namesChangingParameterUnlessItIsIgnored() {
+  void namesChangingParameterUnlessItIsIgnored() throws Exception {
     check(run(1).parameter("port", "1"));
     assertThat(check(run(2).parameter("port", "2"))).isZero();
-    assertThat(console.err()).contains("compared: the parameter port changed from 1 to 2");
+    assertThat(out()).contains("nothing was compared", "the parameter port changed from 1 to 2");
 
     options.readOnly = true;
     assertThat(check(run(3).parameter("port", "3"))).isEqualTo(98);
@@ -170,23 +172,23 @@ class BaselineTest {
   }
 
   @Test
-  void clipsLongValueOfChangedParameter() {
+  void clipsLongValueOfChangedParameter() throws Exception {
     check(run(1).parameter("text", "a"));
     check(run(2).parameter("text", "b".repeat(200)));
 
-    assertThat(console.err()).contains("from a to bbb").doesNotContain("b".repeat(61));
+    assertThat(out()).contains("from a to bbb").doesNotContain("b".repeat(61));
   }
 
   @Test
-  void warnsIfReadOnlyBaselineIsEmpty() {
+  void warnsIfReadOnlyBaselineIsEmpty() throws Exception {
     options.readOnly = true;
 
     assertThat(check(run(1))).isZero();
 
-    assertThat(console.err()).contains("nothing was compared: the baseline has no run");
+    assertThat(out()).contains("nothing was compared", "no run of this plan");
     assertThat(folder.resolve("files/report.html"))
         .content(UTF_8)
-        .containsSubsequence("Warning", "nothing was compared", "</header>");
+        .containsSubsequence("nothing was compared", "</header>");
     assertThat(folder.resolve("kept")).doesNotExist();
     assertThat(folder.resolve("files/summary.md")).content(UTF_8).contains("nothing was compared");
   }
@@ -196,11 +198,11 @@ class BaselineTest {
     console.with("GITHUB_ACTIONS", "true");
     learn(run -> run);
     assertThat(console.err())
-        .containsOnlyOnce("::warning title=Orca%3A shop::PASSED, but nothing")
+        .containsOnlyOnce("::warning title=Orca%3A shop%3A PASSED::PASSED")
         .doesNotContain("::error");
     check(run(4).slower(3));
     assertThat(console.err())
-        .contains("\n::error title=Orca%3A shop%3A WORSE than its baseline::")
+        .contains("\n::error title=Orca%3A shop%3A WORSE::WORSE")
         .contains("p95");
   }
 
@@ -211,14 +213,14 @@ class BaselineTest {
     assertThat(check(run(3).verdict(Verdict.NOT_COMPLETED))).isEqualTo(5);
     assertThat(check(run(4).slower(1.3).verdict(Verdict.FAILED))).isEqualTo(99);
     assertThat(kept()).hasSize(1);
-    assertThat(console.out()).contains("run not stored: it did not pass");
+    assertThat(out()).contains("not stored, because it did not pass");
   }
 
   @Test
   void doesNotKeepRunThatNoLongerReachesStep() throws Exception {
     check(run(1).steps(1));
     assertThat(check(run(2))).isEqualTo(98);
-    assertThat(console.out()).contains("is no longer reached").contains("--baseline-accept");
+    assertThat(out()).contains("is no longer reached").contains("--baseline-accept");
     assertThat(kept()).hasSize(1);
   }
 
@@ -236,7 +238,7 @@ class BaselineTest {
         List.of(run(4).plan("other"), run(5).parameter("rate", "9"), run(6).lasting(130, 10))) {
       assertThat(check(other)).isZero();
     }
-    assertThat(console.out()).doesNotContain("WORSE");
+    assertThat(out()).doesNotContain("WORSE");
     assertThat(check(run(7))).isEqualTo(99);
   }
 
@@ -285,18 +287,18 @@ class BaselineTest {
     Files.writeString(folder.resolve("kept/shop--0002.json"), "");
     Files.createDirectory(folder.resolve("kept/shop--0003.json"));
     assertThat(check(run(2))).isZero();
-    assertThat(console.err())
-        .contains("warning: skipping a baseline run: invalid JSON")
+    assertThat(out())
+        .contains("skipping a baseline run: invalid JSON")
         .contains("shop--0001.json")
         .contains("shop--0002.json");
-    assertThat(console.out()).containsSubsequence("NO CLEAR CHANGE", "After: run 002-");
+    assertThat(out()).containsSubsequence("NO CLEAR CHANGE", "1 earlier run");
   }
 
   @Test
   void warnsAboutUnwritableFolder() throws Exception {
     Files.writeString(folder.resolve("kept"), "a file");
     assertThat(check(run(1))).isZero();
-    assertThat(console.err()).contains("warning: cannot save the run to " + folder.resolve("kept"));
+    assertThat(out()).contains("cannot save the run to " + folder.resolve("kept"));
   }
 
   @Test
@@ -304,8 +306,8 @@ class BaselineTest {
     output.json = true;
     learn(run -> run);
     assertThat(check(run(4).slower(3))).isEqualTo(99);
-    assertThat(console.out()).isEmpty();
-    assertThat(console.err()).contains("WORSE  shop").contains("baseline: run not stored");
+    assertThat(out()).doesNotContain("WORSE");
+    assertThat(console.err()).contains("WORSE  shop").contains("This run was not stored");
   }
 
   @Test
@@ -313,9 +315,7 @@ class BaselineTest {
     output.quiet = true;
     learn(run -> run);
     check(run(4).slower(3));
-    assertThat(console.out())
-        .contains("WORSE", "3 earlier runs", " rose from ")
-        .doesNotContain("notes", "baseline:");
+    assertThat(out()).contains("WORSE", "3 earlier runs", " rose from ").doesNotContain("notes");
   }
 
   @Test
@@ -323,18 +323,16 @@ class BaselineTest {
     Files.writeString(folder.resolve("Small.java"), Sources.once("Small"));
     String[] command = {"run", "Small.java", "--baseline", "kept", "--out", "out"};
     assertThat(console.run(command)).isZero();
-    assertThat(console.out())
-        .contains("orca run Small.java --baseline kept --max-lag 10s --seed ")
-        .contains("run stored");
+    assertThat(out()).containsOnlyOnce("Next").contains("This run was stored");
     assertThat(kept()).singleElement().asString().startsWith("small--");
     assertThat(console.run(command)).isZero();
-    assertThat(console.out()).contains("NO CLEAR CHANGE").contains("run stored");
+    assertThat(out()).contains("NO CLEAR CHANGE").contains("This run was stored");
     assertThat(folder.resolve("out/comparison.json")).content().contains("\"exitCode\" : 0");
     assertThat(folder.resolve("out/history.html")).content().contains("2 runs");
   }
 
   /** Stores as many runs as it takes to know their spread. */
-  private void learn(UnaryOperator<SimulatedRun> like) {
+  private void learn(UnaryOperator<SimulatedRun> like) throws CliException {
     for (int i = 1; i <= 3; i++) {
       check(like.apply(run(i)));
     }
@@ -344,11 +342,24 @@ class BaselineTest {
     return new SimulatedRun(day).day(day);
   }
 
-  private int check(SimulatedRun run) {
+  private int check(SimulatedRun run) throws CliException {
     RunReport report = run.report();
-    return new BaselineCheck(
-            console.console(), output, Path.of("kept"), options, CompareSettings.DEFAULT)
-        .exitCode(report, Deliveries.NONE, folder.resolve("files"));
+    Launch launch = new Launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java", "", "", "");
+    options.folder = Path.of("kept");
+    return new Runner(console.console(), output, options)
+        .finish(
+            RunReportData.toBuilder(report)
+                .info(RunInfoData.toBuilder(report.info()).launch(launch).build())
+                .build(),
+            Deliveries.NONE,
+            new RunFiles(console.console(), Optional.of(Path.of("files"))),
+            "",
+            "");
+  }
+
+  /** Returns what was printed, without its line breaks. */
+  private String out() {
+    return console.out().replaceAll("\\s+", " ");
   }
 
   private List<String> kept() throws Exception {

@@ -39,20 +39,19 @@ class CompareCommandTest {
 
   @Test
   void exitsWith99AndShowsRegression() {
-    assertThat(console.run("compare", "a", "slow/result.json")).isEqualTo(99);
+    assertThat(console.run("compare", "a", "slow/result.json", "-v")).isEqualTo(99);
     assertThat(console.out())
-        .startsWith("WORSE  shop")
         .containsSubsequence(
-            "p95 of \"browse / step 0\" rose",
             "setup differences",
             "file Shop.java  aaaaaaaaaaaa  bbbbbbbbbbbb",
-            "Before: run 000-")
+            "Before: run 000-",
+            "WORSE  shop")
         .isASCII();
     assertThat(console.out().lines())
         .anyMatch(
             line ->
                 line.matches(
-                    "WORSE  shop: p95 of \"browse / step 0\" rose from 4\\d\\.\\d ms to 8\\d\\.\\d"
+                    "WORSE  shop .* p95 of \"step 0\" rose from 4\\d\\.\\d ms to 8\\d\\.\\d"
                         + " ms"));
     assertThat(console.err()).isEmpty();
   }
@@ -63,7 +62,9 @@ class CompareCommandTest {
     assertThat(console.out()).startsWith("NO CLEAR CHANGE");
     console = console.again();
     assertThat(console.run("compare", "a", "fast")).isZero();
-    assertThat(console.out()).startsWith("BETTER  shop").contains("step browse / step 1 is new");
+    assertThat(console.out()).startsWith("BETTER  shop").doesNotContain("notes");
+    assertThat(console.run("compare", "a", "fast", "-v")).isZero();
+    assertThat(console.out()).contains("step browse / step 1 is new");
   }
 
   @Test
@@ -71,7 +72,7 @@ class CompareCommandTest {
     assertThat(console.run("compare", "a", "bad")).isEqualTo(98);
     assertThat(console.out())
         .startsWith("NOT COMPARABLE  shop")
-        .contains("PASSED before, INVALID now")
+        .contains("the later run was INVALID")
         .contains(" was INVALID: so it came");
   }
 
@@ -81,8 +82,12 @@ class CompareCommandTest {
     new ResultJson(folder.resolve("lost")).ended(new SimulatedRun(2).steps(1).report(), lost);
 
     assertThat(console.run("compare", "a", "lost", "--out", "change.html")).isEqualTo(98);
-    assertThat(console.out()).startsWith("NOT COMPARABLE").contains("es is missing data");
-    assertThat(folder.resolve("change.html")).content(UTF_8).contains("NOT COMPLETED");
+    assertThat(console.out())
+        .startsWith("NOT COMPARABLE")
+        .containsIgnoringWhitespaces("es is missing data");
+    assertThat(folder.resolve("change.html"))
+        .content(UTF_8)
+        .contains("NOT COMPARABLE", "es is missing data");
     assertThat(console.run("compare", "lost", "a")).isEqualTo(98);
     assertThat(console.run("compare", "lost", "slow")).isEqualTo(99);
   }
@@ -110,16 +115,16 @@ class CompareCommandTest {
   void printsExactlyOneJsonDocument() throws Exception {
     assertThat(console.run("compare", "a", "slow", "--json")).isEqualTo(99);
     JsonNode json = new ObjectMapper().readTree(console.out());
-    assertThat(json.at("/schema").asText()).isEqualTo("orca.comparison/3");
+    assertThat(json.at("/schema").asText()).isEqualTo("orca.comparison/4");
     assertThat(json.at("/outcome").asText()).isEqualTo("WORSE");
     assertThat(json.at("/exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/before/runId").asText()).startsWith("000-");
-    assertThat(json.at("/reasons/0").asText()).startsWith("p95 of \"browse / step 0\" rose");
+    assertThat(json.at("/headline").asText()).contains("p95 of \"step 0\" rose");
     assertThat(json.at("/changes")).hasSize(14);
     assertThat(json.at("/changes/2/figure").asText()).isEqualTo("p50");
     assertThat(json.at("/changes/2/kind").asText()).isEqualTo("LATENCY");
     assertThat(json.at("/changes/2/outcome").asText()).isEqualTo("WORSE");
-    assertThat(json.at("/changes/2/limit").asDouble()).isBetween(35.0, 38.0);
+    assertThat(json.at("/changes/2/allowed").asDouble()).isBetween(35.0, 38.0);
     assertThat(json.at("/setUp/0/what").asText()).isEqualTo("file Shop.java");
   }
 
@@ -155,10 +160,9 @@ class CompareCommandTest {
     assertThat(console.run("compare", "main", "change", "--out", "new/summary.md")).isEqualTo(99);
 
     assertThat(console.out())
-        .contains("4 earlier runs", "After: 4 runs")
-        .doesNotContain("repeat the run");
-    assertThat(Files.readString(folder.resolve("new/summary.md")))
-        .startsWith("## ❌ Orca: WORSE shop");
+        .contains("4 runs compared with 4 earlier runs")
+        .doesNotContain("Repeat the later run");
+    assertThat(Files.readString(folder.resolve("new/summary.md"))).startsWith("## ❌ WORSE: shop");
   }
 
   @Test

@@ -80,7 +80,7 @@ class SoakTest {
     assertThat(recovered.timeline()).isEqualTo(report.timeline());
     assertThat(recovered.findings()).isEqualTo(report.findings());
 
-    assertThat(java(Main.class, "compare", "run", "run")).contains("NO CLEAR CHANGE", "limit");
+    assertThat(java(Main.class, "compare", "run", "run")).contains("NO CLEAR CHANGE", "p95");
     return printed.lines().filter(line -> line.startsWith("hour ")).map(Hour::of).toList();
   }
 

@@ -5,7 +5,6 @@ import io.orcastrike.cli.option.CompareOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
@@ -43,7 +42,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "A time counts as worse when it exceeds its limit, which tightens with more earlier runs.",
+      "A time is worse if it exceeds its allowance, which shrinks with more earlier runs.",
       "docs/reference/comparison.md explains the rules.",
       "",
       "Exit codes: 0 better or no clear change, 99 worse, 98 not comparable, 2 usage error."
@@ -103,10 +102,15 @@ public final class CompareCommand implements Callable<Integer> {
       StoredResult.write(
           console, ReportPage.of(second, deliveries).against(first, comparison), out);
     }
-    console.print(
-        json
-            ? ComparisonJson.text(first, second, comparison)
-            : ForeignText.inert(console.styled(TextSummary.of(first, second, comparison)).text()));
+    if (json) {
+      console.print(ComparisonJson.text(first, second, comparison));
+    } else {
+      TextSummary summary =
+          console
+              .styled(TextSummary.of(first, second, comparison))
+              .files(Stream.ofNullable(out).toList());
+      console.printSummary(common.verbose ? summary.text() : summary.brief());
+    }
     return comparison.outcome().exitCode();
   }
 

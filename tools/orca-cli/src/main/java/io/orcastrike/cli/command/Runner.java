@@ -17,13 +17,13 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.LivePage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.TestNotFoundException;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -52,7 +52,7 @@ final class Runner {
     }
     this.baseline =
         Optional.ofNullable(options.folder)
-            .map(folder -> new BaselineCheck(console, output, folder, options, settings));
+            .map(folder -> new BaselineCheck(console, folder, options, settings));
   }
 
   /** Leaves the tables out of the summary, unless there was trouble writing the files. */
@@ -110,15 +110,12 @@ final class Runner {
       try (SignalHandler signals = SignalHandler.end(run, console.screen())) {
         RunReport report = run.await();
         Deliveries deliveries = run.deliveries();
-        if (baseline.isEmpty()) { // otherwise the comparison is the summary
-          files.appendToJob(report, deliveries);
-        }
-        String explanation = explainer.apply(report);
-        printResult(report, deliveries, files, next(report, deliveries, files, next), explanation);
-        Path folder = files.folder(report.info().runId());
-        return baseline
-            .map(check -> check.exitCode(report, deliveries, folder))
-            .orElse(deliveries.outcome(report).exitCode());
+        return finish(
+            report,
+            deliveries,
+            files,
+            next(report, deliveries, files, next),
+            explainer.apply(report));
       }
     }
   }
@@ -147,24 +144,41 @@ final class Runner {
     }
   }
 
-  private void printResult(
+  /**
+   * Checks a run against its baseline if it has one, prints the answer, and returns the exit code.
+   */
+  int finish(
       RunReport report, Deliveries deliveries, RunFiles files, String next, String explanation) {
+    String runId = report.info().runId();
+    Optional<BaselineResult> checked =
+        baseline.map(it -> it.check(report, deliveries, files.folder(runId)));
+    if (checked.isEmpty()) {
+      files.appendToJob(report, deliveries);
+    }
+    TextSummary summary =
+        checked.map(TextSummary::of).orElseGet(() -> TextSummary.of(report, deliveries));
     if (output.json) {
       console.print(ResultJson.text(report, deliveries));
       files.warnings().forEach(warning -> console.screen().line("warning: " + warning));
+      if (checked.isPresent()) { // the document does not explain the exit code
+        Console.styled(summary, console.screenCapabilities())
+            .brief()
+            .lines()
+            .forEach(console.screen()::line);
+      }
     } else {
-      TextSummary summary =
-          console
-              .styled(TextSummary.of(report, deliveries))
-              .warnings(files.warnings())
-              .files(files.written(report.info().runId()));
+      console.styled(summary).warnings(files.warnings()).files(files.written(runId));
       if (!next.isEmpty()) {
         summary.nextStep("Try this:", next);
       }
       console.printSummary((explanation.isEmpty() ? "" : explanation + "\n") + summary.brief());
     }
     if (GitHubAnnotations.runs(console.environment())) {
-      GitHubAnnotations.annotations(report, deliveries).forEach(console.screen()::verbatim);
+      checked
+          .map(GitHubAnnotations::annotations)
+          .orElseGet(() -> GitHubAnnotations.annotations(report, deliveries))
+          .forEach(console.screen()::verbatim);
     }
+    return checked.map(BaselineResult::exitCode).orElse(deliveries.outcome(report).exitCode());
   }
 }

@@ -1,7 +1,8 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.BaselineAnswer;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.TerminalText;
@@ -12,13 +13,12 @@ import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes GitHub Actions commands that annotate a job with a run's outcome. */
 public final class GitHubAnnotations {
   private static final int MAX_ANNOTATIONS = 10;
-  private static final int MAX_LINES = 20;
+  private static final int MAX_LINES = 50;
   private static final int MAX_LENGTH = 400;
 
   private GitHubAnnotations() {}
@@ -29,13 +29,30 @@ public final class GitHubAnnotations {
 
   /** Returns annotations for a run's errors and warnings: at most ten, GitHub's limit per step. */
   public static List<String> annotations(RunReport report, Deliveries deliveries) {
-    List<String> all = new ArrayList<>();
-    String plan = report.info().plan();
     boolean hasPassed = deliveries.outcome(report) == Verdict.PASSED;
-    if (!hasPassed) {
-      Answer answer = RunAnswer.of(report, deliveries);
-      String title = "Orca: %s: %s".formatted(plan, answer.outcome());
-      all.add(command("error", title, AnswerText.plain(answer)));
+    return annotations(
+        report, deliveries, RunAnswer.of(report, deliveries), hasPassed ? "" : "error");
+  }
+
+  /** Like {@link #annotations(RunReport, Deliveries)}, with the answer of the baseline. */
+  public static List<String> annotations(BaselineResult checked) {
+    String ofPass = checked.comparison().map(it -> it.accepted() ? "notice" : "").orElse("warning");
+    return annotations(
+        checked.report(),
+        checked.deliveries(),
+        new BaselineAnswer(checked).answer(),
+        checked.passed() ? ofPass : "error");
+  }
+
+  /**
+   * @param level that of the answer's annotation; empty if it needs none
+   */
+  private static List<String> annotations(
+      RunReport report, Deliveries deliveries, Answer answer, String level) {
+    List<String> all = new ArrayList<>();
+    if (!level.isEmpty()) {
+      String title = "Orca: %s: %s".formatted(report.info().plan(), answer.outcome());
+      all.add(command(level, title, AnswerText.plain(answer)));
     }
     for (Notice warning : report.warnings()) {
       all.add(warning(report, warning.toString()));
@@ -52,23 +69,7 @@ public final class GitHubAnnotations {
     return max;
   }
 
-  /** Returns an annotation if the run is worse or not comparable. */
-  public static Optional<String> annotation(RunReport report, Comparison comparison) {
-    String what = "Orca: %s: ".formatted(report.info().plan());
-    String why = String.join("\n", comparison.reasons());
-    if (comparison.accepted()) {
-      return Optional.of(command("notice", what + "accepted", why));
-    }
-    return switch (comparison.outcome()) {
-      case WORSE -> Optional.of(command("error", what + "WORSE than its baseline", why));
-      case NOT_COMPARABLE ->
-          Optional.of(command("warning", what + "not comparable with its baseline", why));
-      case BETTER, NOISE -> Optional.empty();
-    };
-  }
-
-  /** Returns a warning about a run. */
-  public static String warning(RunReport report, String text) {
+  private static String warning(RunReport report, String text) {
     return command("warning", "Orca: " + report.info().plan(), text);
   }
 

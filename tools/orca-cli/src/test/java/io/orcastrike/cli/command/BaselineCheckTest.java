@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.OutputOptions;
+import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
@@ -16,31 +16,32 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BaselineCheckTest {
   @TempDir Path folder;
 
-  private record Ending(int exitCode, String text, String lastParagraph) {}
+  private record Ending(int exitCode, String text) {}
 
   @Test
-  void endsOnTheComparisonIfARunThatPassedIsWorse() {
+  void endsOnTheComparisonIfARunThatPassedIsWorse() throws Exception {
     Ending first = check(run(0, Verdict.PASSED));
     Ending worse = check(run(200, Verdict.PASSED));
 
     assertThat(first.exitCode()).isZero();
-    assertThat(first.lastParagraph()).contains("run stored");
+    assertThat(first.text()).contains("This run was stored");
     assertThat(worse.exitCode()).isNotZero();
-    assertThat(worse.text()).startsWith("WORSE").doesNotContain("PASSED").hasSizeLessThan(800);
-    assertThat(worse.lastParagraph()).contains("--baseline-accept");
+    assertThat(worse.text()).startsWith("WORSE").doesNotContain("PASSED").containsOnlyOnce("Next");
+    assertThat(worse.text()).contains("accept it");
   }
 
   @Test
-  void saysThatTheVerdictChangedIfTheRunFailed() {
+  void saysThatTheVerdictChangedIfTheRunFailed() throws Exception {
     check(run(0, Verdict.PASSED));
 
-    assertThat(check(run(200, Verdict.FAILED)).text()).contains("PASSED before, FAILED now");
+    assertThat(check(run(200, Verdict.FAILED)).text()).contains("now fails");
   }
 
   private static RunReport run(long failures, Verdict verdict) {
@@ -55,7 +56,7 @@ class BaselineCheckTest {
         .build();
   }
 
-  private Ending check(RunReport report) {
+  private Ending check(RunReport report) throws CliException {
     TestConsole streams = new TestConsole();
     Console plain = streams.console();
     TerminalCapabilities terminal = new TerminalCapabilities(true, false, false);
@@ -68,15 +69,11 @@ class BaselineCheckTest {
             plain.clock(),
             terminal,
             terminal);
+    BaselineOptions options = new BaselineOptions();
+    options.folder = Path.of("baseline");
     int exitCode =
-        new BaselineCheck(
-                console,
-                new OutputOptions(),
-                Path.of("baseline"),
-                new BaselineOptions(),
-                CompareSettings.DEFAULT)
-            .exitCode(report, Deliveries.NONE, folder);
-    String[] paragraphs = streams.out().strip().split("\\R{2}", -1);
-    return new Ending(exitCode, streams.out().strip(), paragraphs[paragraphs.length - 1]);
+        new Runner(console, new OutputOptions(), options)
+            .finish(report, Deliveries.NONE, new RunFiles(console, Optional.empty()), "", "");
+    return new Ending(exitCode, streams.out().strip());
   }
 }

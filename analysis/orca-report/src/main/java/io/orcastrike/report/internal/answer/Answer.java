@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param warnings what a reader should know, although it did not decide the outcome
  * @param trust begins with Reliable, Rough or Unusable
  * @param next one step
+ * @param baseline what became of the run in its baseline; empty if it has none
  */
 @RecordBuilder
 public record Answer(
@@ -33,8 +34,24 @@ public record Answer(
     List<Line> cause,
     List<String> warnings,
     String trust,
-    List<Line> next) {
+    List<Line> next,
+    String baseline) {
   private static final int MAX_TEXTS = 4;
+
+  /** Creates the answer of a result without a baseline. */
+  public Answer(
+      StatusStyle style,
+      String outcome,
+      String headline,
+      List<String> tested,
+      List<Figures<?>> figures,
+      List<String> why,
+      List<Line> cause,
+      List<String> warnings,
+      String trust,
+      List<Line> next) {
+    this(style, outcome, headline, tested, figures, why, cause, warnings, trust, next, "");
+  }
 
   /** Lines under a label. */
   public record Part(String label, List<Line> lines) {
@@ -66,6 +83,7 @@ public record Answer(
         new Part("Cause", cause),
         Part.of("Warning", warnings),
         Part.of("Trust", trust.isEmpty() ? List.of() : List.of(trust)),
+        Part.of("Baseline", baseline.isEmpty() ? List.of() : List.of(baseline)),
         new Part("Next", next));
   }
 

@@ -11,6 +11,7 @@ import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -176,7 +177,7 @@ public final class CapacityAnswer {
     runs.lowestFailure().ifPresent(run -> run.trial().reasons().forEach(it -> seen.add(it.text())));
     for (TrialRun run :
         Stream.concat(runs.best().stream(), runs.lowestFailure().stream()).toList()) {
-      RunAnswer.warnings(run.report()).stream()
+      RunAnswer.warnings(run.report(), Deliveries.NONE).stream()
           .filter(seen::add)
           .forEach(text -> lines.add(at(run.trial(), text)));
     }

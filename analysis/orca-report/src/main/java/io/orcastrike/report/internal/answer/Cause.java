@@ -128,7 +128,7 @@ final class Cause {
     return error.scenario().equals(place.scenario()) && error.step().equals(place.step());
   }
 
-  private List<Line> ofSlowness() {
+  List<Line> ofSlowness() {
     List<Notice> pool = warnings(Fault.PoolWait.class::isInstance);
     if (!pool.isEmpty()) {
       return List.of(Line.sentence(pool.getFirst().text()));

@@ -4,141 +4,281 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.table.ComparisonTables;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/** The sentences of a comparison, which every output shows in the order of these methods. */
-public record ComparisonAnswer(RunReport before, RunReport after, Comparison comparison) {
-  private static final int MAX_NAMED = 4;
-  private static final int MAX_HEADLINE = 90;
+/** Chooses the {@link Answer} of a comparison. Whatever names no run is about the later one. */
+public final class ComparisonAnswer {
+  private static final int MAX_CLAUSE = 90;
+  private static final int MAX_UNJUDGED = 4;
 
-  /** Returns the style of the headline. It is good only if nothing is wrong or unknown. */
-  public StatusStyle style() {
-    if (comparison.accepted()) {
-      return StatusStyle.GOOD;
-    }
-    if (comparison.outcome() == Outcome.WORSE) {
-      return StatusStyle.BAD;
-    }
-    boolean isJudged = comparison.outcome() != Outcome.NOT_COMPARABLE && warnings().isEmpty();
-    return isJudged || after.verdict() != Verdict.PASSED
-        ? StatusStyle.of(after.verdict())
-        : StatusStyle.DOUBTFUL;
-  }
+  /** With fewer earlier runs, a time may rise by a third or more and not count as worse. */
+  private static final int ENOUGH_RUNS = 3;
 
-  /** Returns the outcome as people read it, such as {@code WORSE}. */
-  public String outcome() {
-    return comparison.outcome() == Outcome.NOISE
-        ? "NO CLEAR CHANGE"
-        : (comparison.accepted() ? "accepted, though " : "") + Formats.words(comparison.outcome());
-  }
+  private final RunReport before;
+  private final RunReport after;
+  private final Deliveries deliveries;
+  private final Comparison comparison;
+  private final Outcome outcome;
+  private final ComparedFigures figures;
 
-  /** Returns what follows the outcome: the plan, and the main reason or a summary. */
-  public String headline() {
-    boolean warns = comparison.outcome().exitCode() == 0 && !warnings().isEmpty();
-    return after.info().plan()
-        + ": "
-        + mainReason().orElseGet(this::summary)
-        + (warns ? ", but see the warning" : "");
-  }
-
-  private String summary() {
-    return switch (comparison.outcome()) {
-      case NOISE -> "nothing is clearly worse";
-      case BETTER -> "at least one figure clearly improved";
-      case WORSE -> "at least one figure is beyond its limit";
-      case NOT_COMPARABLE -> "these runs cannot rule out a regression";
-    };
-  }
-
-  private Optional<String> mainReason() {
-    return comparison.reasons().stream().findFirst().filter(text -> text.length() <= MAX_HEADLINE);
+  /**
+   * @param deliveries those of the later run
+   */
+  public ComparisonAnswer(
+      RunReport before, RunReport after, Deliveries deliveries, Comparison comparison) {
+    this.before = before;
+    this.after = after;
+    this.deliveries = deliveries;
+    this.comparison = comparison;
+    outcome = comparison.outcome();
+    figures = new ComparedFigures(comparison);
   }
 
   public Answer answer() {
-    return new Answer(
-        style(),
-        outcome(),
-        headline(),
-        RunAnswer.of(after).tested(),
-        List.of(
-            new Figures<>(
-                "changes", ComparisonTables.deciding(comparison), row -> Optional.empty(), "")),
-        Stream.concat(
-                verdicts().stream(),
-                comparison.reasons().stream().skip(mainReason().isPresent() ? 1 : 0))
-            .toList(),
-        isSlower() ? RunAnswer.of(after).cause() : List.of(),
-        warnings(),
-        "",
-        next().stream().map(Line::text).toList());
+    Answer run = RunAnswer.of(after, deliveries);
+    String headline = headline();
+    boolean warns = outcome.exitCode() == 0 && !warnings().isEmpty();
+    boolean isComparable = outcome != Outcome.NOT_COMPARABLE;
+    Stream<String> why = isComparable ? run.why().stream() : comparison.doubts().stream();
+    return AnswerBuilder.builder(run)
+        .style(style(warns))
+        .outcome(outcome() + (warns ? ", with a warning" : ""))
+        .headline(headline)
+        .tested(tested(run))
+        .figures(
+            isComparable
+                ? List.of(figures.brief(isDecidedByAllowance()), LimitFigures.of(after))
+                : List.of(LimitFigures.of(after)))
+        .why(why.filter(text -> !headline.endsWith(text)).toList())
+        .cause(outcome == Outcome.WORSE ? new Regression(after, comparison).cause() : List.of())
+        .warnings(warnings())
+        .trust(trust())
+        .next(next().orElse(run.next()))
+        .build();
   }
 
-  private boolean isSlower() {
-    return comparison.changes().stream()
-        .anyMatch(
-            change ->
-                change.outcome() == Outcome.WORSE
-                    && change.kind() == Comparison.Change.Kind.LATENCY);
+  public ComparedFigures figures() {
+    return figures;
   }
 
-  private List<String> verdicts() {
-    if (before.verdict() != after.verdict()) {
-      return List.of("%s before, %s now".formatted(verdict(before), verdict(after)));
+  /** Returns the figure that decided the outcome or, if none changed, came closest to it. */
+  public Optional<ComparedFigure> deciding() {
+    return figures.deciding().stream().findFirst().filter(any -> outcome != Outcome.NOT_COMPARABLE);
+  }
+
+  /** Tells whether it takes the allowance to explain the outcome, because no limit does. */
+  public boolean isDecidedByAllowance() {
+    return after.verdict() != Verdict.FAILED
+        && deciding().filter(it -> it.outcome() == Outcome.WORSE && it.allowed() >= 0).isPresent();
+  }
+
+  /** It is good only if nothing is wrong, and nothing that is unknown could be. */
+  private StatusStyle style(boolean warns) {
+    if (comparison.accepted()) {
+      return StatusStyle.GOOD;
     }
-    return after.verdict() == Verdict.PASSED ? List.of() : List.of("still " + verdict(after));
+    if (outcome == Outcome.WORSE) {
+      return StatusStyle.BAD;
+    }
+    boolean isOpen = warns || outcome == Outcome.NOT_COMPARABLE || mayHaveMissedSomething();
+    return isOpen && after.verdict() == Verdict.PASSED
+        ? StatusStyle.DOUBTFUL
+        : StatusStyle.of(after.verdict());
+  }
+
+  private boolean mayHaveMissedSomething() {
+    return outcome == Outcome.NOISE && !comparison.unjudged().isEmpty();
+  }
+
+  private String outcome() {
+    return (comparison.accepted() ? "ACCEPTED, though " : "") + words(outcome);
+  }
+
+  static String words(Outcome outcome) {
+    return outcome == Outcome.NOISE ? "NO CLEAR CHANGE" : Formats.words(outcome);
+  }
+
+  private String headline() {
+    String plan = after.info().plan();
+    if (outcome == Outcome.NOT_COMPARABLE) {
+      return plan + ": " + obstacle();
+    }
+    boolean passes = after.verdict() == Verdict.PASSED;
+    boolean isContrary = outcome == (passes ? Outcome.WORSE : Outcome.BETTER);
+    return "%s %s at %s%s%s"
+        .formatted(plan, state(), after.info().peak(), isContrary ? ", but " : ": ", change());
+  }
+
+  /** Says how the later run stands against its limits, and whether that is new. */
+  private String state() {
+    if (!hasVerdict(after)) {
+      return "has no verdict";
+    }
+    boolean passes = after.verdict() == Verdict.PASSED;
+    if (passes && outcome == Outcome.WORSE) {
+      return "is within its limits"; // "passes" would contradict the exit code
+    }
+    String since = before.verdict() == after.verdict() ? "still " : "now ";
+    return (hasVerdict(before) ? since : "") + (passes ? "passes" : "fails");
+  }
+
+  private String change() {
+    return deciding()
+        .filter(figure -> outcome != Outcome.WORSE || figure.outcome() == Outcome.WORSE)
+        .map(ComparedFigure::clause)
+        .or(this::brokenLimit)
+        .orElse("no figure clearly changed");
+  }
+
+  /** A limit can fail by a change that is too small to count by itself. */
+  private Optional<String> brokenLimit() {
+    return after.thresholds().stream()
+        .filter(is -> is.state() == State.FAILED || is.state() == State.NO_DATA)
+        .sorted(Breach.WORST_FIRST)
+        .flatMap(
+            is ->
+                before.thresholds().stream()
+                    .filter(was -> was.state() == State.PASSED)
+                    .filter(was -> was.expression().equals(is.expression()))
+                    .map(
+                        was ->
+                            "%s (before: %s)"
+                                .formatted(new Breach(after, is).clause(), was.observedText())))
+        .findFirst();
+  }
+
+  private String obstacle() {
+    if (!hasVerdict(after) || !hasVerdict(before)) {
+      return "the %s run was %s"
+          .formatted(
+              hasVerdict(after) ? "earlier" : "later",
+              Formats.words((hasVerdict(after) ? before : after).verdict()));
+    }
+    return comparison.doubts().stream()
+        .findFirst()
+        .filter(text -> text.length() <= MAX_CLAUSE)
+        .orElse("these runs may hide a regression");
+  }
+
+  private static boolean hasVerdict(RunReport run) {
+    return run.verdict() == Verdict.PASSED || run.verdict() == Verdict.FAILED;
+  }
+
+  private List<String> tested(Answer run) {
+    List<String> lines = new ArrayList<>(run.tested());
+    if (!before.info().load().equals(after.info().load())) {
+      Answer.Part.of("", before.info().load())
+          .lines()
+          .forEach(line -> lines.add("before: " + line.text()));
+    }
+    return lines;
   }
 
   private List<String> warnings() {
-    List<String> warnings = new ArrayList<>(comparison.warnings());
-    if (!comparison.unjudged().isEmpty()) {
-      warnings.add("could not judge " + String.join(", ", first(comparison.unjudged())));
-    }
-    return warnings;
+    return Stream.of(
+            comparison.doubts().stream()
+                .filter(any -> outcome == Outcome.WORSE)
+                .map(doubt -> doubt + "; the later run counts as worse anyway"),
+            comparison.warnings().stream(),
+            figures.possibly(Outcome.WORSE).stream().map(ComparisonAnswer::possibility),
+            comparison.costs().stream()
+                .filter(cost -> cost.outcome() == Outcome.NOISE)
+                .flatMap(cost -> cost.statements().stream())
+                .map(each -> Regression.clause(each) + ", but the total is within its allowance"),
+            comparison.heavierStatements().stream()
+                .filter(any -> outcome != Outcome.WORSE)
+                .map(each -> Regression.clause(each) + ", which does not count in such a run"),
+            RunAnswer.warnings(after, deliveries).stream())
+        .flatMap(texts -> texts)
+        .toList();
   }
 
-  private List<String> next() {
-    if (comparison.outcome() == Outcome.NOT_COMPARABLE) {
-      return List.of("Compare complete, valid runs of the same test and load.");
-    }
-    List<String> next = new ArrayList<>();
-    if (after.verdict() != Verdict.PASSED) {
-      next.add("See the later run's own result for why it did not pass.");
-    } else if (comparison.outcome() == Outcome.WORSE && comparison.runsAfter() == 1) {
-      next.add("If you did not expect this, repeat the run once to rule out chance.");
-    }
+  private static String possibility(ComparedFigure figure) {
+    String allowance =
+        figure.outcome() == Outcome.WORSE && figure.allowed() > 0
+            ? " (allowed: %s)".formatted(figure.text(figure.allowed()))
+            : "";
+    return "%s%s, which may be chance and does not count".formatted(figure.clause(), allowance);
+  }
 
-    if (isSlower() && after.profiles().stream().anyMatch(each -> !each.stacks().isEmpty())) {
-      next.add("To see where the time goes, open the flame graph in the later run's report.");
+  private String trust() {
+    if (outcome == Outcome.NOT_COMPARABLE) {
+      return "Unusable. These runs cannot rule out a regression.";
     }
-    return List.copyOf(next);
+    Trust earlier = new Trust(before);
+    Trust later = new Trust(after);
+    boolean isCoarse = outcome == Outcome.NOISE && comparison.runsBefore() < ENOUGH_RUNS;
+    boolean isReliable =
+        earlier.isReliable() && later.isReliable() && comparison.doubts().isEmpty() && !isCoarse;
+    boolean isUsable = earlier.isUsable() && later.isUsable();
+    StringJoiner text = new StringJoiner(" ");
+    text.add(isReliable ? "Reliable." : isUsable ? "Rough." : "Unusable.");
+    text.add(
+        "%s compared with %s%s."
+            .formatted(
+                Formats.plural(comparison.runsAfter(), "run"),
+                Formats.plural(comparison.runsBefore(), "earlier run"),
+                isCoarse ? ", so only a large change would show" : ""));
+    if (earlier.details().equals(later.details())) {
+      text.add(later.details());
+    } else {
+      text.add("Earlier run: " + earlier.details()).add("Later run: " + later.details());
+    }
+    List<String> unjudged = comparison.unjudged();
+    if (!unjudged.isEmpty()) {
+      text.add(
+          "The result leaves out %s%s."
+              .formatted(
+                  String.join(", ", unjudged.stream().limit(MAX_UNJUDGED).toList()),
+                  unjudged.size() > MAX_UNJUDGED ? " and more" : ""));
+    }
+    return text.toString();
+  }
+
+  /** Returns the step that the comparison calls for; empty if the later run's own step applies. */
+  private Optional<List<Line>> next() {
+    if (comparison.accepted() || !hasVerdict(after)) {
+      return Optional.empty();
+    }
+    if (outcome == Outcome.NOT_COMPARABLE) {
+      return Optional.of(
+          NextSteps.say("compare complete runs of the same test, with the same load and options"));
+    }
+    boolean passes = after.verdict() == Verdict.PASSED;
+    if (outcome == Outcome.WORSE) {
+      Regression regression = new Regression(after, comparison);
+      return regression
+          .remedy()
+          .or(() -> passes ? Optional.of(regression.investigation()) : Optional.empty());
+    }
+    return passes && !figures.possibly(Outcome.WORSE).isEmpty()
+        ? Optional.of(NextSteps.say("compare more runs, to tell such a change from chance"))
+        : Optional.empty();
   }
 
   /** Returns the small print: which runs were compared, and what may have been missed. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(comparison.notes());
-    notes.add(
-        "Before: %s. After: %s."
-            .formatted(side(before, comparison.runsBefore()), side(after, comparison.runsAfter())));
+    figures.possibly(Outcome.BETTER).forEach(each -> notes.add(possibility(each) + "."));
+    notes.add(sides());
     return notes;
+  }
+
+  /** Names the runs that were compared. */
+  public String sides() {
+    return "Before: %s. After: %s."
+        .formatted(side(before, comparison.runsBefore()), side(after, comparison.runsAfter()));
   }
 
   private static String side(RunReport run, int runs) {
     return (runs > 1 ? runs + " runs, such as " : "run ") + run.info().runId();
-  }
-
-  private static String verdict(RunReport run) {
-    return Formats.words(run.verdict());
-  }
-
-  private static List<String> first(List<String> texts) {
-    return texts.size() <= MAX_NAMED + 1
-        ? texts
-        : Stream.concat(texts.stream().limit(MAX_NAMED), Stream.of("and more")).toList();
   }
 }

@@ -108,6 +108,21 @@ public record NextSteps(RunInfo info) {
                             : ", with a capacity search")));
   }
 
+  /** Returns the step that makes a baseline accept the run. */
+  List<Line> accept() {
+    String property = "-Dorca.baselineAccept=true";
+    String option = launch().tool() == Launch.Tool.MAVEN ? property : "--baseline-accept";
+    return step(
+        "if the change is intended, accept it",
+        runCommand()
+            .map(command -> Line.command(command + " " + option))
+            .orElse(
+                Line.quote(
+                    launch().tool() == Launch.Tool.JUNIT
+                        ? property
+                        : "Baseline.in(…).accepting()")));
+  }
+
   List<Line> checkTest() {
     return command(launch().check(), "")
         .map(command -> step("correct this, and try one iteration", Line.command(command)))

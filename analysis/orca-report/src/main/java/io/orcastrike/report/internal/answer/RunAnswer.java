@@ -61,8 +61,8 @@ public final class RunAnswer {
   }
 
   /** Returns the warnings that bear on a run's verdict, with any that its headline gives. */
-  static List<String> warnings(RunReport report) {
-    return new RunAnswer(report, Deliveries.NONE).warningTexts();
+  static List<String> warnings(RunReport report, Deliveries deliveries) {
+    return new RunAnswer(report, deliveries).warningTexts();
   }
 
   private Answer answer() {

@@ -30,8 +30,8 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
   /** Returns the chart of p50 and p95. It cuts off outliers, which would flatten all other runs. */
   public HtmlWriter latency(String title, String subject) {
     double peak = largest(each(Kind.P95, subject, Measure::value));
-    double limit = largest(each(Kind.P95, subject, HistoryCharts::limit));
-    Axis y = Axis.upTo(limit > 0 ? Math.clamp(peak, limit, 2 * limit) : Math.max(peak, 1));
+    double allowed = largest(each(Kind.P95, subject, HistoryCharts::allowed));
+    Axis y = Axis.upTo(allowed > 0 ? Math.clamp(peak, allowed, 2 * allowed) : Math.max(peak, 1));
     SvgChart chart = begin(title, y);
     draw(chart, "p95", ChartColor.PURPLE, Kind.P95, subject);
     draw(chart, "p50", ChartColor.BLUE, Kind.P50, subject);
@@ -46,7 +46,7 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
     double largest =
         Math.max(
             largest(each(kind, subject, Measure::value)),
-            largest(each(kind, subject, HistoryCharts::limit)));
+            largest(each(kind, subject, HistoryCharts::allowed)));
     double top = Axis.upTo(largest > 0 ? largest : kind == Kind.ERRORS ? 0.01 : 1).max();
     SvgChart chart = begin(title, new Axis(0, top, Axis.Scale.LINEAR, label));
     draw(chart, "", ChartColor.BLUE, kind, subject);
@@ -96,14 +96,14 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
     double[] numbers = IntStream.rangeClosed(1, runs.size()).asDoubleStream().toArray();
     double[] values = each(kind, subject, Measure::value);
     chart.line(name, ink, false, numbers, values);
-    // Each limit spans the width of its run, so that even a single one is a line.
+    // Each allowance spans the width of its run, so that even a single one is a line.
     double[] edges =
         Arrays.stream(numbers).flatMap(at -> DoubleStream.of(at - 0.5, at + 0.5)).toArray();
-    double[] limits =
-        Arrays.stream(each(kind, subject, HistoryCharts::limit))
-            .flatMap(limit -> DoubleStream.of(limit, limit))
+    double[] allowances =
+        Arrays.stream(each(kind, subject, HistoryCharts::allowed))
+            .flatMap(allowed -> DoubleStream.of(allowed, allowed))
             .toArray();
-    chart.line("", ink, true, edges, limits);
+    chart.line("", ink, true, edges, allowances);
     if (Double.isFinite(values[values.length - 1])) {
       chart.dot(ink, runs.size(), values[values.length - 1]);
     }
@@ -121,7 +121,7 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
         .toArray();
   }
 
-  private static double limit(Measure measure) {
-    return measure.limit().orElse(Double.NaN);
+  private static double allowed(Measure measure) {
+    return measure.allowed().orElse(Double.NaN);
   }
 }

@@ -4,6 +4,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -39,6 +40,31 @@ public final class Subjects {
         .filter(each -> each.kind() == Stats.Kind.REQUEST || each.kind() == Stats.Kind.GROUP)
         .map(Stats::name)
         .distinct();
+  }
+
+  /**
+   * Returns the words for a part in a sentence, such as {@code "pay"} or {@code all requests}. They
+   * name its scenario only if that is needed to tell it from the others.
+   */
+  public static String words(Selector part, List<Selector> among) {
+    String scenario = '"' + part.scenario().orElse("") + '"';
+    boolean isAmbiguous =
+        among.stream()
+            .anyMatch(
+                other ->
+                    other.step().equals(part.step()) && !other.scenario().equals(part.scenario()));
+    String suffix = isAmbiguous ? " in " + scenario : "";
+    if (part.step().isPresent()) {
+      return '"' + part.step().get() + '"' + suffix;
+    }
+    if (part.scope() == Scope.ITERATIONS) {
+      return "iterations" + suffix;
+    }
+    boolean hasSteps =
+        among.stream()
+            .anyMatch(
+                other -> other.scenario().equals(part.scenario()) && other.step().isPresent());
+    return hasSteps ? "all requests" + suffix : scenario;
   }
 
   /** Returns a name such as {@code buy}, {@code buy / pay} or {@code buy (iterations)}. */

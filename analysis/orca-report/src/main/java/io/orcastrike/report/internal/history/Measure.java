@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * A figure of a run.
  *
  * @param subject the name of a scenario's iterations, of its requests, or of a cost
- * @param limit beyond which the figure would be worse; empty if it had none
+ * @param allowed the value beyond which the figure would be worse; empty if it had none
  */
-public record Measure(Kind kind, String subject, double value, OptionalDouble limit) {
+public record Measure(Kind kind, String subject, double value, OptionalDouble allowed) {
   /** The limit for requests and iterations, and for costs, which keeps a record small. */
   private static final int MAX_SUBJECTS = 20;
 
@@ -60,27 +60,27 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble li
     double rate = figures.throughput().orElse(Double.NaN);
     List<Change> its = changes.stream().filter(change -> change.key().equals(key)).toList();
     return Stream.of(
-        new Measure(Kind.P50, subject, p50, limit(its, Change.Kind.LATENCY, "p50")),
-        new Measure(Kind.P95, subject, p95, limit(its, Change.Kind.LATENCY, "p95")),
-        new Measure(Kind.ERRORS, subject, errors, limit(its, Change.Kind.ERRORS, "")),
-        new Measure(Kind.THROUGHPUT, subject, rate, limit(its, Change.Kind.THROUGHPUT, "")));
+        new Measure(Kind.P50, subject, p50, allowed(its, Change.Kind.LATENCY, "p50")),
+        new Measure(Kind.P95, subject, p95, allowed(its, Change.Kind.LATENCY, "p95")),
+        new Measure(Kind.ERRORS, subject, errors, allowed(its, Change.Kind.ERRORS, "")),
+        new Measure(Kind.THROUGHPUT, subject, rate, allowed(its, Change.Kind.THROUGHPUT, "")));
   }
 
   private static Measure of(CostResult cost, List<CostChange> changes) {
-    OptionalDouble limit =
+    OptionalDouble allowed =
         changes.stream()
             .filter(change -> change.name().equals(cost.name()))
-            .mapToDouble(CostChange::limit)
+            .mapToDouble(CostChange::allowed)
             .filter(Double::isFinite)
             .findFirst();
-    return new Measure(Kind.COST, cost.name(), cost.perIteration().orElseThrow(), limit);
+    return new Measure(Kind.COST, cost.name(), cost.perIteration().orElseThrow(), allowed);
   }
 
-  /** Returns the limit of a figure, which may be left empty if the kind has only one. */
-  private static OptionalDouble limit(List<Change> changes, Change.Kind kind, String figure) {
+  /** Returns the allowed value of a figure, which may be left empty if the kind has only one. */
+  private static OptionalDouble allowed(List<Change> changes, Change.Kind kind, String figure) {
     return changes.stream()
         .filter(each -> each.kind() == kind && (figure.isEmpty() || each.figure().equals(figure)))
-        .mapToDouble(Change::limit)
+        .mapToDouble(Change::allowed)
         .filter(Double::isFinite)
         .findFirst();
   }

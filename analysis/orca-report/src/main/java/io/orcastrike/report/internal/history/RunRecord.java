@@ -5,7 +5,6 @@ import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.Deliveries;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -16,12 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 
 /**
  * What the history keeps of a run.
  *
- * @param reason the main reason for the result; may be empty
+ * @param reason the headline of the run's answer
  * @param labels versions and tags, by the names that the page shows
  */
 public record RunRecord(
@@ -52,7 +50,11 @@ public record RunRecord(
 
   /** Returns the record of a run. */
   public static RunRecord of(
-      RunReport report, Deliveries deliveries, Optional<Comparison> comparison, boolean accepted) {
+      RunReport report,
+      Deliveries deliveries,
+      Optional<Comparison> comparison,
+      boolean accepted,
+      String reason) {
     RunInfo info = report.info();
     Map<String, String> labels = new LinkedHashMap<>();
     new TreeMap<>(info.tags()).forEach((name, value) -> labels.put("tag " + name, value));
@@ -61,7 +63,6 @@ public record RunRecord(
     labels.put("Java", info.javaVersion());
     Verdict outcome = deliveries.outcome(report);
     Result result;
-    String reason;
     if (outcome == Verdict.PASSED) {
       result =
           switch (comparison.map(Comparison::outcome).orElse(Outcome.NOISE)) {
@@ -70,13 +71,8 @@ public record RunRecord(
             case WORSE -> Result.WORSE;
             case NOT_COMPARABLE -> Result.NOT_JUDGED;
           };
-      reason = comparison.flatMap(changes -> changes.reasons().stream().findFirst()).orElse("");
     } else {
       result = outcome == Verdict.FAILED ? Result.FAILED : Result.NOT_JUDGED;
-      reason =
-          Stream.concat(deliveries.failures().stream(), report.reasons().stream().map(Notice::text))
-              .findFirst()
-              .orElse(Formats.words(outcome));
     }
     return new RunRecord(
         info.runId(),
@@ -92,7 +88,7 @@ public record RunRecord(
     return !startedAt.isBefore(Instant.EPOCH)
         && startedAt.isBefore(LATEST)
         && measures.stream()
-            .flatMapToDouble(each -> DoubleStream.of(each.value(), each.limit().orElse(0)))
+            .flatMapToDouble(each -> DoubleStream.of(each.value(), each.allowed().orElse(0)))
             .noneMatch(figure -> Math.abs(figure) > MAX_FIGURE);
   }
 

@@ -1,32 +1,28 @@
 package io.orcastrike.report.internal.text;
 
-import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
-import io.orcastrike.report.internal.table.ComparisonTables;
-import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.result.RunReport;
-import java.util.List;
 
-/** A comparison of two runs as text. */
-public record ComparisonText(RunReport before, RunReport after, Comparison comparison)
-    implements Summary {
+/** A comparison's answer, and its tables as text. */
+public record ComparisonText(ComparisonAnswer comparison) implements Summary {
   private static final int MAX_TEXT = 40;
+  private static final int MAX_ROWS = 100;
 
   @Override
   public Answer answer() {
-    return new ComparisonAnswer(before, after, comparison).answer();
+    return comparison.answer();
   }
 
   @Override
   public void addDetails(TextPage page) {
-    page.section("setup differences", lines(ComparisonTables.setUp(comparison.setUp()), page));
+    TerminalCapabilities capabilities = page.capabilities();
     page.section(
-        "notes",
-        page.indented(new ComparisonAnswer(before, after, comparison).notes(), TextStyle.PLAIN));
-  }
-
-  private static List<String> lines(Table<?> table, TextPage page) {
-    return TextTable.layOut(table, page.capabilities(), MAX_TEXT, row -> TextStyle.PLAIN);
+        "all figures, changed or not",
+        new AnswerText(capabilities).lines(comparison.figures().all(MAX_ROWS)));
+    page.section(
+        "setup differences",
+        TextTable.layOut(
+            comparison.figures().setUp(MAX_ROWS), capabilities, MAX_TEXT, row -> TextStyle.PLAIN));
+    page.section("notes", page.indented(comparison.notes(), TextStyle.PLAIN));
   }
 }

@@ -9,7 +9,7 @@ import io.orcastrike.report.internal.format.Subjects;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ChangeSummaryTest {
+class ChangeOrderTest {
   @Test
   void tellsCloseSharesApart() {
     Change change =
@@ -22,8 +22,8 @@ class ChangeSummaryTest {
             0.002,
             Outcome.WORSE);
 
-    assertThat(ChangeSummary.of(List.of(change), Outcome.WORSE))
-        .containsExactly("browse fails more often: from 10% to 10.4%");
+    assertThat(Comparisons.changed(Comparisons.of(List.of(change))))
+        .containsExactly("error rate of \"browse\" rose from 10% to 10.4%");
   }
 
   @Test
@@ -38,12 +38,27 @@ class ChangeSummaryTest {
             faster(Subjects.step("buy", "pay"), "p50", 7_000, 1_000),
             faster(Subjects.step("buy", "pay"), "p95", 9_000, 2_000));
 
-    assertThat(ChangeSummary.of(changes, Outcome.BETTER))
+    assertThat(Comparisons.changed(Comparisons.of(changes)))
+        .startsWith(
+            "p95 of \"pay\" fell from 9.00 s to 2.00 s",
+            "p50 of \"cart\" fell from 900 ms to 100 ms",
+            "p95 of \"search\" fell from 500 ms to 100 ms");
+    assertThat(ChangeOrder.largest(changes)).hasSize(6);
+  }
+
+  @Test
+  void namesTheScenarioOnlyOfARequestThatSeveralHave() {
+    List<Change> changes =
+        List.of(
+            faster(Subjects.step("buy", "log in"), "p95", 300, 100),
+            faster(Subjects.step("buy", "pay"), "p95", 200, 100),
+            faster(Subjects.step("look", "log in"), "p95", 150, 100));
+
+    assertThat(Comparisons.changed(Comparisons.of(changes)))
         .containsExactly(
-            "p95 of \"buy / pay\" fell from 9.00 s to 2.00 s",
-            "p50 of \"buy / cart\" fell from 900 ms to 100 ms",
-            "p95 of \"buy / search\" fell from 500 ms to 100 ms");
-    assertThat(ChangeSummary.largest(changes)).hasSize(6);
+            "p95 of \"log in\" in \"buy\" fell from 300 ms to 100 ms",
+            "p95 of \"pay\" fell from 200 ms to 100 ms",
+            "p95 of \"log in\" in \"look\" fell from 150 ms to 100 ms");
   }
 
   @Test
@@ -53,7 +68,7 @@ class ChangeSummaryTest {
         new ChangeData(
             Subjects.requests("look"), Change.Kind.LATENCY, "p99", 10, 20, 0.1, Outcome.WORSE);
 
-    assertThat(ChangeSummary.largest(List.of(gain, loss))).containsExactly(loss, gain);
+    assertThat(ChangeOrder.largest(List.of(gain, loss))).containsExactly(loss, gain);
   }
 
   private static Change faster(Selector key, String figure, double before, double after) {

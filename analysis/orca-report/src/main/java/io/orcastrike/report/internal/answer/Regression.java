@@ -1,0 +1,109 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Change;
+import io.orcastrike.report.compare.Comparison.CostChange;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.compare.Comparison.StatementChange;
+import io.orcastrike.report.internal.format.CostFormat;
+import io.orcastrike.result.RunReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says why a run is worse than before, and what to do about it. */
+public record Regression(RunReport after, Comparison comparison) {
+  private static final int MAX_QUOTE = 200;
+
+  /** Returns the methods and statements that grew, and then what the later run found. */
+  List<Line> cause() {
+    List<Line> grown = grown(comparison).stream().map(Line::sentence).toList();
+    boolean saysMore = !Cause.findings(after).isEmpty() || isWorse(Change.Kind.ERRORS);
+    return grown.isEmpty() || saysMore
+        ? Stream.concat(grown.stream(), found().stream()).toList()
+        : grown;
+  }
+
+  /** A run within its limits names no cause by itself. */
+  private List<Line> found() {
+    Cause cause = new Cause(after);
+    if (!cause.lines().isEmpty()) {
+      return cause.lines();
+    }
+    if (isWorse(Change.Kind.ERRORS) && !after.errors().isEmpty()) {
+      String message = TextClipper.text(after.errors().getFirst().message(), MAX_QUOTE);
+      return List.of(Line.text("The most frequent error was:"), Line.quote(message));
+    }
+    return isSlower() ? cause.ofSlowness() : List.of(Line.text("Not known."));
+  }
+
+  /** Names the statements and methods that account for the costs that are worse. */
+  public static List<String> grown(Comparison comparison) {
+    return Stream.concat(
+            comparison.costs().stream()
+                .filter(cost -> cost.outcome() == Outcome.WORSE)
+                .flatMap(Regression::grown),
+            comparison.heavierStatements().stream().map(Regression::clause))
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<String> grown(CostChange cost) {
+    if (cost.methods().isEmpty()) {
+      return cost.statements().stream().map(Regression::clause);
+    }
+    return Stream.of(
+        "the extra %s is %s in %s"
+            .formatted(
+                new CostFormat(cost.name()).title(),
+                cost.explained() > 0.5 ? "mostly" : "partly",
+                String.join(" and ", cost.methods())));
+  }
+
+  static String clause(StatementChange change) {
+    String text = Breach.quote(TextClipper.statement(change.text(), MAX_QUOTE));
+    String was = Formats.number(change.before());
+    String is = Formats.number(change.after());
+    return switch (change.kind()) {
+      case NEW -> "%s is new (calls: %s)".formatted(text, is);
+      case MORE_CALLS -> "%s runs more often (calls: %s to %s)".formatted(text, was, is);
+      case MORE_BLOCKS -> "%s reads more (blocks per call: %s to %s)".formatted(text, was, is);
+    };
+  }
+
+  /** Returns the step against a cause that was measured, if one was. */
+  Optional<List<Line>> remedy() {
+    if (!grown(comparison).isEmpty()) {
+      return Optional.of(NextSteps.say("look at what changed in the code that the cause names"));
+    }
+    return Cause.findings(after).stream()
+        .filter(any -> isSlower())
+        .findFirst()
+        .map(finding -> NextSteps.say(Remedies.of(finding.kind())));
+  }
+
+  /** Returns the step that finds the cause. */
+  List<Line> investigation() {
+    NextSteps steps = new NextSteps(after.info());
+    if (isSlower() && after.profiles().stream().anyMatch(each -> !each.stacks().isEmpty())) {
+      return NextSteps.say("open the flame graph in the later run's report");
+    }
+    if (isSlower() && after.probes().isEmpty()) {
+      return steps.probe();
+    }
+    return comparison.runsAfter() == 1
+        ? steps.runAgain("repeat the later run, to see whether it stays worse")
+        : NextSteps.say("look at what changed between the two builds");
+  }
+
+  private boolean isSlower() {
+    return isWorse(Change.Kind.LATENCY);
+  }
+
+  private boolean isWorse(Change.Kind kind) {
+    return comparison.changes().stream()
+        .anyMatch(each -> each.outcome() == Outcome.WORSE && each.kind() == kind);
+  }
+}
