@@ -1,8 +1,8 @@
 package io.orcastrike.api;
 
 import io.orcastrike.api.internal.Formats;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,31 +13,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unit the unit in which results show the rate: seconds, minutes or hours
  */
-public record Rate(double perSecond, ChronoUnit unit) {
+public record Rate(double perSecond, TimeUnit unit) {
   /**
    * Creates a rate.
    *
    * @throws IllegalArgumentException if the unit is not seconds, minutes or hours
    */
   public Rate {
-    if (!List.of(ChronoUnit.SECONDS, ChronoUnit.MINUTES, ChronoUnit.HOURS).contains(unit)) {
+    if (!List.of(TimeUnit.SECONDS, TimeUnit.MINUTES, TimeUnit.HOURS).contains(unit)) {
       throw new IllegalArgumentException("unit must be seconds, minutes or hours, was " + unit);
     }
   }
 
   /** Returns a rate per second. */
   public static Rate perSecond(double times) {
-    return new Rate(times, ChronoUnit.SECONDS);
+    return new Rate(times, TimeUnit.SECONDS);
   }
 
   /** Returns a rate per minute. */
   public static Rate perMinute(double times) {
-    return new Rate(times / 60, ChronoUnit.MINUTES);
+    return new Rate(times / 60, TimeUnit.MINUTES);
   }
 
   /** Returns a rate per hour. */
   public static Rate perHour(double times) {
-    return new Rate(times / 3600, ChronoUnit.HOURS);
+    return new Rate(times / 3600, TimeUnit.HOURS);
   }
 
   /** Returns this rate times a factor. */

@@ -3,9 +3,9 @@ package io.orcastrike.api;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,7 @@ public final class Threshold {
   private final Metric metric;
   private final Comparison comparison;
   private final double bound;
-  private final ChronoUnit rateUnit;
+  private final TimeUnit rateUnit;
   private final When when;
 
   /** At which times a threshold applies. */
@@ -29,7 +29,7 @@ public final class Threshold {
   }
 
   Threshold(Metric metric, Comparison comparison, double bound) {
-    this(metric, comparison, bound, ChronoUnit.SECONDS, When.ALWAYS);
+    this(metric, comparison, bound, TimeUnit.SECONDS, When.ALWAYS);
   }
 
   Threshold(Metric.Throughput metric, Comparison comparison, Rate bound) {
@@ -37,7 +37,7 @@ public final class Threshold {
   }
 
   private Threshold(
-      Metric metric, Comparison comparison, double bound, ChronoUnit rateUnit, When when) {
+      Metric metric, Comparison comparison, double bound, TimeUnit rateUnit, When when) {
     this.metric = metric;
     this.comparison = comparison;
     this.bound = bound;
@@ -324,8 +324,7 @@ public final class Threshold {
     return switch (unit) {
       case MILLISECONDS -> Formats.exact(bound) + " " + unit.symbol();
       case SHARE -> Formats.exact(bound * 100) + unit.symbol();
-      case PER_SECOND ->
-          Formats.exact(bound * rateUnit.getDuration().toSeconds()) + Formats.per(rateUnit);
+      case PER_SECOND -> Formats.exact(bound * rateUnit.toSeconds(1)) + Formats.per(rateUnit);
       case NONE -> Formats.exact(bound);
     };
   }

@@ -3,7 +3,7 @@ package io.orcastrike.result;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.internal.Formats;
-import java.time.temporal.ChronoUnit;
+import java.util.concurrent.TimeUnit;
 
 /**
  * An amount of load, of all workloads together.
@@ -36,14 +36,14 @@ public record Load(Rate arrivals, long users) {
         + (users == 0 ? "" : " and " + Formats.plural(users, "user"));
   }
 
-  private String arrivalsIn(ChronoUnit unit) {
-    double count = arrivals.perSecond() * (double) unit.getDuration().toSeconds();
+  private String arrivalsIn(TimeUnit unit) {
+    double count = arrivals.perSecond() * (double) unit.toSeconds(1);
     String number = Formats.number(count);
     boolean isOne = number.equals("1");
     String text = number + (isOne ? " arrival" : " arrivals");
     return switch (unit) {
-      case SECONDS -> count < 1 && !isOne ? arrivalsIn(ChronoUnit.MINUTES) : text + " a second";
-      case MINUTES -> count < 1 && !isOne ? arrivalsIn(ChronoUnit.HOURS) : text + " a minute";
+      case SECONDS -> count < 1 && !isOne ? arrivalsIn(TimeUnit.MINUTES) : text + " a second";
+      case MINUTES -> count < 1 && !isOne ? arrivalsIn(TimeUnit.HOURS) : text + " a minute";
       default -> text + " an hour";
     };
   }

@@ -5,10 +5,10 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -163,7 +163,7 @@ public final class Formats {
   /**
    * Returns what follows a rate per second, minute or hour: {@code /s}, {@code /min} or {@code /h}.
    */
-  public static String per(ChronoUnit unit) {
+  public static String per(TimeUnit unit) {
     return switch (unit) {
       case HOURS -> "/h";
       case MINUTES -> "/min";

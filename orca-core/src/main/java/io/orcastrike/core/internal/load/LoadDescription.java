@@ -9,10 +9,10 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Load;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
 
@@ -41,7 +41,7 @@ public final class LoadDescription {
             .toArray();
     List<Schedule> open = all.stream().filter(Schedule::hasArrivals).toList();
     List<Schedule> closed = all.stream().filter(each -> !each.hasArrivals()).toList();
-    ChronoUnit unit = open.isEmpty() ? ChronoUnit.SECONDS : unit(open.getFirst());
+    TimeUnit unit = open.isEmpty() ? TimeUnit.SECONDS : unit(open.getFirst());
     return new Load(new Rate(highest(open, edges), unit), Math.round(highest(closed, edges)));
   }
 
@@ -72,7 +72,7 @@ public final class LoadDescription {
     return DoubleStream.of(times).map(level).max().orElse(0);
   }
 
-  private static ChronoUnit unit(Schedule arrivals) {
+  private static TimeUnit unit(Schedule arrivals) {
     return ((ArrivalRate) arrivals.profile()).start().unit();
   }
 

@@ -11,7 +11,7 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,7 @@ public record EncodedThreshold(
     boolean includesFailures,
     Threshold.Comparison comparison,
     double bound,
-    ChronoUnit rateUnit,
+    TimeUnit rateUnit,
     Duration from,
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration until,
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration over,
@@ -55,7 +55,7 @@ public record EncodedThreshold(
         .includesFailures(metric instanceof Metric.Latency time && time.includesFailures())
         .comparison(threshold.comparison())
         .bound(threshold.bound())
-        .rateUnit(threshold.boundRate().map(Rate::unit).orElse(ChronoUnit.SECONDS))
+        .rateUnit(threshold.boundRate().map(Rate::unit).orElse(TimeUnit.SECONDS))
         .from(threshold.from())
         .until(threshold.until().orElse(null))
         .over(threshold.over().orElse(null))

@@ -292,11 +292,9 @@ public record FaultWording(int drones) {
       case Fault.TimesInflated it ->
           say(
                   Kind.DRONE,
-                  "the machine that generated the load was busy, so the p95 of \"%s\" (%s) might be"
-                      + " %s without Orca's own delays",
-                  it.scenario(),
-                  time(it.p95()),
-                  time(it.bestCase()))
+                  "Orca's machine was busy, which may have added up to %s to the p95 of %s",
+                  time(it.p95().minus(it.bestCase())),
+                  scenario(it.scenario()))
               .advising("for exact times, give Orca more free CPU");
       case Fault.CpuLimited it ->
           say(

@@ -6,8 +6,8 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.OptionalDouble;
+import java.util.concurrent.TimeUnit;
 
 /** A threshold and its limit, as every output words them. */
 public record ThresholdWords(ThresholdResult result) {
@@ -129,11 +129,11 @@ public record ThresholdWords(ThresholdResult result) {
   }
 
   private double inRateUnit(double perSecond) {
-    return perSecond * rateUnit().getDuration().toSeconds();
+    return perSecond * rateUnit().toSeconds(1);
   }
 
-  private ChronoUnit rateUnit() {
-    return result.boundRate().map(Rate::unit).orElse(ChronoUnit.SECONDS);
+  private TimeUnit rateUnit() {
+    return result.boundRate().map(Rate::unit).orElse(TimeUnit.SECONDS);
   }
 
   private boolean isDefault() {

@@ -92,8 +92,6 @@ public record ComparedFigure(
   }
 
   private static String time(double millis) {
-    return millis < 1_000
-        ? Formats.threeDigits(millis) + " ms"
-        : Formats.threeDigits(millis / 1_000) + " s";
+    return millis < 1_000 ? Formats.number(millis) + " ms" : Formats.number(millis / 1_000) + " s";
   }
 }

@@ -23,7 +23,7 @@ public record LoadScale(Load sample) {
 
   /** Returns an amount as a number of {@link #unit}. */
   public double inUnit(double amount) {
-    return amount * (double) sample.arrivals().unit().getDuration().toSeconds();
+    return amount * (double) sample.arrivals().unit().toSeconds(1);
   }
 
   /** Returns the unit for a title, such as {@code arrivals an hour}. */
