@@ -37,10 +37,11 @@ public final class JvmProbe implements Probe {
   /**
    * Returns a probe for a JVM, without connecting to it yet.
    *
-   * @param target its JMX port, as in {@code shop:9010} or {@code [::1]:9010}, or the id of a
-   *     process of the same user on this machine, which may be this process. The port may be
-   *     forwarded under any host and number
-   * @throws IllegalArgumentException if it is neither
+   * @param target the URL of its service on this machine, as in {@code http://localhost:8080},
+   *     which stands for the process that listens on that port; the id of a process; or its JMX
+   *     port, as in {@code shop:9010} or {@code [::1]:9010}. A process must be of the same user,
+   *     and may be this process. A JMX port may be forwarded under any host and number
+   * @throws IllegalArgumentException if it is none of these
    */
   public static JvmProbe of(String target) {
     return new JvmProbe(JmxTarget.parse(target), true, List.of());
@@ -56,8 +57,8 @@ public final class JvmProbe implements Probe {
   }
 
   /**
-   * Returns a copy that logs in to the JMX port. The user needs {@code readwrite} access. A process
-   * id needs no login, and ignores it.
+   * Returns a copy that logs in to the JMX port. The user needs {@code readwrite} access. A URL or
+   * a process id needs no login, and ignores it.
    */
   public JvmProbe credentials(String user, String password) {
     return new JvmProbe(target.withLogin(user, password), samples, packages);
@@ -83,7 +84,8 @@ public final class JvmProbe implements Probe {
    * uses TLS. Only the lookup of that connection in the RMI registry may be in plain text. The
    * certificate must be in the JVM's trust store.
    *
-   * @throws IllegalArgumentException if the target is a process id, whose local agent has no TLS
+   * @throws IllegalArgumentException if the target is a URL or a process id, whose local agent has
+   *     no TLS
    */
   public JvmProbe requireTls() {
     return new JvmProbe(target.withTls(), samples, packages);

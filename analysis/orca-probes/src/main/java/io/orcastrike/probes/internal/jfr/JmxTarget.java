@@ -2,15 +2,21 @@ package io.orcastrike.probes.internal.jfr;
 
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
+import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Addresses;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +25,7 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.rmi.RMIConnector;
 
 /**
- * A JVM's JMX port or process id, and the way to connect to it.
+ * A JVM's JMX port, process id or URL, and the way to connect to it.
  *
  * <p>Immutable.
  */
@@ -28,64 +34,80 @@ public final class JmxTarget {
   private static final Pattern ADDRESS =
       Pattern.compile("([\\w.-]+|\\[[0-9a-fA-F:.]+]):([1-9][0-9]{0,4})");
 
-  private final String host; // empty for a process
-  private final long portOrPid;
+  private static final Pattern URL = Pattern.compile("(?i)https?://.*");
+
+  /** Where the JVM is. */
+  private sealed interface Place {}
+
+  private record Jmx(String host, int port) implements Place {}
+
+  private record Pid(long id) implements Place {}
+
+  private record Service(Target address) implements Place {}
+
+  private final Place place;
   private final List<String> login;
   private final boolean requiresTls;
 
   /** An open connection. */
   record Connection(MBeanServerConnection server, Closeable connector) {}
 
-  private JmxTarget(String host, long portOrPid, List<String> login, boolean requiresTls) {
-    this.host = host;
-    this.portOrPid = portOrPid;
+  private JmxTarget(Place place, List<String> login, boolean requiresTls) {
+    this.place = place;
     this.login = login;
     this.requiresTls = requiresTls;
   }
 
-  /** Parses {@code HOST:PORT} or a process id. */
+  /** Parses the URL of a service, {@code HOST:PORT} of JMX, or a process id. */
   public static JmxTarget parse(String text) {
+    return new JmxTarget(place(text), List.of(), false);
+  }
+
+  private static Place place(String text) {
     if (PID.matcher(text).matches()) {
-      return new JmxTarget("", Long.parseLong(text), List.of(), false);
+      return new Pid(Long.parseLong(text));
+    }
+    if (URL.matcher(text).matches()) {
+      return new Service(Target.of(text));
     }
     Matcher address = ADDRESS.matcher(text);
     if (!address.matches() || Integer.parseInt(address.group(2)) > 65_535) {
       throw new IllegalArgumentException(
-          "the JVM must be HOST:PORT or a process id, "
+          "the JVM must be a URL, HOST:PORT or a process id, "
               + (text.contains("@")
                   ? "without user and password"
                   : "was \"" + Addresses.rejected(text) + "\""));
     }
-    return new JmxTarget(address.group(1), Long.parseLong(address.group(2)), List.of(), false);
+    return new Jmx(address.group(1), Integer.parseInt(address.group(2)));
   }
 
   /** Returns a copy that logs in. */
   public JmxTarget withLogin(String user, String password) {
-    return new JmxTarget(host, portOrPid, List.of(user, password), requiresTls);
+    return new JmxTarget(place, List.of(user, password), requiresTls);
   }
 
   /** Returns a copy that refuses a port without TLS. */
   public JmxTarget withTls() {
-    if (host.isEmpty()) {
+    if (!(place instanceof Jmx)) {
       throw new IllegalArgumentException(
           "cannot require TLS of %s, since the local agent has none; name its JMX port as HOST:PORT"
               .formatted(name()));
     }
-    return new JmxTarget(host, portOrPid, login, true);
+    return new JmxTarget(place, login, true);
   }
 
-  /** Returns {@code shop:9010} or {@code pid 4711}. */
+  /** Returns {@code shop:9010} or {@code pid 4711}. A service has the host and port of its URL. */
   public String name() {
-    return host.isEmpty() ? "pid " + portOrPid : host + ":" + portOrPid;
+    return switch (place) {
+      case Jmx(String host, int port) -> host + ":" + port;
+      case Pid(long id) -> "pid " + id;
+      case Service(Target address) -> address.toString();
+    };
   }
 
   /** Returns the password, if there is one. */
   public List<String> secrets() {
     return login.stream().skip(1).toList();
-  }
-
-  private boolean isThisProcess() {
-    return host.isEmpty() && portOrPid == ProcessHandle.current().pid();
   }
 
   /**
@@ -94,31 +116,72 @@ public final class JmxTarget {
    * @param remedy told before each step what to do if that step fails or hangs
    */
   Connection connect(Consumer<String> remedy) throws IOException {
-    if (isThisProcess()) {
-      return new Connection(ManagementFactory.getPlatformMBeanServer(), () -> {});
-    }
+    return switch (place) {
+      case Jmx jmx -> open(find(jmx.host(), jmx.port(), remedy), login);
+      case Pid(long id) -> openProcess(id, remedy);
+      case Service(Target address) -> openProcess(listener(address, remedy), remedy);
+    };
+  }
+
+  private static Connection openProcess(long pid, Consumer<String> remedy) throws IOException {
+    return pid == ProcessHandle.current().pid()
+        ? new Connection(ManagementFactory.getPlatformMBeanServer(), () -> {})
+        : open(attach(pid, remedy), List.of());
+  }
+
+  private static Connection open(JmxPort port, List<String> login) throws IOException {
     Map<String, Object> environment = new HashMap<>();
     environment.put("jmx.remote.x.client.connection.check.period", 0L); // no heartbeat thread
-    if (!host.isEmpty() && !login.isEmpty()) {
+    if (!login.isEmpty()) {
       environment.put(JMXConnector.CREDENTIALS, login.toArray(String[]::new));
     }
-    JMXConnector connector =
-        new RMIConnector(host.isEmpty() ? attach(remedy) : find(remedy), environment);
+    JMXConnector connector = new RMIConnector(port, environment);
     connector.connect();
     return new Connection(connector.getMBeanServerConnection(), connector);
   }
 
-  private JmxPort attach(Consumer<String> remedy) throws IOException {
+  /** Returns the id of the JVM that listens on a service's port. */
+  private static long listener(Target service, Consumer<String> remedy) throws IOException {
+    remedy.accept("if the service runs on Java, open its JMX port and name that as HOST:PORT");
+    InetAddress host = InetAddress.getByName(service.host());
+    if (!host.isLoopbackAddress() && NetworkInterface.getByInetAddress(host) == null) {
+      throw new IOException("a URL can only name a JVM on this machine");
+    }
+    Set<Long> found = Listeners.on(service.port());
+    if (found.isEmpty()) {
+      throw new IOException(
+          "no process of this user listens on port %s, so the service is down, in a container or another user's"
+              .formatted(service.port()));
+    }
+    if (found.stream().noneMatch(JmxTarget::isJvm)) {
+      throw new IOException(
+          "port %s belongs to %s, which is not a JVM of this user"
+              .formatted(
+                  service.port(), command(Collections.min(found)).orElse("another process")));
+    }
+    if (found.size() > 1) {
+      remedy.accept("name one by its process id (jcmd lists them)");
+      throw new IOException("several processes listen on port " + service.port());
+    }
+    return Collections.min(found);
+  }
+
+  private static JmxPort attach(long pid, Consumer<String> remedy) throws IOException {
     remedy.accept(
         "name a running JVM of the same user that allows attaching (jcmd lists them),"
             + " or its JMX port as HOST:PORT");
-    requireJvm();
-    if (hasOwnNetwork()) {
+    if (ProcessHandle.of(pid).isEmpty()) {
+      throw new IOException("no such process");
+    }
+    if (!isJvm(pid)) { // attaching sends SIGQUIT, which ends most other programs
+      throw new IOException("the process is not a JVM of this user");
+    }
+    if (hasOwnNetwork(pid)) {
       remedy.accept("give it a JMX port, publish that, and name it as HOST:PORT");
       throw new IOException("the process has a network of its own, as in a container");
     }
     try {
-      VirtualMachine jvm = VirtualMachine.attach(Long.toString(portOrPid));
+      VirtualMachine jvm = VirtualMachine.attach(Long.toString(pid));
       try {
         return JmxPort.ofLocalAgent(jvm.startLocalManagementAgent());
       } finally {
@@ -129,39 +192,36 @@ public final class JmxTarget {
     }
   }
 
-  /** Attaching sends SIGQUIT, which ends most other programs. */
-  private void requireJvm() throws IOException {
-    ProcessHandle process =
-        ProcessHandle.of(portOrPid).orElseThrow(() -> new IOException("no such process"));
-    String id = Long.toString(portOrPid);
-    if (!process.info().command().orElse("").matches(".*[/\\\\]javaw?(\\.exe)?")
-        && VirtualMachine.list().stream().noneMatch(jvm -> jvm.id().equals(id))) {
-      throw new IOException("the process is not a JVM of this user");
-    }
+  private static boolean isJvm(long pid) {
+    return command(pid).orElse("").matches(".*[/\\\\]javaw?(\\.exe)?")
+        || VirtualMachine.list().stream().anyMatch(jvm -> jvm.id().equals(Long.toString(pid)));
+  }
+
+  private static Optional<String> command(long pid) {
+    return ProcessHandle.of(pid).flatMap(process -> process.info().command());
   }
 
   /** The local agent listens in the target's network, and accepts connections only from there. */
-  private boolean hasOwnNetwork() {
+  private static boolean hasOwnNetwork(long pid) {
     try {
-      return !Files.isSameFile(
-          Path.of("/proc/self/ns/net"), Path.of("/proc/" + portOrPid + "/ns/net"));
+      return !Files.isSameFile(Path.of("/proc/self/ns/net"), Path.of("/proc/" + pid + "/ns/net"));
     } catch (IOException notLinuxOrAnotherUser) {
       return false;
     }
   }
 
-  private JmxPort find(Consumer<String> remedy) throws IOException {
+  private JmxPort find(String host, int port, Consumer<String> remedy) throws IOException {
     remedy.accept(
         "check that the target is running with -Dcom.sun.management.jmxremote.port="
-            + portOrPid
+            + port
             + ", or that this port is forwarded to its JMX port");
-    JmxPort server = JmxPort.find(host, (int) portOrPid);
+    JmxPort server = JmxPort.find(host, port);
     if (requiresTls && !server.usesTls()) {
       remedy.accept(
           "start the target with a key store and -Dcom.sun.management.jmxremote.ssl=true");
       throw new IOException("TLS is required, but the port does not use it");
     }
-    if (server.port() != portOrPid) {
+    if (server.port() != port) {
       remedy.accept(
           ("the port answers, but refers to a second one, %s: give the target's"
                   + " -Dcom.sun.management.jmxremote.rmi.port the value of its jmxremote.port%s")

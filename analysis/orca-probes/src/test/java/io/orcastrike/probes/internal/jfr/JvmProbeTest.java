@@ -86,6 +86,33 @@ class JvmProbeTest {
   }
 
   @Test
+  void explainsAUrlWithoutALocalJvm() {
+    assertThatThrownBy(() -> JvmProbe.of("http://192.0.2.1:8080").start(totals))
+        .hasMessageContainingAll("on this machine", "HOST:PORT");
+    assertThatThrownBy(() -> JvmProbe.of("http://localhost:1/shop").start(totals))
+        .hasMessageContainingAll("listens on port 1,", "HOST:PORT");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> JvmProbe.of("http://me:s3cret@localhost:8080"))
+        .withMessageNotContaining("s3cret");
+  }
+
+  @Test
+  @Tag("machine")
+  void findsTheJvmBehindAUrl() throws Exception {
+    int port;
+    try (ServerSocket free = new ServerSocket(0)) {
+      port = free.getLocalPort();
+    }
+    shop(jmx(port), SHOP).inputReader(UTF_8).readLine(); // any port that it listens on will do
+
+    try (AutoCloseable ignored = JvmProbe.of("http://localhost:" + port).start(totals)) {
+      await(() -> isDescribed("live heap"));
+    }
+
+    assertThat(isDescribed("live heap")).isTrue();
+  }
+
+  @Test
   @Tag("machine")
   void recordsRequestsAndSeriesOverJmx() throws Exception {
     int port;
