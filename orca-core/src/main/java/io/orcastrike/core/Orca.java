@@ -370,6 +370,12 @@ public final class Orca {
       return this;
     }
 
+    /** Returns how the run is started: by {@link Launch.Tool#LIBRARY}, unless that was changed. */
+    @Experimental
+    public Launch launch() {
+      return launch;
+    }
+
     /** Sets the note in the result. */
     public Builder note(String text) {
       note = text;

@@ -13,8 +13,8 @@ import java.util.function.UnaryOperator;
  * @param run the command that starts it again, without its scale and its seed
  * @param search the command that searches for the capacity of the same test, without its highest
  *     load, its hold time and its number of trials
- * @param check the command that tries single iterations of the same test
- * @param folder the run's folder, quoted for a shell; empty for {@code orca-out/<run id>}
+ * @param check the command that checks the same test, with the same parameters
+ * @param folder the run's folder, not quoted; empty for {@code orca-out/<run id>}
  */
 @Experimental
 public record Launch(Tool tool, String run, String search, String check, String folder) {
@@ -25,8 +25,12 @@ public record Launch(Tool tool, String run, String search, String check, String 
     COMMAND_LINE,
     /** The Maven plugin, whose options look like {@code -Dorca.scale=0.5}. */
     MAVEN,
-    /** A JUnit test. */
+    /** The tasks of {@code orca.gradle}, whose options look like those of the Maven plugin. */
+    GRADLE,
+    /** A JUnit test that configures its run in code. */
     JUNIT,
+    /** A JUnit test whose run is configured by {@code @OrcaTest}. */
+    JUNIT_ANNOTATION,
     /** Any other program. */
     LIBRARY
   }
@@ -34,6 +38,16 @@ public record Launch(Tool tool, String run, String search, String check, String 
   /** Returns the launch by a tool that has no commands. */
   public static Launch by(Tool tool) {
     return new Launch(tool, "", "", "", "");
+  }
+
+  /** Returns a copy that has no command for a search. */
+  public Launch withoutSearch() {
+    return new Launch(tool, run, "", check, folder);
+  }
+
+  /** Returns a copy with another folder, for results that were moved. */
+  public Launch withFolder(String other) {
+    return new Launch(tool, run, search, check, other);
   }
 
   /** Returns a copy in which each text has been changed, for example to mask secrets. */

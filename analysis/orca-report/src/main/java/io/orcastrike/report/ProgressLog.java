@@ -13,14 +13,16 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 
 /**
  * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line each when
- * it begins to wait for the last iterations and when verification begins. Errors and times are of
- * requests. Failed thresholds and trouble of the drones appear only if there are any.
+ * it begins to wait for the last iterations and when verification begins. Failures and times are of
+ * all requests so far, and arrivals have the unit of the plan. Failed limits and trouble of the
+ * drones appear only if there are any.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(new ProgressLog(log::info)).start();
@@ -33,6 +35,7 @@ public final class ProgressLog implements ResultSink {
   private static final long SECONDS = 10;
 
   private final Consumer<String> lines;
+  private ChronoUnit unit = ChronoUnit.SECONDS;
   private long printed;
   private boolean isWaiting;
   private boolean isVerifying;
@@ -55,6 +58,7 @@ public final class ProgressLog implements ResultSink {
 
   @Override
   public void started(RunInfo info) {
+    unit = info.peak().arrivals().unit();
     lines.accept(
         "run=%s plan=%s load=%s"
             .formatted(info.runId(), value(info.plan()), quoted(String.join("; ", info.load()))));
@@ -102,25 +106,27 @@ public final class ProgressLog implements ResultSink {
     return TerminalText.harmless(TrialFigures.line(number, trial));
   }
 
-  private static String line(Progress progress) {
+  private String line(Progress progress) {
     ProgressSummary now = new ProgressSummary(progress);
     ProgressSummary.Requests requests = now.requests();
     Distribution times = requests.times();
     StringJoiner line =
         new StringJoiner(" ").add("t=%ss".formatted(progress.elapsed().toSeconds()));
     line.add((progress.isWarmingUp() ? "state=warm-up " : "") + load(now));
-    line.add("requests=" + (progress.hasCurrentData() ? rate(now.requestRate()) : "-"));
-    line.add("err=" + Formats.percent(requests.errorRate()));
+    line.add(
+        "requests="
+            + (progress.hasCurrentData() ? rate(now.requestRate(), ChronoUnit.SECONDS) : "-"));
+    line.add("failed=" + Formats.percent(requests.errorRate()));
     if (!times.isEmpty()) {
       line.add(
-          "p50=%s p95=%s p99=%s"
+          "median=%s p95=%s p99=%s"
               .formatted(
                   millis(Durations.ofMicros(times.percentile(50))),
                   millis(Durations.ofMicros(times.percentile(95))),
                   millis(Durations.ofMicros(times.percentile(99)))));
     }
     addIfAny(line, "failed_iterations", now.failedIterations());
-    addIfAny(line, "failed_thresholds", now.failedThresholds().size());
+    addIfAny(line, "failed_limits", now.failedThresholds().size());
     addIfAny(line, "late_drones", now.late());
     addIfAny(line, "lost_drones", now.lost());
     Optional<String> note =
@@ -137,7 +143,7 @@ public final class ProgressLog implements ResultSink {
     }
   }
 
-  private static String load(ProgressSummary now) {
+  private String load(ProgressSummary now) {
     Progress progress = now.progress();
     boolean isCurrent = progress.hasCurrentData();
     if (progress.graceLeft().isPresent()) {
@@ -153,15 +159,22 @@ public final class ProgressLog implements ResultSink {
       return "users=" + (isCurrent ? now.users() : "-");
     }
     return "planned=%s started=%s"
-        .formatted(isCurrent ? rate(now.target()) : "-", isCurrent ? rate(now.started()) : "-");
+        .formatted(
+            isCurrent ? rate(now.target(), unit) : "-",
+            isCurrent ? rate(now.started(), unit) : "-");
   }
 
   private static String quoted(String text) {
     return '"' + TerminalText.harmless(text).replace('"', '\'') + '"';
   }
 
-  private static String rate(double perSecond) {
-    return Formats.ungrouped(Formats.number(perSecond)) + "/s";
+  private static String rate(double perSecond, ChronoUnit unit) {
+    return Formats.ungrouped(Formats.number(perSecond * (double) unit.getDuration().toSeconds()))
+        + switch (unit) {
+          case SECONDS -> "/s";
+          case MINUTES -> "/min";
+          default -> "/h";
+        };
   }
 
   private static String millis(Optional<Duration> time) {

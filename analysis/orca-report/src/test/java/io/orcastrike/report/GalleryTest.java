@@ -306,7 +306,7 @@ class GalleryTest {
 
   @Test
   void writesTheNextStepForJUnit() throws Exception {
-    launch = Launch.by(Launch.Tool.JUNIT);
+    launch = Launch.by(Launch.Tool.JUNIT_ANNOTATION);
     buyers().scenario("buy", it -> call(it, "log in", 2_400)).threshold(QUICK);
 
     assertAnswer("failed-under-junit", report());

@@ -77,7 +77,7 @@ class ErrorsTest {
 
   @Test
   void reportsEachStatusWithCountLineAndResponse() throws Exception {
-    run("run", "Pay.java", "--out", "out", "--http-log", "http.log");
+    run("run", "Pay.java", "--out", "out", "--http-log", "http.log", "-v");
 
     JsonNode errors = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
     assertThat(errors.get("errors")).hasSize(4);

@@ -23,7 +23,7 @@ class JvmOptionTest {
             .with("ORCA_JVM_USER", "me")
             .with("ORCA_JVM_PASSWORD", "s3cret");
 
-    console.run("run", "Small.java", "--out=out", "--jvm=127.0.0.1:1", "--jvm=9999999999");
+    console.run("run", "Small.java", "--out=out", "--jvm=127.0.0.1:1", "--jvm=9999999999", "-v");
 
     assertThat(console.out()).contains("--jvm 127.0.0.1:1").doesNotContain("s3cret");
     assertThat(folder.resolve("out/result.json"))

@@ -3,6 +3,7 @@ package io.orcastrike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.redis.RedisServer;
+import io.orcastrike.report.file.ResultJson;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
@@ -40,9 +41,9 @@ class LeadTest {
       assertThat(serving.get()).as(drone.err()).isZero();
     }
     assertThat(leader.err().lines()).contains("files that travel with the test: names.csv");
-    assertThat(leader.out())
-        .startsWith("PASSED")
-        .contains("6 iterations by 2 users", "6 requests, no errors");
+    assertThat(leader.out()).startsWith("PASSED").contains("orca lead Small.java --on redis://");
+    assertThat(ResultJson.read(folder.resolve("out/result.json")).measured().succeeded())
+        .isEqualTo(6);
     try (var sent = new ZipFile(folder.resolve("out/private/test.jar").toFile())) {
       assertThat(sent.getEntry("names.csv")).isNotNull();
       assertThat(sent.getEntry("admin.env")).isNull();

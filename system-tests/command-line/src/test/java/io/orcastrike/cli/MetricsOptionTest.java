@@ -34,6 +34,7 @@ class MetricsOptionTest {
           "run",
           "Small.java",
           "--out=out",
+          "-v",
           "--metrics=" + page,
           "--metrics=" + wrong,
           "--metrics-series=hikaricp_connections_max{}");

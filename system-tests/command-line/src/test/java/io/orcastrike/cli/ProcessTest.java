@@ -78,7 +78,7 @@ class ProcessTest {
                     "it.step(\"nap\", () -> {}); it.pause(java.time.Duration.ofMillis(50));")));
     awaitStart(process);
     signal(process, "TERM");
-    assertThat(out(process)).startsWith("TERMINATED  long").contains("report.html");
+    assertThat(out(process)).startsWith("TERMINATED  ").contains("report.html");
     assertThat(process.waitFor()).isEqualTo(143);
   }
 
@@ -114,7 +114,7 @@ class ProcessTest {
     signal(process, "TERM");
     awaitLine(process, "stopping");
     signal(process, "TERM");
-    assertThat(out(process)).startsWith("TERMINATED  long");
+    assertThat(out(process)).startsWith("TERMINATED  ");
     assertThat(process.waitFor()).isEqualTo(143);
     assertThat(folder.resolve("err")).content().contains("aborting");
   }

@@ -43,9 +43,9 @@ class RunCoordinatesTest {
 
   @Test
   void runsPublishedTestAndLocksItsFiles() throws Exception {
-    assertThat(console.run(there("run", TEST, "--out", "out"))).as(console.err()).isZero();
+    assertThat(console.run(there("run", TEST, "--out", "out", "-v"))).as(console.err()).isZero();
     assertThat(console.out())
-        .startsWith("PASSED  shop 1: ")
+        .contains("\nPASSED  shop 1 ")
         .contains("orca run com.acme:shop:1 --repository acme=" + repository.url());
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
     assertThat(result.at("/info/test").asText()).isEqualTo(TEST);
@@ -60,7 +60,7 @@ class RunCoordinatesTest {
     String source = Sources.once("Speech").replace("\"small\"", "org.lib.Words.FIRST");
     Files.writeString(folder.resolve("Speech.java"), "//DEPS org.lib:speech:1\n" + source);
     assertThat(console.run(there("run", "Speech.java"))).as(console.err()).isZero();
-    assertThat(console.out()).startsWith("PASSED  hello: ");
+    assertThat(console.out()).startsWith("PASSED  hello ");
   }
 
   @ParameterizedTest
@@ -84,7 +84,7 @@ class RunCoordinatesTest {
     Files.writeString(folder.resolve("Speech.java"), header + "\n" + source);
     Files.writeString(folder.resolve("rows.csv"), "id\n1\n");
     assertThat(console.run(there("run", "Speech.java"))).as(console.err()).isZero();
-    assertThat(console.out()).startsWith("PASSED  hello!: ");
+    assertThat(console.out()).startsWith("PASSED  hello! ");
   }
 
   @Test

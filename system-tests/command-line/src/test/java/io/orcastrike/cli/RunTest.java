@@ -31,11 +31,10 @@ class RunTest {
   void printsSummaryAndWritesFiles() throws Exception {
     run("run", "Small.java", "--drones", "2", "--out", "out", "--tag", "team=shop");
     assertThat(console.out())
-        .startsWith("PASSED  small: its threshold passed\n")
-        .contains("Load     6 iterations by 2 users", "Result   6 requests, no errors")
-        .contains("Report   out/report.html\n")
-        .contains("Repeat   orca run Small.java --drones 2 --max-lag 10s --seed ");
-    assertThat(console.err()).startsWith("run=");
+        .startsWith("PASSED  small ")
+        .endsWith("Report   out/report.html\n")
+        .doesNotContain("validity");
+    assertThat(console.err()).startsWith("orca: compiling Small.java ...\nrun=");
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
     assertThat(result.at("/totals/planned").asInt()).isEqualTo(6);
     assertThat(result.at("/totals/succeeded").asInt()).isEqualTo(6);
@@ -44,6 +43,22 @@ class RunTest {
     assertThat(folder.resolve("out/report.html")).content().contains("PASSED");
     assertThat(folder.resolve("out/junit.xml")).exists();
     assertThat(folder.resolve("out/summary.md")).exists();
+  }
+
+  @Test
+  void offersACommandThatWorksForAPlanThatCannotBeSearched() throws Exception {
+    run("run", "Small.java", "--scale", "2");
+    String offered =
+        console
+            .out()
+            .lines()
+            .map(String::strip)
+            .filter(line -> line.startsWith("orca "))
+            .findFirst()
+            .orElseThrow();
+    assertThat(offered).isEqualTo("orca run Small.java --max-lag 10s --scale 4");
+
+    run(offered.substring("orca ".length()).split(" "));
   }
 
   @Test
@@ -86,7 +101,7 @@ class RunTest {
   void namesOutputFolderAfterRun() throws Exception {
     run("run", "Small.java", "--quiet");
     List<String> lines = console.out().lines().toList();
-    assertThat(lines).startsWith("PASSED  small: its threshold passed").doesNotContain("validity");
+    assertThat(lines.getFirst()).startsWith("PASSED  small ");
     String report = lines.getLast().replace("  Report   ", "");
     assertThat(report).matches("orca-out/[0-9]{8}-[0-9]{6}-[0-9a-f]+/report.html");
     assertThat(List.of("result.json", "report.html", "junit.xml", "summary.md"))
@@ -108,7 +123,7 @@ class RunTest {
 
   @Test
   void recordsMaxLagInResultAndRerunCommand() throws Exception {
-    run("run", "Small.java", "--out", "out", "--max-lag", "250ms");
+    run("run", "Small.java", "--out", "out", "--max-lag", "250ms", "-v");
     assertThat(console.out()).contains("orca run Small.java --max-lag 250ms --seed ");
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
     assertThat(result.at("/info/maxLagSeconds").asDouble()).isEqualTo(0.25);
@@ -124,13 +139,14 @@ class RunTest {
         "--max-duration",
         "3s",
         "--param",
-        "db=https://ann:hunter2@db");
+        "db=https://ann:hunter2@db",
+        "-v");
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
-    String command = result.at("/info/command").asText();
+    String command =
+        result.at("/info/launch/run").asText() + " --seed " + result.at("/info/seed").asText();
     assertThat(command)
         .startsWith("orca run Small.java --param ")
         .contains("--max-duration 3s")
-        .endsWith("--seed " + result.at("/info/seed").asText())
         .doesNotContain("hunter2");
     assertThat(console.out()).containsIgnoringWhitespaces(command);
     assertThat(folder.resolve("out/report.html")).content().contains(command.replace("'", "&#39;"));
@@ -141,9 +157,10 @@ class RunTest {
     Files.writeString(folder.resolve("Rows.java"), Sources.feeding("Rows", "rows.csv"));
     Files.writeString(folder.resolve("rows.csv"), "name\nann\nbob\n");
     run("run", "Rows.java", "--out", "out");
-    assertThat(console.out()).contains("no check failed");
+
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
     assertThat(result.at("/checks/0/passed").asInt()).isEqualTo(6);
+    assertThat(result.at("/checks/0/failed").asInt(-1)).isZero();
     assertThat(result.at("/info/lock").findValuesAsText("name"))
         .containsExactly("Rows.java", "rows.csv");
   }
@@ -155,8 +172,7 @@ class RunTest {
         Sources.body("Failing", "throw new java.io.IOException();")
             .replaceFirst("\\.threshold\\(.*\\)", ""));
     assertThat(console.run("run", "Failing.java")).isEqualTo(99);
-    assertThat(console.out())
-        .containsPattern("FAILED +failed requests of scenario \"greet\" +100% +5% by default");
+    assertThat(console.out()).containsPattern("x +failed requests .* 100% +5% by default");
   }
 
   @Test
@@ -170,7 +186,7 @@ class RunTest {
     Path summary = Files.writeString(folder.resolve("step.md"), "before\n");
     console.with("GITHUB_STEP_SUMMARY", summary.toString());
     run("run", "Small.java");
-    assertThat(Files.readString(summary)).startsWith("before\n## ✅ PASSED small: ");
+    assertThat(Files.readString(summary)).startsWith("before\n## ✅ PASSED");
   }
 
   @Test
@@ -187,7 +203,7 @@ class RunTest {
         .singleElement()
         .asString()
         .startsWith("::error title=Orca%3A small%3A FAILED::")
-        .contains("failed: failed requests, measured 100%25, limit 50%25");
+        .containsPattern("failed requests +100%25 +50%25");
 
     TestConsole text = console.again();
     text.run("run", "Failing.java");
@@ -234,7 +250,7 @@ class RunTest {
         .contains("greet 100%")
         .contains("errorRate < 50%")
         .isASCII();
-    assertThat(console.err()).isEmpty();
+    assertThat(console.err().lines()).containsExactly("orca: compiling Small.java ...");
   }
 
   @Test

@@ -65,7 +65,7 @@ class SummaryFiguresTest {
 
     // 60 errors in 20 iterations, which made 80 calls.
     assertThat(console.out())
-        .startsWith("PASSED")
+        .contains("\nPASSED")
         .containsPattern("(?m)^ +pay +80 +\\S+ +75% ")
         .containsPattern("(?m)^ +60 .* buy / pay");
     assertThat(page().select("#errors-table tbody td").eachText()).startsWith("60");
@@ -152,7 +152,7 @@ class SummaryFiguresTest {
         }
         """
             .formatted(load, body, thresholds, members));
-    int exit = console.run("run", "Figures.java", "--max-lag", "1m", "--out", "out");
+    int exit = console.run("run", "Figures.java", "--max-lag", "1m", "--out", "out", "-v");
     assertThat(exit).as("%s%s", console.out(), console.err()).isEqualTo(expected.exitCode());
   }
 

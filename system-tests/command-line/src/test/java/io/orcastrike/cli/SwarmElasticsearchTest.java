@@ -114,10 +114,11 @@ class SwarmElasticsearchTest {
   @Order(2)
   void completesRunDuringOutageAndReplaysLater() throws Exception {
     assertThat(away.awaitEnd()).as(away.out()).isZero();
-    assertThat(away.out())
+    String answer = TestConsole.unwrapped(away.out());
+    assertThat(answer)
         .startsWith("PASSED")
-        .containsPattern("sinks\\R  elasticsearch  0 documents, the rest pending: ");
-    Matcher replay = REPLAY.matcher(away.out());
+        .contains("elasticsearch is missing data: 0 documents, the rest pending: ");
+    Matcher replay = REPLAY.matcher(answer);
     assertThat(replay.find()).as(away.out()).isTrue();
     assertThat(replay.group(2)).isEqualTo(nobody);
     String folder = replay.group(1);

@@ -2,8 +2,14 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Threshold;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,13 +61,10 @@ class VerdictTest {
             ".threshold(errorRate().below(0.01).over(ofSeconds(5)).abort())");
 
     assertThat(exit).isEqualTo(99);
-    assertThat(console.out())
-        .startsWith("FAILED")
-        .containsPattern("FAILED +failed requests in a window of 5 s +100% +1% ")
-        .contains(
-            "12 arrivals a second for 10 minutes",
-            "but it ended early",
-            "because a threshold failed");
+    assertThat(report().faults(Fault.EndedByThreshold.class)).hasSize(1);
+    assertThat(failedLimits())
+        .extracting(ThresholdResult::expression)
+        .contains("errorRate < 1% over 5 s or abort");
   }
 
   @Test
@@ -74,8 +77,9 @@ class VerdictTest {
             "");
 
     assertThat(exit).isEqualTo(99);
-    assertThat(console.out())
-        .containsPattern("FAILED +dropped arrivals of \"buyers\" +[\\d.]+% +1% by default");
+    assertThat(failedLimits())
+        .extracting(ThresholdResult::kind)
+        .containsExactly(Threshold.Kind.DROPPED);
   }
 
   @Test
@@ -104,8 +108,7 @@ class VerdictTest {
     assertThat(exit).isEqualTo(98);
     assertThat(console.out())
         .startsWith("INVALID")
-        .containsSubsequence(
-            "ran out of open files 20 times", "Next", "Raise the limit (ulimit -n)");
+        .containsSubsequence("ran out of open files 20 times", "Next", "(ulimit -n)");
   }
 
   @Test
@@ -117,7 +120,8 @@ class VerdictTest {
             ".threshold(errorRate().below(0.01))");
 
     assertThat(exit).isZero();
-    assertThat(console.out()).startsWith("PASSED").contains("interrupted 2");
+    assertThat(console.out()).startsWith("PASSED");
+    assertThat(report().iterationTotals().interrupted()).isEqualTo(2);
   }
 
   @Test
@@ -129,8 +133,17 @@ class VerdictTest {
             ".threshold(errorRate().below(0.01))");
 
     assertThat(exit).isEqualTo(99);
-    assertThat(console.out())
-        .startsWith("FAILED")
-        .contains("interrupted 3", "while (it.isActive())");
+    assertThat(console.out()).startsWith("FAILED").contains("while (it.isActive())");
+    assertThat(report().iterationTotals().interrupted()).isEqualTo(3);
+  }
+
+  private RunReport report() throws Exception {
+    return ResultJson.read(folder.resolve("out/result.json"));
+  }
+
+  private List<ThresholdResult> failedLimits() throws Exception {
+    return report().thresholds().stream()
+        .filter(each -> each.state() == ThresholdResult.State.FAILED)
+        .toList();
   }
 }

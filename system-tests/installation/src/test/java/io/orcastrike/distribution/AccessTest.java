@@ -40,7 +40,7 @@ class AccessTest {
       page.run(page.block("orca keys"));
       Service drone = page.start(page.block("exec orca drone"), "waiting for runs");
       assertThat(page.run(page.block("orca lead")))
-          .contains("PASSED  shop")
+          .containsPattern("(?m)^PASSED\\b.*  shop ")
           .containsPattern("name +version +state +since +run +test\\R +drone-\\w+ +\\d\\S+ +idle ");
       assertThat(drone.log()).contains("finished generating load").doesNotContain("WARN");
 
@@ -50,7 +50,9 @@ class AccessTest {
       assertThat(Files.readString(folder.resolve("access/users.acl")))
           .isNotEqualTo(users)
           .contains(users.lines().filter(line -> line.startsWith("user shop-")).toList());
-      assertThat(page.run(page.block("orca lead"))).as("led again").contains("PASSED  shop");
+      assertThat(page.run(page.block("orca lead")))
+          .as("led again")
+          .containsPattern("(?m)^PASSED\\b.*  shop ");
       assertThat(page.count("sh") + page.count("sh service")).as("all were run").isEqualTo(6);
     }
   }

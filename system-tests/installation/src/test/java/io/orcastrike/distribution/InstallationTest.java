@@ -28,7 +28,7 @@ class InstallationTest {
     Path test = Files.writeString(place.resolve("ShopTest.java"), HowTo.TEST);
     Result result = run(test);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output()).contains("PASSED  shop");
+    assertThat(result.output()).containsPattern("(?m)^PASSED\\b.*  shop ");
     assertThat(folder.resolve("out/result.json")).content().contains("\"exitCode\" : 0");
   }
 

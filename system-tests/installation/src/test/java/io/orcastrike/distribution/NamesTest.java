@@ -37,7 +37,7 @@ class NamesTest {
           "exec redis-server --bind 127.0.0.2 --save '' --port " + redis,
           "Ready to accept connections");
       Service drone = page.start(page.block("exec orca drone"), "waiting for runs");
-      assertThat(page.run(page.block("orca lead"))).contains("PASSED  shop");
+      assertThat(page.run(page.block("orca lead"))).containsPattern("(?m)^PASSED\\b.*  shop ");
       assertThat(drone.log()).contains("finished generating load");
       assertThat(page.count("sh") + page.count("sh service")).as("all were run").isEqualTo(2);
     }

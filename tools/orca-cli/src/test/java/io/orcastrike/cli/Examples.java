@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
@@ -30,6 +31,7 @@ import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.FailurePeriodData;
+import io.orcastrike.result.internal.IntervalData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.LoadPeriod;
@@ -243,6 +245,24 @@ public final class Examples {
         .thresholds(List.of(THRESHOLDS.getLast()))
         .errors(List.of())
         .build();
+  }
+
+  /** A run whose author counts arrivals by the hour. */
+  public static RunInfo hourly() {
+    return RunInfoData.toBuilder(INFO).peak(new Load(Rate.perHour(360), 0)).build();
+  }
+
+  public static Progress oneArrivalInTenSeconds() {
+    List<Interval> recent = new ArrayList<>();
+    for (Interval each : progress().recent()) {
+      int count = each.fromSecond() == 3 ? 1 : 0;
+      recent.add(
+          IntervalDataBuilder.builder((IntervalData) each)
+              .dueIterations(count)
+              .startedIterations(count)
+              .build());
+    }
+    return ProgressData.toBuilder(progress()).recent(recent).build();
   }
 
   /** Six seconds after the load, with journeys still running. */

@@ -65,13 +65,13 @@ public final class TestConsole {
     return new Cli(console()).run(arguments);
   }
 
-  /** Returns the output, with each wrapped sentence of an answer on one line. */
+  /** Returns the output, with each wrapped sentence or command of an answer on one line. */
   public String out() {
     return unwrapped(out.toString(StandardCharsets.UTF_8));
   }
 
   public static String unwrapped(String summary) {
-    return summary.replaceAll("\\R {13}(?=\\S)", " ");
+    return summary.replaceAll("( \\\\)?\\R {13}(?=\\S)", " ");
   }
 
   public String err() {

@@ -5,6 +5,7 @@ import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.LoadDescription;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
@@ -21,6 +22,7 @@ import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -148,6 +150,7 @@ final class ReportAssembler {
   }
 
   RunInfo info(Optional<RunningLoad> load) {
+    Launch launch = settings.masked().launch().map(test.mask()::apply);
     return RunInfoData.builder(runId, test.plan().plan().name())
         .targets(targets(load))
         .test(settings.test())
@@ -162,7 +165,7 @@ final class ReportAssembler {
         .only(settings.overrides().only())
         .parameters(settings.masked().parameters())
         .tags(settings.tags())
-        .launch(settings.masked().launch().map(test.mask()::apply))
+        .launch(SteadyLoad.suits(test.plan().plan()) ? launch : launch.withoutSearch())
         .note(settings.note())
         .traceUrl(Optional.of(settings.traceUrl()).filter(url -> !url.isEmpty()))
         .maxLag(settings.maxLag())

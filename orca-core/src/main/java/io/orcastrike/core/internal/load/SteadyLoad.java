@@ -55,6 +55,13 @@ public record SteadyLoad(double amount, Duration settle, Duration journey, Durat
     return settle.plus(journey).plus(hold);
   }
 
+  /** Tells whether a plan has {@linkplain #varied workloads} that can hold a steady load. */
+  public static boolean suits(Plan plan) {
+    List<Workload> all = Inspection.workloads(plan);
+    return all.stream().noneMatch(Workload::startsLater)
+        && !all.stream().allMatch(each -> each.profile() instanceof Iterations);
+  }
+
   /**
    * Returns the workloads that share the load: those with an arrival rate, or else those of users.
    *

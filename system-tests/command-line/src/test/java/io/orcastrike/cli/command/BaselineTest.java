@@ -353,8 +353,7 @@ class BaselineTest {
                 .build(),
             Deliveries.NONE,
             new RunFiles(console.console(), Optional.of(Path.of("files"))),
-            "",
-            "");
+            (ended, summary) -> {});
   }
 
   /** Returns what was printed, without its line breaks. */

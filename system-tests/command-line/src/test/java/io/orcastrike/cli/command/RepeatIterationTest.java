@@ -57,7 +57,7 @@ class RepeatIterationTest {
     Files.writeString(folder.resolve("Shop.java"), SOURCE);
     Files.writeString(folder.resolve("rows.csv"), ROWS);
     TestConsole console = new TestConsole().in(folder);
-    console.run("run", "Shop.java", "--param", "shop=north", "--drones", "2");
+    console.run("run", "Shop.java", "--param", "shop=north", "--drones", "2", "-v");
     summary = console.out();
     run = "orca-out/" + folder.resolve("orca-out").toFile().list()[0];
     report = ResultJson.read(folder.resolve(run).resolve("result.json"));
@@ -65,9 +65,11 @@ class RepeatIterationTest {
 
   @Test
   void showsCommandInSummaryAndReport() throws Exception {
-    String command = "orca check Shop.java --from %s --iteration 'eu: buyers:3'".formatted(run);
+    String command =
+        "orca check Shop.java --param shop=north --from %s --iteration 'eu: buyers:3'"
+            .formatted(run);
 
-    assertThat(summary.lines()).containsOnlyOnce("  " + command);
+    assertThat(summary.lines()).containsOnlyOnce("  Inspect  " + command);
     var page = Jsoup.parse(folder.resolve(run).resolve("report.html"));
     assertThat(page.select("#errors-table .repeat pre").eachText()).containsExactly(command);
     assertThat(page.select("#slowest-table .repeat pre").eachText())
@@ -103,7 +105,7 @@ class RepeatIterationTest {
 
     assertThat(console.err())
         .contains("warning: the test or its data has changed since the run", "rows.csv has SHA-256")
-        .doesNotContain("Shop.java");
+        .doesNotContain("Shop.java has");
   }
 
   @Test

@@ -106,10 +106,8 @@ public final class CompareCommand implements Callable<Integer> {
       console.print(ComparisonJson.text(first, second, comparison));
     } else {
       TextSummary summary =
-          console
-              .styled(TextSummary.of(first, second, comparison))
-              .files(Stream.ofNullable(out).toList());
-      console.printSummary(common.verbose ? summary.text() : summary.brief());
+          TextSummary.of(first, second, comparison).files(Stream.ofNullable(out).toList());
+      console.printAnswer(summary, common.verbose);
     }
     return comparison.outcome().exitCode();
   }

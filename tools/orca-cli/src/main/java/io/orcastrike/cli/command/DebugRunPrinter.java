@@ -7,12 +7,14 @@ import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.DebugRun.ScenarioResult;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.ErrorText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.TextTable;
-import io.orcastrike.report.internal.text.ThresholdMark;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.RunReport;
@@ -105,14 +107,14 @@ final class DebugRunPrinter {
   }
 
   private void print(ThresholdResult result) {
-    ThresholdMark mark = new ThresholdMark(result);
+    // One iteration of each scenario need not make a write.
+    StatusStyle status =
+        result.state() == State.NO_DATA ? StatusStyle.DOUBTFUL : LimitFigures.status(result);
     String text =
-        result.expression() + (result.explanation().isEmpty() ? "" : ": " + result.explanation());
-    console.printSummary(
-        "%s  %s%n"
-            .formatted(
-                mark.paint().on(mark.mark(capabilities), capabilities),
-                TerminalText.harmless(text)));
+        result.expression()
+            + (result.state() == State.NO_DATA ? ": no data" : "")
+            + (result.explanation().isEmpty() ? "" : ": " + result.explanation());
+    console.printSummary("%s  %s%n".formatted(mark(status), TerminalText.harmless(text)));
   }
 
   private void print(ScenarioResult result) {
@@ -242,9 +244,13 @@ final class DebugRunPrinter {
   }
 
   private String mark(boolean succeeded) {
-    return succeeded
-        ? TextStyle.GOOD.on(capabilities.text("✓", "ok"), capabilities)
-        : TextStyle.BAD.on(capabilities.text("✗", "FAILED"), capabilities);
+    return mark(succeeded ? StatusStyle.GOOD : StatusStyle.BAD);
+  }
+
+  private String mark(StatusStyle status) {
+    return status == StatusStyle.BAD && !capabilities.unicode()
+        ? TextStyle.BAD.on("FAILED", capabilities) // a log is searched for this word
+        : TextStyle.of(status).on(AnswerText.mark(status, capabilities), capabilities);
   }
 
   private static String millis(Duration duration) {

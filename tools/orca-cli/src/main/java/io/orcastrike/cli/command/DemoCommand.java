@@ -14,6 +14,9 @@ import io.orcastrike.cli.terminal.LatencyExplanation;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.probes.PrometheusProbe;
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.result.Launch;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.samples.shop.Behaviour;
 import io.orcastrike.samples.shop.ShopTarget;
@@ -47,6 +50,15 @@ import picocli.CommandLine.Spec;
       "orca demo [OPTIONS]",
     })
 public final class DemoCommand implements Callable<Integer> {
+  private static final Next STALL =
+      new Next("See what a stall does to the times:", "orca demo --stall 2s");
+  private static final Next LARGER_POOL =
+      new Next("Give the shop more connections:", "orca demo --pool 10");
+  private static final Next OWN_TEST =
+      new Next("Write a test for your own service:", "orca new my-load");
+
+  private record Next(String advice, String command) {}
+
   private final Console console;
   private final Configuration configuration;
 
@@ -86,6 +98,7 @@ public final class DemoCommand implements Callable<Integer> {
       return 0;
     }
     LogbackSetup.verbose(common.verbose);
+    console.screen().quiet(output.quiet);
     LoadOptions load = new LoadOptions();
     load.validity = validity;
     setParameter(load.parameters, "rate", rate);
@@ -100,7 +113,7 @@ public final class DemoCommand implements Callable<Integer> {
       return runWithPool(pool, load, behaviour);
     }
     load.parameters.putAll(behaviour);
-    return run(load, List.of(), stall == null ? "orca demo --stall 2s" : "orca new my-load");
+    return run(load, List.of(), stall == null ? STALL : OWN_TEST);
   }
 
   /** Starts the shop before the run, because the probe needs its address. */
@@ -125,23 +138,31 @@ public final class DemoCommand implements Callable<Integer> {
     try (ShopTarget shop = ShopTarget.start(0, limited)) {
       load.parameters.put("target", shop.address());
       Probe metrics = PrometheusProbe.of(shop.address() + ShopTarget.METRICS);
-      return run(load, List.of(metrics), size < 10 ? "orca demo --pool 10" : "orca new my-load");
+      return run(load, List.of(metrics), size < 10 ? LARGER_POOL : OWN_TEST);
     }
   }
 
-  private int run(LoadOptions load, List<Probe> probes, String next)
+  private int run(LoadOptions load, List<Probe> probes, Next next)
       throws CliException, InterruptedException {
     ClassPathLoader loader = new ClassPathLoader(ShopTest::new);
-    Orca.Builder builder = Orca.test(loader, loader.name()).drones(3);
+    Orca.Builder builder =
+        Orca.test(loader, loader.name()).drones(3).launch(Launch.by(Launch.Tool.COMMAND_LINE));
     probes.forEach(builder::probe);
     load.applyTo(builder, loader.name());
-    return new Runner(console.whole(common.verbose), output)
-        .brief()
-        .run(
-            builder,
-            loader.name(),
-            report -> report.verdict() == Verdict.INVALID ? "" : next,
-            report -> stall == null ? "" : LatencyExplanation.text(report));
+    return new Runner(console, output)
+        .verbose(common.verbose)
+        .run(builder, loader.name(), (report, summary) -> guide(report, summary, next));
+  }
+
+  /** Leads on to the next lesson, unless the answer has to say why this one went wrong. */
+  private void guide(RunReport report, TextSummary summary, Next next) {
+    if (report.verdict() == Verdict.PASSED || report.verdict() == Verdict.FAILED) {
+      summary.nextStep(next.advice(), next.command());
+    }
+    String explanation = stall == null ? "" : LatencyExplanation.text(report);
+    if (!explanation.isEmpty()) {
+      console.printSummary(explanation + System.lineSeparator());
+    }
   }
 
   private static void setParameter(

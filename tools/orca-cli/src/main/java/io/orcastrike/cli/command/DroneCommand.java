@@ -13,7 +13,6 @@ import io.orcastrike.cli.process.DroneGuard;
 import io.orcastrike.cli.process.HeartbeatFile;
 import io.orcastrike.cli.process.LivenessMonitor;
 import io.orcastrike.cli.process.LogbackSetup;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.source.AllowedSources;
 import io.orcastrike.cli.source.TestArgument;
 import io.orcastrike.cli.terminal.Console;
@@ -24,6 +23,7 @@ import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.maven.MavenLoader;
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.Transport;
@@ -196,7 +196,7 @@ public final class DroneCommand implements Callable<Integer> {
           Verdict.NO_QUORUM, "cannot subscribe to the swarm: " + e.getMessage(), e);
     }
     try (DroneGuard guard = DroneGuard.begin(drone, finishWithin, console.screen())) {
-      console.screen().line("waiting for runs on " + ShellQuoting.quote(String.valueOf(swarms.on)));
+      console.screen().line("waiting for runs on " + Commands.quote(String.valueOf(swarms.on)));
       Duration max = runWithin;
       if (max != null) {
         Thread.ofVirtual().start(() -> endWithoutRun(drone, max));

@@ -14,7 +14,6 @@ import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ExitGuard;
 import io.orcastrike.cli.process.LogbackSetup;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.BundleSaver;
@@ -35,6 +34,7 @@ import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.file.CapacityJson;
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
@@ -119,6 +119,7 @@ public final class FindCommand implements Callable<Integer> {
     }
     load.addFrom(configuration);
     LogbackSetup.verbose(common.verbose);
+    console.screen().quiet(output.quiet);
     return swarms.on == null ? here() : onSwarm();
   }
 
@@ -292,15 +293,13 @@ public final class FindCommand implements Callable<Integer> {
 
   private void printResult(CapacityFinder.Result found) {
     TextSummary summary =
-        console
-            .styled(TextSummary.of(found))
-            .files(found.files().stream().map(this::shown).toList());
+        TextSummary.of(found).files(found.files().stream().map(this::shown).toList());
     if (output.json) {
       console.print(CapacityJson.text(found.search()));
       found.failed().map(CapacityText::endedBy).ifPresent(console.screen()::line);
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      console.printSummary(common.verbose && !output.quiet ? summary.text() : summary.brief());
+      console.printAnswer(summary, common.verbose);
     }
   }
 
@@ -313,7 +312,7 @@ public final class FindCommand implements Callable<Integer> {
 
   private String command(String searchFlags) {
     return "orca find "
-        + ShellQuoting.quote(test)
+        + Commands.quote(test)
         + (swarms.on == null ? drones.flags() : swarms.flags() + team.flags())
         + maven.flags()
         + probes.flags()

@@ -5,12 +5,12 @@ import io.orcastrike.cli.kubernetes.Kubectl;
 import io.orcastrike.cli.kubernetes.RunObjects;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
+import io.orcastrike.cli.option.LaunchOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.source.JavaSource;
 import io.orcastrike.cli.source.SwarmTestArgument;
@@ -20,7 +20,8 @@ import io.orcastrike.maven.Coordinates;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.result.RunReport;
+import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -177,7 +178,11 @@ public final class KubernetesCommand {
       Kubectl kubectl = new Kubectl(context, namespace);
       try (ClusterRun run = new ClusterRun(kubectl, console, name)) {
         RunObjects objects = objects(name).drones(drones).both(maven.words()).lead(load.words());
-        objects.lead(probeWords).resources(requests, limits).show(terminal);
+        objects
+            .lead(LaunchOptions.words(launch(folder)))
+            .lead(probeWords)
+            .resources(requests, limits)
+            .show(terminal);
         if (secret != null) {
           objects.secret(secret);
         }
@@ -206,7 +211,7 @@ public final class KubernetesCommand {
         Map<String, byte[]> files = files(file);
         return objects.test("/test/" + file.getFileName(), List.of("--accept-inline")).files(files);
       }
-      if (test.startsWith("/") && !Files.exists(file)) {
+      if (isInImage()) {
         return objects.test(test, List.of("--allow", test.split("#", 2)[0])).files(Map.of());
       }
       throw CliException.of(
@@ -226,7 +231,8 @@ public final class KubernetesCommand {
 
     /** Collects the test's files. Compiles first, to fail early. */
     private Map<String, byte[]> files(Path file) throws CliException, IOException {
-      JavaSource.Compiled source = new JavaSource(file, maven.loader(console).build()).compile();
+      JavaSource.Compiled source =
+          new JavaSource(file, maven.loader(console).build()).compile(console);
       InlineBundle jar = source.pack(Optional.empty());
       Map<String, byte[]> files = new TreeMap<>();
       files.put(file.getFileName().toString(), Files.readAllBytes(file));
@@ -253,8 +259,31 @@ public final class KubernetesCommand {
       return files;
     }
 
+    private boolean isInImage() {
+      return test.startsWith("/") && !Files.exists(Path.of(test));
+    }
+
+    /** Returns the commands for this machine, which the leader offers in place of its own. */
+    private Launch launch(Path folder) {
+      String run =
+          "orca kubernetes run "
+              + Commands.quote(test)
+              + option("--drones", Integer.toString(drones))
+              + option("--image", image)
+              + option("--context", context)
+              + option("--namespace", namespace)
+              + option("--secret", secret)
+              + option("--pod-requests", requests)
+              + option("--pod-limits", limits)
+              + maven.flags()
+              + probes.flags()
+              + load.flags();
+      String check = isInImage() ? "" : LaunchOptions.check(test, maven, load);
+      return new Launch(Launch.Tool.COMMAND_LINE, run, "", check, folder.toString());
+    }
+
     private static String option(String name, @Nullable String value) {
-      return value == null || value.isEmpty() ? "" : " " + name + " " + ShellQuoting.quote(value);
+      return value == null || value.isEmpty() ? "" : " " + name + " " + Commands.quote(value);
     }
 
     private static String option(String name, Map<String, String> values) {
@@ -270,7 +299,7 @@ public final class KubernetesCommand {
         return;
       }
       ResultJson.Contents contents = ResultJson.readContents(result);
-      RunReport report = contents.report();
+
       List<Path> files;
       try (Stream<Path> found = Files.list(place)) {
         files =
@@ -282,8 +311,8 @@ public final class KubernetesCommand {
                 .toList();
       }
 
-      console.printSummary(
-          console.styled(TextSummary.of(report, contents.deliveries())).files(files).brief());
+      console.printAnswer(
+          TextSummary.of(contents.report(), contents.deliveries()).files(files), common.verbose);
     }
   }
 }

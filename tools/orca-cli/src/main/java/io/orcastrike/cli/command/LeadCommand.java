@@ -4,6 +4,7 @@ import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.ConfigurationPrinter;
+import io.orcastrike.cli.option.LaunchOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.OutputOptions;
@@ -12,7 +13,6 @@ import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.BuildAge;
 import io.orcastrike.cli.source.BundleSaver;
@@ -22,7 +22,6 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.PublishedBuild;
-import io.orcastrike.result.Launch;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
 import java.nio.file.Path;
@@ -97,6 +96,7 @@ public final class LeadCommand implements Callable<Integer> {
   @Mixin private ProbeOptions probes = new ProbeOptions();
   @Mixin private BaselineOptions baseline = new BaselineOptions();
   @Mixin private OutputOptions output = new OutputOptions();
+  @Mixin private LaunchOptions launch = new LaunchOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
   @SuppressWarnings("NullAway.Init") // picocli sets the spec
@@ -116,13 +116,14 @@ public final class LeadCommand implements Callable<Integer> {
     }
     load.addFrom(configuration);
     LogbackSetup.verbose(common.verbose);
+    console.screen().quiet(output.quiet);
     SwarmConnector found = new SwarmConnector(console, swarms, output.sinks.plugins);
     try (Transport transport = found.connectToLead(team)) {
       Swarm swarm = found.swarm(transport);
       if (!sources.isEmpty() && Coordinates.isCoordinates(test)) {
         return leadBuild(test, swarm);
       }
-      return lead(SwarmTestArgument.of(test, console, maven), swarm);
+      return lead(SwarmTestArgument.of(test, console, maven), swarm, List.of());
     }
   }
 
@@ -137,14 +138,13 @@ public final class LeadCommand implements Callable<Integer> {
     console.screen().line(BuildAge.describe(build, Instant.now()));
     Optional<String> outdated =
         BuildAge.warning(build, sources.stream().map(console.directory()::resolve).toList());
-    outdated.ifPresent(console.screen()::line);
-    int exitCode =
-        lead(SwarmTestArgument.of(build.coordinates().toString(), console, maven), swarm);
-    outdated.ifPresent(console.screen()::line); // again, where the verdict is read
-    return exitCode;
+    outdated.ifPresent(text -> console.screen().line("warning: " + text)); // in time to stop
+    SwarmTestArgument led = SwarmTestArgument.of(build.coordinates().toString(), console, maven);
+    return lead(led, swarm, outdated.stream().toList());
   }
 
-  private int lead(SwarmTestArgument led, Swarm swarm) throws CliException, InterruptedException {
+  private int lead(SwarmTestArgument led, Swarm swarm, List<String> warnings)
+      throws CliException, InterruptedException {
     Orca.Builder builder = led.run();
     load.applyTo(builder, test);
     probes.applyTo(builder, console);
@@ -153,23 +153,15 @@ public final class LeadCommand implements Callable<Integer> {
     team.announce(console, swarms);
     RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
     led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));
+    String drones = swarms.flags() + team.flags();
+    builder.launch(launch.of("lead", test, drones, maven, load, probes, baseline, output));
     int exitCode =
-        new Runner(console.whole(common.verbose), output, baseline)
-            .run(builder.launch(launch()), test);
+        new Runner(console, output, baseline)
+            .verbose(common.verbose)
+            .run(builder, test, (report, summary) -> summary.warnings(warnings));
     if (fetchWithin != null && output.out != null) {
       ResultsPickup.await(console.directory().resolve(output.out), fetchWithin, console);
     }
     return exitCode;
-  }
-
-  private Launch launch() {
-    String named = ShellQuoting.quote(test);
-    String same = named + swarms.flags() + maven.flags() + probes.flags() + team.flags();
-    return new Launch(
-        Launch.Tool.COMMAND_LINE,
-        "orca lead " + same + output.sinks.flags() + baseline.flags() + load.flags(),
-        "orca find " + same + load.flags(),
-        "orca check " + named + maven.flags(),
-        output.out == null ? "" : ShellQuoting.quote(output.out.toString()));
   }
 }

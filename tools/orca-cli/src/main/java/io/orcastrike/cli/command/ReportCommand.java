@@ -12,12 +12,18 @@ import io.orcastrike.core.Recovery;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.drone.UnsentBatches;
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.Launch;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     mixinStandardHelpOptions = true,
-    header = "Regenerates the report of a run from its stored result.",
+    header = "Shows the answer of a stored run, and writes its report again.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
@@ -70,9 +76,19 @@ public final class ReportCommand implements Callable<Integer> {
     }
     StoredResult result = StoredResult.read(console, given);
     Path page = out == null ? result.file().resolveSibling(ReportPage.NAME) : out;
-    StoredResult.write(console, ReportPage.of(result.report(), result.deliveries()), page);
-    console.print("%s%n".formatted(page));
+    RunReport report = foundAt(given, result.report());
+    StoredResult.write(console, ReportPage.of(report, result.deliveries()), page);
+    console.printAnswer(
+        TextSummary.of(report, result.deliveries()).files(List.of(page)), common.verbose);
     return 0;
+  }
+
+  /** Makes the commands of a result refer to where it is now, since it may have been moved. */
+  private static RunReport foundAt(Path place, RunReport report) {
+    Launch launch = report.info().launch().withFolder(place.toString());
+    return RunReportData.toBuilder(report)
+        .info(RunInfoData.toBuilder(report.info()).launch(launch).build())
+        .build();
   }
 
   /** Tells whether a run's folder has no result yet, or has unsent batches. */

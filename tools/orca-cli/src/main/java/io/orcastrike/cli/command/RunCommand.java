@@ -5,6 +5,7 @@ import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.ConfigurationPrinter;
 import io.orcastrike.cli.option.DronesOption;
+import io.orcastrike.cli.option.LaunchOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.OutputOptions;
@@ -12,11 +13,9 @@ import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.HttpLog;
 import io.orcastrike.cli.process.LogbackSetup;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.source.TestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
-import io.orcastrike.result.Launch;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Spec;
       "",
       "  orca run samples/shop                     a Maven or Gradle project",
       "  orca run ShopTest.java --param rate=200   a source file, with a parameter",
-      "  orca run shop.jar --jvm localhost:9010    find out why the target is slow",
+      "  orca run shop.jar --jvm http://localhost  find out why the target is slow",
       "  orca run shop.jar#shop.CartTest           one test of several",
       "  orca run com.acme:shop-test:1.2           a test from a Maven repository",
       "  orca run shop.jar --scale 0.1 --json      a tenth of the load, the result as JSON",
@@ -88,6 +87,7 @@ public final class RunCommand implements Callable<Integer> {
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private DronesOption drones = new DronesOption();
   @Mixin private MavenOptions maven = new MavenOptions();
+  @Mixin private LaunchOptions launch = new LaunchOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
   @SuppressWarnings("NullAway.Init") // picocli sets the spec
@@ -104,28 +104,18 @@ public final class RunCommand implements Callable<Integer> {
     }
     load.addFrom(configuration);
     LogbackSetup.verbose(common.verbose);
+    console.screen().quiet(output.quiet);
     Orca.Builder builder = Orca.test(new TestArgument(console, maven).loader(test), test);
     load.applyTo(builder, test);
     drones.applyTo(builder, test);
     probes.applyTo(builder, console);
+    builder.launch(launch.of("run", test, drones.flags(), maven, load, probes, baseline, output));
     if (requestLog != null) {
       builder.requestLog(console.directory().resolve(requestLog));
     }
     try (HttpLog log =
         httpLog == null ? null : HttpLog.open(console.directory().resolve(httpLog))) {
-      return new Runner(console.whole(common.verbose), output, baseline)
-          .run(builder.launch(launch()), test);
+      return new Runner(console, output, baseline).verbose(common.verbose).run(builder, test);
     }
-  }
-
-  private Launch launch() {
-    String named = ShellQuoting.quote(test);
-    String same = named + drones.flags() + maven.flags() + probes.flags();
-    return new Launch(
-        Launch.Tool.COMMAND_LINE,
-        "orca run " + same + output.sinks.flags() + baseline.flags() + load.flags(),
-        "orca find " + same + load.flags(),
-        "orca check " + named + maven.flags(),
-        output.out == null ? "" : ShellQuoting.quote(output.out.toString()));
   }
 }

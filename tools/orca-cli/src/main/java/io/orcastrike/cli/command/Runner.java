@@ -5,8 +5,8 @@ import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ExitGuard;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.SignalHandler;
+import io.orcastrike.cli.process.SuspensionWatch;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.GitHubAnnotations;
@@ -21,11 +21,13 @@ import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.LivePage;
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 
 /** Starts one run, shows its progress and prints its result. */
 final class Runner {
@@ -33,7 +35,7 @@ final class Runner {
   private final OutputOptions output;
   private final Optional<BaselineCheck> baseline;
 
-  private boolean isBrief;
+  private boolean isVerbose;
 
   Runner(Console console, OutputOptions output) {
     this.console = console;
@@ -55,15 +57,15 @@ final class Runner {
             .map(folder -> new BaselineCheck(console, folder, options, settings));
   }
 
-  /** Leaves the tables out of the summary, unless there was trouble writing the files. */
-  Runner brief() {
-    isBrief = true;
+  /** Sets whether the tables are printed before the answer. */
+  Runner verbose(boolean verbose) {
+    isVerbose = verbose;
     return this;
   }
 
   /** Runs a test, and returns the exit code. */
   int run(Orca.Builder builder, String test) throws CliException, InterruptedException {
-    return run(builder, test, report -> "", report -> "");
+    return run(builder, test, (report, summary) -> {});
   }
 
   /**
@@ -71,15 +73,10 @@ final class Runner {
    *
    * @param builder the run's builder; this method adds the sinks
    * @param test as named on the command line
-   * @param next supplies the command to type next, or an empty string for the general advice
-   * @param explainer supplies an explanation for the summary
+   * @param beforeAnswer may amend the summary, right before that is printed
    * @return the exit code
    */
-  int run(
-      Orca.Builder builder,
-      String test,
-      Function<RunReport, String> next,
-      Function<RunReport, String> explainer)
+  int run(Orca.Builder builder, String test, BiConsumer<RunReport, TextSummary> beforeAnswer)
       throws CliException, InterruptedException {
     RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
     builder.secrets(new TestEnvironment(console.environment())).clock(console.clock());
@@ -108,27 +105,25 @@ final class Runner {
       view.ifPresent(page -> page.attach(run::stop, run::abort));
       live.ifPresent(terminal -> terminal.attach(run));
       try (SignalHandler signals = SignalHandler.end(run, console.screen())) {
-        RunReport report = run.await();
+        RunReport report = await(run);
         Deliveries deliveries = run.deliveries();
+        String runId = report.info().runId();
         return finish(
             report,
             deliveries,
             files,
-            next(report, deliveries, files, next),
-            explainer.apply(report));
+            beforeAnswer.andThen(
+                (ended, summary) -> offerRecovery(summary, deliveries, files, runId)));
       }
     }
   }
 
-  /** Suggests the next command: a recovery or a replay, if results are missing somewhere. */
-  private String next(
-      RunReport report, Deliveries deliveries, RunFiles files, Function<RunReport, String> next) {
-    String folder = ShellQuoting.quote(files.named(report.info().runId()).toString());
-    if (files.isResultUnsaved()) {
-      return "orca report " + folder;
+  @SuppressWarnings("try") // the watch is only closed
+  private RunReport await(Run run) throws InterruptedException {
+    try (SuspensionWatch watch =
+        SuspensionWatch.start(console.clock(), console.screen()::progress)) {
+      return run.await();
     }
-    boolean isShort = deliveries.sinks().stream().anyMatch(delivery -> !delivery.complete());
-    return isShort ? "orca sink replay " + folder + output.sinks.flags() : next.apply(report);
   }
 
   /** Starts a run, or throws with the reason. */
@@ -148,12 +143,21 @@ final class Runner {
    * Checks a run against its baseline if it has one, prints the answer, and returns the exit code.
    */
   int finish(
-      RunReport report, Deliveries deliveries, RunFiles files, String next, String explanation) {
+      RunReport report,
+      Deliveries deliveries,
+      RunFiles files,
+      BiConsumer<RunReport, TextSummary> beforeAnswer) {
     String runId = report.info().runId();
     Optional<BaselineResult> checked =
         baseline.map(it -> it.check(report, deliveries, files.folder(runId)));
     if (checked.isEmpty()) {
       files.appendToJob(report, deliveries);
+    }
+    if (GitHubAnnotations.runs(console.environment())) {
+      checked
+          .map(GitHubAnnotations::annotations)
+          .orElseGet(() -> GitHubAnnotations.annotations(report, deliveries))
+          .forEach(console.screen()::verbatim);
     }
     TextSummary summary =
         checked.map(TextSummary::of).orElseGet(() -> TextSummary.of(report, deliveries));
@@ -167,18 +171,22 @@ final class Runner {
             .forEach(console.screen()::line);
       }
     } else {
-      console.styled(summary).warnings(files.warnings()).files(files.written(runId));
-      if (!next.isEmpty()) {
-        summary.nextStep("Try this:", next);
-      }
-      console.printSummary((explanation.isEmpty() ? "" : explanation + "\n") + summary.brief());
-    }
-    if (GitHubAnnotations.runs(console.environment())) {
-      checked
-          .map(GitHubAnnotations::annotations)
-          .orElseGet(() -> GitHubAnnotations.annotations(report, deliveries))
-          .forEach(console.screen()::verbatim);
+      beforeAnswer.accept(report, summary.warnings(files.warnings()).files(files.written(runId)));
+      console.printAnswer(summary, isVerbose);
     }
     return checked.map(BaselineResult::exitCode).orElse(deliveries.outcome(report).exitCode());
+  }
+
+  /** If results are missing somewhere, the next step is to get them there. */
+  private void offerRecovery(
+      TextSummary summary, Deliveries deliveries, RunFiles files, String runId) {
+    String folder = Commands.quote(files.named(runId).toString());
+    if (files.isResultUnsaved()) {
+      summary.nextStep("Solve the problem above, and save the result:", "orca report " + folder);
+    } else if (!deliveries.sinks().stream().allMatch(Delivery::complete)) {
+      summary.nextStep(
+          "Solve the problem above, and send the results again:",
+          "orca sink replay " + folder + output.sinks.flags());
+    }
   }
 }

@@ -1,11 +1,11 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
@@ -39,7 +39,7 @@ record StoredResult(Path file, RunReport report, Deliveries deliveries) {
             "the run has no result yet",
             given,
             "it is still running, or its leader died",
-            "orca report " + ShellQuoting.quote(given.toString()));
+            "orca report " + Commands.quote(given.toString()));
       }
       throw CliException.of(
           "result not found", file, "a wrong path, or the run wrote no result", "ls orca-out");

@@ -37,8 +37,8 @@ public final class BaselineOptions {
 
   @Mixin public CompareOptions compare = new CompareOptions();
 
-  /** Returns these options as flags. */
+  /** Returns these options as flags, except the one that should be given only once. */
   public String flags() {
-    return folder == null ? "" : Flags.of(this, new BaselineOptions());
+    return folder == null ? "" : Flags.of(this, new BaselineOptions(), "--baseline-accept");
   }
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 public final class CommonOptions {
   @Option(
       names = {"-v", "--verbose"},
-      description = "Show the framework's log and full stack traces.")
+      description = "Show more: a result's tables, Orca's log, and full stack traces.")
   public boolean verbose;
 
   @Option(

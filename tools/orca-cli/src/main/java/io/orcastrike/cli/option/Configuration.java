@@ -49,7 +49,7 @@ public final class Configuration {
           "new-repository",
           "report-out");
 
-  public record Value(String text, String origin) {}
+  public record Value(String text, String origin, boolean isVariable) {}
 
   private final Map<String, String> environment;
   private final String fileName;
@@ -104,10 +104,10 @@ public final class Configuration {
     String variable = variable(key);
     String text = environment.get(variable);
     if (text != null) {
-      return Optional.of(new Value(text, variable));
+      return Optional.of(new Value(text, variable, true));
     }
     return Optional.ofNullable(file.get(key))
-        .map(value -> new Value(String.valueOf(value), fileName));
+        .map(value -> new Value(String.valueOf(value), fileName, false));
   }
 
   /** Returns a map option's entries. The environment overrides the file. */
@@ -116,12 +116,12 @@ public final class Configuration {
     if (file.get(key) instanceof Map<?, ?> map) {
       map.forEach(
           (name, value) ->
-              entries.put(String.valueOf(name), new Value(String.valueOf(value), fileName)));
+              entries.put(String.valueOf(name), new Value(String.valueOf(value), fileName, false)));
     }
     String prefix = variable(key) + "_";
     new TestEnvironment(environment)
         .named(prefix)
-        .forEach((name, value) -> entries.put(name, new Value(value, prefix + name)));
+        .forEach((name, value) -> entries.put(name, new Value(value, prefix + name, true)));
     return entries;
   }
 

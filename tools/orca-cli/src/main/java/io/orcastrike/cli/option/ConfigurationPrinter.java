@@ -21,7 +21,10 @@ public final class ConfigurationPrinter {
         new TextTable(TerminalCapabilities.PLAIN, "option", "value", "from").left(0, 1, 2);
     for (OptionSpec option : parsed.commandSpec().options()) {
       String key = Configuration.key(option);
-      if (option.usageHelp() || option.versionHelp() || key.equals("show-config")) {
+      if (option.usageHelp()
+          || option.versionHelp()
+          || option.hidden()
+          || key.equals("show-config")) {
         continue;
       }
       boolean flag = parsed.hasMatchedOption(option);

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.report.internal.format.Commands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ final class Flags {
    */
   static <T> String of(T options, T defaults, String... except) {
     return words(options, defaults, except).stream()
-        .map(word -> " " + ShellQuoting.quote(Addresses.maskPasswords(word)))
+        .map(word -> " " + Commands.quote(Addresses.maskPasswords(word)))
         .collect(joining());
   }
 

@@ -1,14 +1,17 @@
 package io.orcastrike.cli.option;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.core.Orca;
+import io.orcastrike.report.internal.format.Commands;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -69,10 +72,20 @@ public final class LoadOptions {
 
   @Mixin public ValidityOptions validity = new ValidityOptions();
 
+  /** The parameters whose variables hold a password. */
+  private final Set<String> hidden = new HashSet<>();
+
   /** Adds the parameters and tags of environment and file that no flag gave. */
   public void addFrom(Configuration configuration) {
-    configuration.map("param").forEach((name, value) -> parameters.putIfAbsent(name, value.text()));
+    configuration.map("param").forEach(this::addParameter);
     configuration.map("tag").forEach((name, value) -> tags.putIfAbsent(name, value.text()));
+  }
+
+  private void addParameter(String name, Configuration.Value value) {
+    boolean hasPassword = !Addresses.maskPasswords(value.text()).equals(value.text());
+    if (parameters.putIfAbsent(name, value.text()) == null && hasPassword && value.isVariable()) {
+      hidden.add(name);
+    }
   }
 
   /**
@@ -105,7 +118,7 @@ public final class LoadOptions {
   }
 
   public static CliException wrong(String rule, String test) {
-    return invalidOption(rule, "orca run %s --show-config".formatted(ShellQuoting.quote(test)));
+    return invalidOption(rule, "orca run %s --show-config".formatted(Commands.quote(test)));
   }
 
   /** Says that an option of any command is wrong. */
@@ -119,7 +132,34 @@ public final class LoadOptions {
 
   /** Returns the flags that make the same load, apart from its scale and its seed. */
   public String flags() {
-    return Flags.of(this, new LoadOptions(), "--tag", "--note", "--trace-url", "--seed", "--scale");
+    LoadOptions load = forSearch();
+    load.maxDuration = maxDuration;
+    return Flags.of(load, new LoadOptions());
+  }
+
+  /** Returns those of the {@link #flags} that {@code orca find} accepts. */
+  String searchFlags() {
+    return Flags.of(forSearch(), new LoadOptions());
+  }
+
+  /** Returns those of the {@link #flags} that {@code orca check} accepts. */
+  String checkFlags() {
+    return Flags.of(forCheck(), new LoadOptions());
+  }
+
+  private LoadOptions forSearch() {
+    LoadOptions load = forCheck();
+    load.pauseScale = pauseScale;
+    load.validity = validity;
+    return load;
+  }
+
+  private LoadOptions forCheck() {
+    LoadOptions load = new LoadOptions();
+    load.parameters.putAll(parameters);
+    load.parameters.keySet().removeAll(hidden); // a masked flag would override the variable
+    load.only = only;
+    return load;
   }
 
   /** Returns all of them, as a command elsewhere takes them. */

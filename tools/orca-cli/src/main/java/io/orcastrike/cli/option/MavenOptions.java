@@ -3,7 +3,6 @@ package io.orcastrike.cli.option;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.maven.MavenLoader;
-import io.orcastrike.report.internal.text.TerminalText;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +47,7 @@ public final class MavenOptions {
         MavenLoader.builder()
             .offline(offline)
             .snapshots(snapshots)
-            .progress(line -> console.screen().line("orca: " + TerminalText.harmless(line)));
+            .progress(console.screen()::progress);
     try {
       for (Map.Entry<String, String> repository : repositories.entrySet()) {
         builder.repository(repository.getKey(), repository.getValue());

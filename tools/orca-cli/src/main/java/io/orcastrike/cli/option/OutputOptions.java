@@ -22,7 +22,7 @@ public final class OutputOptions {
 
   @Option(
       names = {"-q", "--quiet"},
-      description = "Print the verdict and the files only.")
+      description = "Show no progress, only the result.")
   public boolean quiet;
 
   @Option(names = "--live", description = "Watch the run in a browser on this machine.")

@@ -77,4 +77,9 @@ public final class PluginOptions {
     }
     return settings;
   }
+
+  /** Returns this option as flags. */
+  String flags() {
+    return Flags.of(this, new PluginOptions());
+  }
 }

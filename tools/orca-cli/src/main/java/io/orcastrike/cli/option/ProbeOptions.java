@@ -44,11 +44,12 @@ public final class ProbeOptions {
 
   @Option(
       names = "--jvm",
-      paramLabel = "HOST:PORT|PID",
+      paramLabel = "URL|HOST:PORT|PID",
       converter = JvmConverter.class,
       description =
-          "Watch the target's JVM with thread dumps and Flight Recorder, by its JMX port or process"
-              + " id; may be repeated. Credentials come from ORCA_JVM_USER and ORCA_JVM_PASSWORD.")
+          "Watch the target's JVM with thread dumps and Flight Recorder. Name it by its URL on this"
+              + " machine, such as http://localhost:8080, by its JMX port, or by its process id;"
+              + " may be repeated. JMX credentials come from ORCA_JVM_USER and ORCA_JVM_PASSWORD.")
   List<String> jvms = new ArrayList<>();
 
   @Option(

@@ -2,13 +2,13 @@ package io.orcastrike.cli.option;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.QuorumPrinter;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
+import io.orcastrike.report.internal.format.Commands;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -95,8 +95,7 @@ public final class TeamOptions {
         .line(
             "waiting for %s on %s"
                 .formatted(
-                    Formats.plural(quorum, "drone"),
-                    ShellQuoting.quote(String.valueOf(swarms.on))));
+                    Formats.plural(quorum, "drone"), Commands.quote(String.valueOf(swarms.on))));
   }
 
   /** Returns these options as flags. */

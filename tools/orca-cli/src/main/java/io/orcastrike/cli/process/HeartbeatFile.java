@@ -1,5 +1,6 @@
 package io.orcastrike.cli.process;
 
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ public final class HeartbeatFile implements AutoCloseable {
           "--alive: cannot write the file: " + e,
           started.file,
           "the folder does not exist or is not writable",
-          "mkdir -p " + ShellQuoting.quote(String.valueOf(started.file.getParent())));
+          "mkdir -p " + Commands.quote(String.valueOf(started.file.getParent())));
     }
     started.thread.start();
     return started;

@@ -5,6 +5,7 @@ import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.PlanPart;
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;
@@ -37,7 +38,7 @@ public final class TestErrorExplainer {
           message,
           test,
           "errors in plan()",
-          "fix them, then orca check " + ShellQuoting.quote(test),
+          "fix them, then orca check " + Commands.quote(test),
           thrown);
     }
     if (thrown instanceof PlanPart.UnknownNameException) {
@@ -45,7 +46,7 @@ public final class TestErrorExplainer {
           message,
           "--only",
           "a typo, or a scenario whose weight is 0",
-          "orca check " + ShellQuoting.quote(test),
+          "orca check " + Commands.quote(test),
           thrown);
     }
     if (thrown instanceof ParameterException) {
@@ -53,7 +54,7 @@ public final class TestErrorExplainer {
           message,
           "the parameters of " + test,
           "a typo in a --param, an ORCA_ variable or the --config file",
-          "orca run %s --show-config".formatted(ShellQuoting.quote(test)),
+          "orca run %s --show-config".formatted(Commands.quote(test)),
           thrown);
     }
     if (place(thrown).isEmpty() && thrown instanceof IllegalArgumentException) {
@@ -61,7 +62,7 @@ public final class TestErrorExplainer {
           message,
           test,
           "an error in the test or in the files it reads",
-          "fix it, then orca check " + ShellQuoting.quote(test),
+          "fix it, then orca check " + Commands.quote(test),
           thrown);
     }
     if (place(thrown).isEmpty() && thrown instanceof UncheckedIOException) {

@@ -38,7 +38,7 @@ public final class BuildAge {
       try (Stream<Path> tree = Files.walk(source.toRealPath())) {
         tree.map(Path::toFile).filter(file -> !file.isHidden()).forEach(files::add);
       } catch (IOException | UncheckedIOException e) {
-        return Optional.of("WARNING: cannot compare %s with the build: %s".formatted(source, e));
+        return Optional.of("cannot compare %s with the build: %s".formatted(source, e));
       }
     }
     return files.stream()
@@ -46,7 +46,7 @@ public final class BuildAge {
         .max(Comparator.comparing(File::isFile).thenComparing(BuildAge::modified))
         .map(
             file ->
-                "WARNING: %s is newer than the build %s; deploy the test again to run your changes"
+                "%s is newer than the build %s; deploy the test again to run your changes"
                     .formatted(file, build.coordinates()));
   }
 

@@ -103,7 +103,7 @@ final class BuildProcess {
    */
   Output run(Path folder, List<String> command, Map<String, String> environment, String doing)
       throws CliException, InterruptedException {
-    console.screen().line("orca: " + doing + console.screenCapabilities().text(" …", " ..."));
+    console.doing(doing);
     try {
       Path log = Files.createTempFile("orca-" + program, ".log");
       log.toFile().deleteOnExit(); // in case a signal kills this process

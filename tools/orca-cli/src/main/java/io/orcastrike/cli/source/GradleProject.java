@@ -1,8 +1,8 @@
 package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.report.internal.format.Commands;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ final class GradleProject extends TestProject {
           folder,
           "an error in the sources or the build file, no java plugin, Gradle on a JDK that is too"
               + " old, or no network",
-          "cd %s && gradle classes".formatted(ShellQuoting.quote(folder.toString())));
+          "cd %s && gradle classes".formatted(Commands.quote(folder.toString())));
     }
     // An output folder exists only if there are sources or resources for it.
     return Stream.of(answer.get().substring(ANSWER.length()).split(File.pathSeparator, -1))

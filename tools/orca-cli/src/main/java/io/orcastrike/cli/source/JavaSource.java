@@ -4,14 +4,15 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.Trees;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.TestErrorExplainer;
+import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.loader.HostLibrary;
 import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.MavenLoader;
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.ByteArrayOutputStream;
@@ -53,6 +54,12 @@ public final class JavaSource {
   public JavaSource(Path file, MavenLoader maven) {
     this.file = file;
     this.maven = maven;
+  }
+
+  /** Like {@link #compile()}, and says so on a console. */
+  public Compiled compile(Console console) throws CliException {
+    console.doing("compiling " + file.getFileName());
+    return compile();
   }
 
   /** Compiles the source, and finds the files that travel with it. */
@@ -256,7 +263,7 @@ public final class JavaSource {
     text.append("\n  likely cause: ")
         .append(likelyCause(errors.getFirst().getMessage(Locale.ROOT)))
         .append("\n  try: fix it, then orca check ")
-        .append(ShellQuoting.quote(file.toString()));
+        .append(Commands.quote(file.toString()));
     throw new CliException(text.toString());
   }
 

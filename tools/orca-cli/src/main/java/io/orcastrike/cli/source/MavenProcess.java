@@ -1,8 +1,8 @@
 package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.report.internal.format.Commands;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,9 +71,7 @@ final class MavenProcess {
           "a misspelled dependency, an error in the sources or the pom, or no network",
           "cd %s && %s %s"
               .formatted(
-                  ShellQuoting.quote(folder + ""),
-                  ShellQuoting.quote(maven),
-                  String.join(" ", arguments)));
+                  Commands.quote(folder + ""), Commands.quote(maven), String.join(" ", arguments)));
     }
   }
 

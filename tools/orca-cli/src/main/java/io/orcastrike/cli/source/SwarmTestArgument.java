@@ -77,7 +77,7 @@ public record SwarmTestArgument(
       Path file = console.directory().resolve(address.file());
       if (file.toString().endsWith(".java") && Files.isRegularFile(file)) {
         JavaSource source = new JavaSource(file, repositories);
-        return of(source.compile().pack(address.className()), repositories);
+        return of(source.compile(console).pack(address.className()), repositories);
       }
       Optional<TestProject> project = TestProject.in(file, console);
       if (project.isPresent()) {

@@ -58,7 +58,8 @@ public final class TestArgument {
       throw missing(test, file);
     }
     if (file.toString().endsWith(".java")) {
-      JavaSource.Compiled source = new JavaSource(file, maven.loader(console).build()).compile();
+      JavaSource.Compiled source =
+          new JavaSource(file, maven.loader(console).build()).compile(console);
       files.accept(source.files().keySet());
       return source.loader(address.className());
     }

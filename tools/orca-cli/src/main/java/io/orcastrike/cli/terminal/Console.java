@@ -64,17 +64,9 @@ public record Console(
     return Collections.unmodifiableMap(environment);
   }
 
-  /** Returns a console that does not truncate results, if {@code whole}. */
-  public Console whole(boolean whole) {
-    return whole
-        ? new Console(
-            out, screen, environment, directory, clock, outCapabilities.whole(), screenCapabilities)
-        : this;
-  }
-
-  /** Gives a summary the style that {@code out} supports. */
-  public TextSummary styled(TextSummary summary) {
-    return styled(summary, outCapabilities);
+  /** Says that something has begun that takes time, such as {@code compiling Shop.java}. */
+  public void doing(String what) {
+    screen.progress(what + screenCapabilities.text(" …", " ..."));
   }
 
   /** Gives a summary the style that a stream supports. */
@@ -83,6 +75,12 @@ public record Console(
         .color(capabilities.color())
         .unicode(capabilities.unicode())
         .truncate(capabilities.terminal());
+  }
+
+  /** Prints the answer of a summary. If {@code verbose}, its whole tables come first. */
+  public void printAnswer(TextSummary summary, boolean verbose) {
+    styled(summary, outCapabilities);
+    printSummary(verbose ? summary.truncate(false).text() : summary.brief());
   }
 
   /** Prints a result for people. Text from a target in it cannot pose as a CI command. */

@@ -7,7 +7,6 @@ import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Deliveries;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
@@ -54,13 +53,7 @@ public final class GitHubAnnotations {
       String title = "Orca: %s: %s".formatted(report.info().plan(), answer.outcome());
       all.add(command(level, title, AnswerText.plain(answer)));
     }
-    for (Notice warning : report.warnings()) {
-      all.add(warning(report, warning.toString()));
-    }
-    deliveries.warnings().forEach(text -> all.add(warning(report, text)));
-    deliveries.sinks().stream()
-        .filter(delivery -> !delivery.complete())
-        .forEach(delivery -> all.add(warning(report, delivery.description())));
+    RunAnswer.warnings(report, deliveries).forEach(text -> all.add(warning(report, text)));
     if (all.size() <= MAX_ANNOTATIONS) {
       return all;
     }

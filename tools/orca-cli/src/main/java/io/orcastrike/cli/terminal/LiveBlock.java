@@ -1,31 +1,38 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.StepRow;
+import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.Bar;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalLine;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
-import io.orcastrike.report.internal.text.ThresholdMark;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The block that shows a run's progress: at most 14 lines, none wider than the terminal. */
 public final class LiveBlock {
-  private static final int MAX_THRESHOLD_LINES = 4;
+  private static final int MAX_LIMIT_LINES = 4;
   private static final int MAX_WRAPPED_LINES = 2;
   private static final int MAX_SLOWEST = 8;
   private static final int MAX_SECONDS = 60;
   private static final int INDENT = 10;
+
+  /** A smaller gap to the plan is an iteration that starts in the next second. */
+  private static final double BEHIND = 0.95;
 
   private final RunInfo info;
   private final ProgressSummary now;
@@ -50,9 +57,9 @@ public final class LiveBlock {
     lines.add(block.head());
     lines.addAll(block.wrapped("load", String.join("; ", info.load()), TextStyle.PLAIN));
     lines.add(block.activity());
-    lines.add(block.latency());
-    lines.add(block.errors());
-    lines.addAll(block.thresholds());
+    lines.add(block.times());
+    lines.add(block.failed());
+    lines.addAll(block.limits());
     lines.add(block.slowest());
     lines.add(block.drones());
     lines.addAll(block.wrapped("", String.join("; ", progress.invalid()), TextStyle.BAD));
@@ -130,8 +137,7 @@ public final class LiveBlock {
     }
     line.add(Formats.plural(now.users(), "user"));
     if (!progress.hasOnlyUsers()) {
-      line.add("   %s iterations/s".formatted(Formats.number(now.started())));
-      line.add(" (%s planned)".formatted(Formats.number(now.target())));
+      line.add("   " + arrivals());
     }
     line.add("   %s requests/s".formatted(Formats.number(now.requestRate()))).add("  ");
     int seconds = Math.clamp(line.left(), 0, MAX_SECONDS);
@@ -139,21 +145,31 @@ public final class LiveBlock {
         .toString();
   }
 
-  private String latency() {
+  /** Iterations are arrivals, unless some are those of users. */
+  private String arrivals() {
+    String started =
+        info.peak().users() > 0 || now.started() == 0
+            ? Formats.number(now.started()) + " iterations/s"
+            : info.peak().with(now.started(), 0).toString();
+    return now.started() < BEHIND * now.target()
+        ? "%s (%s of the plan)".formatted(started, Formats.percent(now.started() / now.target()))
+        : started;
+  }
+
+  private String times() {
     Distribution times = requests.times();
     if (times.isEmpty()) {
-      return line("latency").add("no successful requests yet").toString();
+      return line("times").add("no successful requests yet").toString();
     }
-    return line("latency")
-        .add("median %s ms".formatted(millis(times, 50)))
+    return line("times")
+        .add("of all requests: median %s ms".formatted(millis(times, 50)))
         .add("   p95 %s ms".formatted(millis(times, 95)))
-        .add("   p99 %s ms".formatted(millis(times, 99)))
         .add("   max %s ms".formatted(Formats.millis(times.max())))
         .toString();
   }
 
   /** The counts, and the most frequent error. */
-  private String errors() {
+  private String failed() {
     List<String> counts = new ArrayList<>();
     if (requests.failed() > 0) {
       counts.add(
@@ -169,9 +185,9 @@ public final class LiveBlock {
       counts.add(Formats.plural(dropped, "iteration") + " never started");
     }
     if (counts.isEmpty()) {
-      return line("errors").add("none").toString();
+      return line("failed").add("none").toString();
     }
-    TerminalLine line = line("errors").add(String.join(", ", counts), TextStyle.BAD);
+    TerminalLine line = line("failed").add(String.join(", ", counts), TextStyle.BAD);
     if (requests.failed() + now.failedIterations() > 0 && !progress.errors().isEmpty()) {
       String message = progress.errors().getFirst().message();
       line.add("   " + TerminalText.brief(message, Math.max(16, line.left() - 3)));
@@ -179,43 +195,51 @@ public final class LiveBlock {
     return line.toString();
   }
 
-  /** One line for each that failed, or else for each that has data, up to a limit. */
-  private List<String> thresholds() {
-    List<ThresholdResult> all = progress.thresholds();
+  /** One line for each limit that failed, or else for each of the author's that has data. */
+  private List<String> limits() {
+    List<ThresholdResult> own =
+        progress.thresholds().stream().filter(each -> each.origin() == Origin.PLAN).toList();
     List<ThresholdResult> shown = now.failedThresholds();
     if (shown.isEmpty() && !progress.isWarmingUp()) {
-      shown = all.stream().filter(each -> each.state() != State.NO_DATA).toList();
+      shown = own.stream().filter(each -> each.state() != State.NO_DATA).toList();
     }
     if (shown.isEmpty()) {
       String when = progress.isWarmingUp() ? "judged after the warm-up" : "no data yet";
-      return all.isEmpty() ? List.of() : List.of(line("threshold").add(when).toString());
+      return own.isEmpty() ? List.of() : List.of(line("limits").add(when).toString());
     }
     List<String> lines = new ArrayList<>();
-    int count = Math.min(shown.size(), MAX_THRESHOLD_LINES);
+    int count = Math.min(shown.size(), MAX_LIMIT_LINES);
     for (int i = 0; i < count; i++) {
-      ThresholdMark judged = new ThresholdMark(shown.get(i));
       int others = i == count - 1 ? shown.size() - count : 0;
-      String more = others == 0 ? "" : "   +%s more".formatted(others);
-      TerminalLine line = line(i == 0 ? "threshold" : "");
-      line.add(judged.mark(capabilities), judged.paint()).add(" ");
-      line.add(TerminalText.brief(text(shown.get(i)), Math.max(4, line.left() - more.length())));
-      lines.add(line.add(more, TextStyle.DIM).toString());
+      lines.add(limit(line(i == 0 ? "limits" : ""), shown.get(i), others));
     }
     return lines;
   }
 
-  private static String text(ThresholdResult result) {
+  /** If the line is too short, it loses the period first, and then the end of the name. */
+  private String limit(TerminalLine line, ThresholdResult limit, int others) {
+    ThresholdWords words = new ThresholdWords(limit);
+    StatusStyle status = LimitFigures.status(limit);
+    String figures =
+        "  %s  %s"
+            .formatted(
+                words.observed(),
+                limit.origin() == Origin.PLAN ? words.limit() : "limit: " + words.limitCell());
+    String more = others == 0 ? "" : "  +%s more".formatted(others);
+    line.add(AnswerText.mark(status, capabilities), TextStyle.of(status)).add(" ");
+    int room = Math.max(8, line.left() - figures.length() - more.length());
+    line.add(TerminalText.brief(words.figure(), room)).add(figures);
     String when =
-        result.state() == State.FAILED ? result.period().map(LiveBlock::text).orElse("") : "";
-    return "%s (%s)%s".formatted(result.expression(), result.observedText(), when);
+        limit.state() == State.FAILED ? limit.period().map(LiveBlock::text).orElse("") : "";
+    return line.add(line.fits(when + more) ? when : "").add(more, TextStyle.DIM).toString();
   }
 
   private static String text(FailurePeriod period) {
     String from = Formats.clock(period.from().toSeconds());
     return period
         .until()
-        .map(until -> " from %s to %s".formatted(from, Formats.clock(until.toSeconds())))
-        .orElse(" since " + from);
+        .map(until -> "  from %s to %s".formatted(from, Formats.clock(until.toSeconds())))
+        .orElse("  since " + from);
   }
 
   private String slowest() {

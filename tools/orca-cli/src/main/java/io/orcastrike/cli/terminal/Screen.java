@@ -1,6 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.core.internal.text.ForeignText;
+import io.orcastrike.report.internal.text.TerminalText;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -19,6 +20,7 @@ public final class Screen {
   private final ReentrantLock lock = new ReentrantLock();
   private @Nullable Consumer<String> above;
   private volatile Runnable cleanups = () -> {};
+  private volatile boolean isQuiet;
 
   public Screen(PrintStream stream) {
     this.stream = stream;
@@ -27,6 +29,18 @@ public final class Screen {
   /** Prints a line, or several. Text from a server in it cannot pose as a CI command. */
   public void line(String text) {
     verbatim(ForeignText.inert(text));
+  }
+
+  /** Says what takes time, such as {@code compiling Shop.java}, unless the screen is quiet. */
+  public void progress(String text) {
+    if (!isQuiet) {
+      line("orca: " + TerminalText.harmless(text));
+    }
+  }
+
+  /** Sets whether {@link #progress} is left out. */
+  public void quiet(boolean quiet) {
+    isQuiet = quiet;
   }
 
   /** Prints a line as it is, such as a CI command of Orca's own. */

@@ -73,7 +73,11 @@ class BaselineCheckTest {
     options.folder = Path.of("baseline");
     int exitCode =
         new Runner(console, new OutputOptions(), options)
-            .finish(report, Deliveries.NONE, new RunFiles(console, Optional.empty()), "", "");
+            .finish(
+                report,
+                Deliveries.NONE,
+                new RunFiles(console, Optional.empty()),
+                (run, summary) -> {});
     return new Ending(exitCode, streams.out().strip());
   }
 }

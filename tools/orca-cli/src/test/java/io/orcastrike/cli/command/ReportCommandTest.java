@@ -25,7 +25,9 @@ class ReportCommandTest {
   @Test
   void writesReportNextToResult() {
     assertThat(console.run("report", "orca-out/run")).isZero();
-    assertThat(console.out()).isEqualToIgnoringNewLines("orca-out/run/report.html");
+    assertThat(console.out())
+        .startsWith("FAILED  shop")
+        .endsWith("Report   orca-out/run/report.html\n");
     assertThat(folder.resolve("orca-out/run/report.html"))
         .content()
         .contains("FAILED")
@@ -36,9 +38,20 @@ class ReportCommandTest {
   void writesReportToGivenPath() {
     assertThat(console.run("report", "orca-out/run/result.json", "--out", "new/shop.html"))
         .isZero();
-    assertThat(console.out()).isEqualToIgnoringNewLines("new/shop.html");
+    assertThat(console.out()).endsWith("new/shop.html\n");
     assertThat(folder.resolve("new/shop.html")).content().contains("FAILED");
     assertThat(folder.resolve("orca-out/run/report.html")).doesNotExist();
+  }
+
+  @Test
+  void printsTheTablesBeforeTheAnswerIfVerbose() {
+    console.run("report", "orca-out/run");
+    TestConsole verbose = console.again();
+
+    assertThat(verbose.run("report", "orca-out/run", "-v")).isZero();
+
+    assertThat(verbose.out()).contains("all limits").endsWith(console.out());
+    assertThat(console.out()).doesNotContain("all limits");
   }
 
   @Test

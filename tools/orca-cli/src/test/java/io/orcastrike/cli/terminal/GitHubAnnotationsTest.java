@@ -3,6 +3,8 @@ package io.orcastrike.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
+import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Fault;
@@ -23,19 +25,18 @@ class GitHubAnnotationsTest {
         .satisfiesExactly(
             error ->
                 assertThat(error)
-                    .startsWith("::error title=Orca%3A shop%3A FAILED::FAILED  shop: p99.9 ")
-                    .containsSubsequence(
-                        "%0ALoad: 2,000 arrivals a second",
-                        "%0AResult: 4,000 requests, 1,000 failed (25%25)",
-                        "%0Afailed: p99.9 of all requests, measured 212 ms, limit 200 ms",
-                        "%0ANext: "),
+                    .isEqualTo(
+                        "::error title=Orca%3A shop%3A FAILED::"
+                            + AnswerText.plain(RunAnswer.of(Examples.report()))
+                                .replace("%", "%25")
+                                .replace("\n", "%0A")),
             warning ->
                 assertThat(warning)
                     .isEqualTo("::warning title=Orca%3A shop::the clock of d1 was stepped"));
   }
 
   @Test
-  void showsReasonInsteadOfMetricsForInvalidRun() {
+  void showsTheReasonsOfAnInvalidRun() {
     RunReport report =
         RunReportData.toBuilder(Examples.report())
             .verdict(Verdict.INVALID)
@@ -45,9 +46,7 @@ class GitHubAnnotationsTest {
         .first()
         .asString()
         .startsWith("::error title=Orca%3A shop%3A INVALID::")
-        .contains("Why: d1 was late%0AWhy: d2 was late%0ANext: Do not rely on these figures.");
-    assertThat(GitHubAnnotations.annotations(report, Deliveries.NONE))
-        .noneMatch(line -> line.contains("p99.9"));
+        .contains("d1 was late", "d2 was late", "Unusable");
   }
 
   @Test

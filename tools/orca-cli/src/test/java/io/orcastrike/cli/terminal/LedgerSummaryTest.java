@@ -83,21 +83,15 @@ class LedgerSummaryTest {
     TextSummary summary = TextSummary.of(report(0, State.FAILED));
 
     assertThat(summary.text().replaceAll("\\s+", " "))
-        .containsSubsequence("there were lost writes of \"orders\"", MISSING)
+        .containsSubsequence("FAILED", MISSING)
         .containsOnlyOnce("are missing");
-    assertThat(summary.truncate(true).text().lines())
-        .containsSequence(
-            "  Why      2 acknowledged writes are missing, all written between 00:06 and",
-            "             00:08: abcdefghij-a0-300, abcdefghij-a0-301");
+    assertThat(summary.truncate(true).brief().lines()).allMatch(line -> line.length() <= 80);
   }
 
   @Test
-  void explainsToleratedLossesInANote() {
-    assertThat(TextSummary.of(report(4, State.PASSED)).unicode(true).truncate(true).text().lines())
-        .anyMatch(line -> line.matches("  ✓  lost writes of \"orders\" +2 +4"))
-        .containsSequence(
-            "  Note     lost writes of \"orders\": 2 acknowledged writes are missing, all",
-            "             written between 00:06 and 00:08: abcdefghij-a0-300,",
-            "             abcdefghij-a0-301");
+  void warnsOfToleratedLosses() {
+    assertThat(TextSummary.of(report(4, State.PASSED)).brief().replaceAll("\\s+", " "))
+        .startsWith("PASSED, with a warning")
+        .contains("lost writes of \"orders\": " + MISSING);
   }
 }

@@ -62,7 +62,7 @@ class LiveBlockTest {
             .build();
 
     assertThat(LiveBlock.lines(Examples.INFO, early, UNICODE, 80))
-        .anyMatch(line -> line.matches("latency +median .* max 96.1 ms"));
+        .anyMatch(line -> line.matches("times +of all requests: median .* max 96.1 ms"));
   }
 
   @Test
@@ -95,9 +95,9 @@ class LiveBlockTest {
         .containsExactly(
             "load      2,000 arrivals a second for 4 minutes, after a warm-up of 1 minute",
             "now       412 users   1,000 requests/s  ██████████",
-            "latency   median 2.50 ms   p95 4.75 ms   p99 4.95 ms   max 5.00 ms",
-            "errors    none",
-            "threshold judged after the warm-up",
+            "times     of all requests: median 2.50 ms   p95 4.75 ms   max 5.00 ms",
+            "failed    none",
+            "limits    judged after the warm-up",
             "drones    2 generating the load, using up to 61% CPU");
   }
 
@@ -108,10 +108,24 @@ class LiveBlockTest {
         ProgressData.toBuilder(failing).thresholds(failing.thresholds().subList(0, 1)).build();
 
     assertThat(LiveBlock.lines(Examples.INFO, failing, UNICODE, 80))
-        .contains("threshold ✗ p99.9 < 200 ms (212 ms) since 00:41")
+        .contains("limits    ✗ p99.9 of all requests  212 ms  limit 200 ms  since 00:41")
         .noneMatch(line -> line.contains("✓"));
     assertThat(LiveBlock.lines(Examples.INFO, passing, UNICODE, 80))
-        .contains("threshold ✓ p99 < 250 ms (96 ms)");
+        .contains("limits    ✓ p99 of all requests  96 ms  limit 250 ms");
+  }
+
+  @Test
+  void showsArrivalsInTheUnitOfThePlan() {
+    assertThat(
+            LiveBlock.lines(Examples.hourly(), Examples.oneArrivalInTenSeconds(), UNICODE, 80)
+                .get(2))
+        .contains("   360 arrivals an hour   ");
+  }
+
+  @Test
+  void shortensTheNameOfALimitRatherThanItsFigures() {
+    assertThat(LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 50))
+        .anyMatch(line -> line.matches("limits +✗ p99.9 of .*\\.\\.\\.  212 ms  limit 200 ms"));
   }
 
   @Test

@@ -24,8 +24,8 @@ class ProgressLogTest {
   void formatsKeyValueLine() {
     assertThat(line(Examples.progress()))
         .isEqualTo(
-            "t=72s planned=2000/s started=1998/s requests=1000/s err=25% p50=20.8ms p95=81.7ms"
-                + " p99=93.2ms failed_iterations=1000 failed_thresholds=1");
+            "t=72s planned=2000/s started=1998/s requests=1000/s failed=25% median=20.8ms"
+                + " p95=81.7ms p99=93.2ms failed_iterations=1000 failed_limits=1");
   }
 
   @Test
@@ -42,14 +42,25 @@ class ProgressLogTest {
   @Test
   void showsThatTheTestWorksDuringTheWarmUp() {
     assertThat(line(Examples.warmingUp()))
-        .startsWith("t=10s state=warm-up users=412 requests=1000/s err=0% p50=2.50ms ")
-        .doesNotContain("threshold", "drones");
+        .startsWith("t=10s state=warm-up users=412 requests=1000/s failed=0% median=2.50ms ")
+        .doesNotContain("limits", "drones");
   }
 
   @Test
   void saysWhyTheLoadIsNotAsPlanned() {
     assertThat(line(Examples.crowded()))
         .contains(" note=\"the machine that generated the load was too busy: ");
+  }
+
+  @Test
+  void showsArrivalsInTheUnitOfThePlan() {
+    List<String> lines = new ArrayList<>();
+    ProgressLog log = new ProgressLog(lines::add);
+
+    log.started(Examples.hourly());
+    log.progressed(Examples.oneArrivalInTenSeconds());
+
+    assertThat(lines.getLast()).startsWith("t=72s planned=360/h started=360/h ");
   }
 
   @Test
@@ -87,8 +98,8 @@ class ProgressLogTest {
   void showsNoErrorRateBeforeARequestHasEnded() {
     assertThat(
             line(ProgressData.toBuilder(at(10)).measured(StatsData.NONE).recent(List.of()).build()))
-        .contains(" err=- ")
-        .doesNotContain("p50");
+        .contains(" failed=- ")
+        .doesNotContain("median");
   }
 
   @Test

@@ -34,38 +34,6 @@ class SummaryTest {
   private static final TerminalCapabilities UNICODE = new TerminalCapabilities(false, false, true);
 
   @Test
-  void ordersSectionsByImportance() {
-    assertThat(text(UNICODE))
-        .containsSubsequence(
-            "FAILED  shop",
-            "Load     2,000 arrivals a second for 4 minutes",
-            "Result   4,000 requests, 1,000 failed (25%)",
-            "limit  failed",
-            "✗  p99.9 of all requests",
-            "212 ms  200 ms  00:41 (2,000/s) to the end",
-            "Next     ",
-            "Files    out/result.json",
-            "Repeat   orca run shop.jar --seed 42",
-            "Note     the clock of d1 was stepped",
-            "a file could not be written",
-            "all thresholds",
-            "requests, with the times of those that succeeded",
-            "browse",
-            "errors",
-            "201  00:03-01:10  pay / card",
-            "checks",
-            "custom metrics",
-            "orders  1,234",
-            "validity",
-            "data is missing",
-            "1 drone sent the requests, using up to 61% CPU",
-            "iterations: started 144,000, interrupted 412, dropped by the in-flight limit 300",
-            "incomplete data",
-            "why",
-            "because");
-  }
-
-  @Test
   void listsSlowestDronesOnlyIfRunDidNotPass() {
     RunReport big = SampleReports.big();
     DistributionBuilder slow = new DistributionBuilder();
@@ -89,15 +57,14 @@ class SummaryTest {
   }
 
   @Test
-  void putsTheVerdictLastOnlyOnATerminal() {
-    TerminalCapabilities terminal = new TerminalCapabilities(true, false, true);
-    String verdict = Console.styled(TextSummary.of(Examples.report()), terminal).brief();
+  void putsTheTablesBeforeTheAnswer() {
+    TextSummary summary = TextSummary.of(Examples.report());
 
-    assertThat(verdict).startsWith("FAILED  shop");
-    assertThat(text(terminal))
+    assertThat(summary.brief()).startsWith("FAILED  shop").doesNotContain("all limits", "validity");
+    assertThat(summary.text())
         .containsOnlyOnce("FAILED  shop")
-        .containsSubsequence("validity", "thresholds", verdict);
-    assertThat(text(UNICODE)).containsOnlyOnce("FAILED  shop").startsWith("FAILED  shop");
+        .containsSubsequence("validity", "errors", "all limits")
+        .endsWith(summary.brief());
   }
 
   @Test
@@ -125,7 +92,7 @@ class SummaryTest {
   }
 
   @Test
-  void foldsPassedThresholdsIntoOneLineIfOneFailed() {
+  void listsADefaultLimitOnlyIfItFailed() {
     RunReport report =
         RunReportData.toBuilder(Examples.report())
             .thresholds(
@@ -137,11 +104,7 @@ class SummaryTest {
             .build();
     assertThat(text(report, UNICODE))
         .containsSubsequence(
-            "✗  failed requests of scenario \"browse\"",
-            "1 more limit passed",
-            "all thresholds",
-            "✓  p99 of all requests")
-        .containsOnlyOnce("p99 of all requests")
+            "all limits", "✗  failed requests of scenario \"browse\"", "✓  p99 of all requests")
         .doesNotContain("scenario \"pay\"", "slowdown");
   }
 
@@ -158,31 +121,16 @@ class SummaryTest {
   }
 
   @Test
-  void printsOnlyTheAnswerAndFilesWhenQuiet() {
-    assertThat(
-            TextSummary.of(Examples.report())
-                .files(List.of(Path.of("out/result.json")))
-                .brief()
-                .lines())
-        .startsWith("FAILED  shop: p99.9 of all requests was too high")
-        .anyMatch(line -> line.endsWith("212 ms  200 ms  00:41 (2,000/s) to the end"))
-        .doesNotContain("all thresholds", "errors", "validity")
-        .endsWith("  Files    out/result.json");
-  }
-
-  @Test
   void reportsDeliveryOnce() {
     Delivery delivery = new Delivery("es", false, "9 of 10 arrived");
     Deliveries optional = new Deliveries(List.of(delivery), List.of(), List.of());
-    assertThat(TextSummary.of(Examples.report(), optional).text())
+    assertThat(TextSummary.of(Examples.report(), optional).brief())
         .containsOnlyOnce("9 of 10 arrived");
     Deliveries required =
         new Deliveries(List.of(delivery), List.of(delivery.description()), List.of());
-    assertThat(TextSummary.of(Examples.report(), required).text())
-        .startsWith(
-            "NOT COMPLETED  shop: the verdict is FAILED, but the results were not delivered")
-        .containsOnlyOnce("9 of 10 arrived")
-        .contains("es  is missing data: see the verdict");
+    assertThat(TextSummary.of(Examples.report(), required).brief())
+        .startsWith("NOT COMPLETED  ")
+        .containsOnlyOnce("9 of 10 arrived");
   }
 
   @Test

@@ -267,7 +267,15 @@ final class Cause {
                     .filter(it -> it.stall().isPresent())
                     .flatMap(Period::from)
                     .map(steps::readLog))
-        .orElseGet(() -> wasProbed() ? steps.search() : steps.probe());
+        .orElseGet(this::lookCloser);
+  }
+
+  /** A probe that measured nothing has left a warning, which says what to do. */
+  private List<Line> lookCloser() {
+    if (report.probes().isEmpty()) {
+      return steps.probe();
+    }
+    return wasProbed() ? steps.searchLower() : NextSteps.SOLVE_IT;
   }
 
   /** Returns when a fault of the service began, if that is known. */

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Launch;
@@ -8,8 +9,6 @@ import io.orcastrike.result.RunInfo;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
@@ -29,6 +28,8 @@ public record NextSteps(RunInfo info) {
 
   /** The port that the guide to diagnosis opens for JMX. */
   private static final int JMX_PORT = 9010;
+
+  private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "0:0:0:0:0:0:0:1");
 
   static List<Line> say(String advice) {
     return List.of(Line.sentence(advice));
@@ -51,89 +52,100 @@ public record NextSteps(RunInfo info) {
   }
 
   List<Line> runAgain(String advice) {
-    return runCommand().map(command -> step(advice, Line.command(command))).orElse(say(advice));
+    return step(advice, runCommand(""));
   }
 
   List<Line> lowerLoad(double factor) {
-    String scale =
-        new BigDecimal(info.scale() * factor * (1 + 1e-9), new MathContext(1, RoundingMode.DOWN))
-            .stripTrailingZeros()
-            .toPlainString();
+    BigDecimal scale =
+        new BigDecimal(info.scale() * factor * (1 + 1e-9), new MathContext(1, RoundingMode.DOWN));
+    return scaled("give Orca more free processors, or lower the load", scale.doubleValue());
+  }
+
+  private List<Line> scaled(String advice, double scale) {
+    String value = Formats.exact(scale);
     return step(
-        "give Orca more free processors, or lower the load",
-        command(launch().run(), option("scale", scale))
-            .map(Line::command)
-            .orElseGet(() -> java("scale = " + scale, ".scale(" + scale + ")")));
+        advice,
+        command(launch().run(), option("scale", value))
+            .or(() -> java("scale = " + value, ".scale(" + value + ")")));
   }
 
   /** Returns the step that lets a probe watch the service's JVM. */
   List<Line> probe() {
-    Optional<URI> service = info.targets().stream().findFirst().flatMap(NextSteps::url);
+    Optional<Target> service = info.targets().stream().findFirst().flatMap(NextSteps::target);
     if (service.isEmpty()) {
       return say(
           "run the test again with a probe that watches the service; see the guide to diagnosis");
     }
-    boolean isLocal = Set.of("localhost", "127.0.0.1", "[::1]").contains(service.get().getHost());
-    String jvm = isLocal ? service.get().toString() : service.get().getHost() + ":" + JMX_PORT;
+    boolean isLocal = LOOPBACK.contains(service.get().host());
+    String origin = info.targets().getFirst();
+    String url = origin.matches("https?://.*") ? origin : "http://" + service.get();
+    String jvm = isLocal ? url : new Target(service.get().host(), JMX_PORT).toString();
     return step(
         "if the service runs on Java, %slet Orca watch its threads"
             .formatted(isLocal ? "" : "open its JMX port %s and ".formatted(JMX_PORT)),
-        runCommand()
-            .map(command -> Line.command(command + option("jvm", jvm)))
-            .orElseGet(
+        runCommand(option("jvm", jvm))
+            .or(
                 () ->
                     java(
                         "jvm = \"%s\"".formatted(jvm),
                         ".probe(JvmProbe.of(\"%s\"))".formatted(jvm))));
   }
 
-  private static Optional<URI> url(String target) {
+  private static Optional<Target> target(String text) {
     try {
-      return Optional.of(new URI(target)).filter(url -> url.getHost() != null);
-    } catch (URISyntaxException e) {
-      return Optional.empty();
+      return Optional.of(Target.of(text));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty(); // masked, or not an address
     }
   }
 
+  /** Returns the step that looks for the capacity of a service that passed. */
   List<Line> search() {
+    return searchOr("see whether twice the load passes too", 2);
+  }
+
+  /** Returns the step that looks for the capacity of a service that was too slow. */
+  List<Line> searchLower() {
+    return searchOr("see whether half the load passes", 0.5);
+  }
+
+  /** Without a search, a single run at another load is the best that a tool can do. */
+  private List<Line> searchOr(String otherwise, double factor) {
     String advice = "find the highest load that passes";
-    return command(launch().search(), "")
-        .map(command -> step(advice, Line.command(command)))
-        .orElseGet(
-            () ->
-                say(
-                    advice
-                        + (launch().tool() == Launch.Tool.JUNIT
-                            ? ", with OrcaRunner.findCapacity"
-                            : ", with a capacity search")));
+    return switch (launch().tool()) {
+      case JUNIT, JUNIT_ANNOTATION -> say(advice + ", with OrcaRunner.findCapacity");
+      case LIBRARY -> say(advice + ", with a CapacityFinder");
+      case COMMAND_LINE, MAVEN, GRADLE ->
+          launch().search().isEmpty()
+              ? scaled(otherwise, factor * info.scale())
+              : step(advice, command(launch().search(), ""));
+    };
   }
 
   /** Returns the step that makes a baseline accept the run. */
   List<Line> accept() {
     String property = "-Dorca.baselineAccept=true";
-    String option = launch().tool() == Launch.Tool.MAVEN ? property : "--baseline-accept";
     return step(
         "if the change is intended, accept it",
-        runCommand()
-            .map(command -> Line.command(command + " " + option))
-            .orElse(
-                Line.quote(
-                    launch().tool() == Launch.Tool.JUNIT
-                        ? property
-                        : "Baseline.in(…).accepting()")));
+        switch (launch().tool()) {
+          case COMMAND_LINE -> runCommand(" --baseline-accept");
+          case MAVEN, GRADLE -> runCommand(" " + Commands.quote(property));
+          case JUNIT, JUNIT_ANNOTATION -> Optional.of(Line.quote(property));
+          case LIBRARY -> Optional.of(Line.quote("Baseline.in(…).accepting()"));
+        });
   }
 
   List<Line> checkTest() {
-    return command(launch().check(), "")
-        .map(command -> step("correct this, and try one iteration", Line.command(command)))
-        .orElse(SOLVE_IT);
+    return launch().check().isEmpty() ? SOLVE_IT : once("correct this, and try one iteration");
   }
 
   List<Line> checkOnce() {
-    String advice = "see whether the check also fails without load";
-    return command(launch().check(), "")
-        .map(command -> step(advice, Line.command(command)))
-        .orElse(say(advice));
+    return once("see whether the check also fails without load");
+  }
+
+  private List<Line> once(String advice) {
+    return step(
+        advice, command(launch().check(), hasProperties() ? option("once", "true") : " --once"));
   }
 
   /** Returns the step that repeats an iteration, if the tool can do that. */
@@ -143,47 +155,52 @@ public record NextSteps(RunInfo info) {
             command ->
                 step(
                     "repeat a failed iteration, to see what it sent and received",
-                    Line.command(command)));
+                    Optional.of(Line.command(command))));
   }
 
   /** Returns the command that repeats an iteration, if the tool has one. */
   public Optional<String> iterationCommand(String iteration) {
     String folder = launch().folder().isEmpty() ? "orca-out/" + info.runId() : launch().folder();
-    return command(launch().check(), name("from") + folder + option("iteration", iteration));
+    return command(launch().check(), option("from", folder) + option("iteration", iteration))
+        .map(Line::text);
   }
 
   /** Returns the command that repeats the run with the same random choices, if the tool has one. */
   public Optional<String> repeatCommand() {
-    return runCommand().map(command -> command + option("seed", Long.toString(info.seed())));
+    return runCommand(option("seed", Long.toString(info.seed()))).map(Line::text);
   }
 
-  private Optional<String> runCommand() {
-    return command(
-        launch().run(), info.scale() == 1 ? "" : option("scale", Formats.exact(info.scale())));
+  private Optional<Line> runCommand(String options) {
+    String scale = info.scale() == 1 ? "" : option("scale", Formats.exact(info.scale()));
+    return command(launch().run(), scale + options);
   }
 
-  private static Optional<String> command(String start, String options) {
-    return start.isEmpty() ? Optional.empty() : Optional.of(start + options);
+  private static Optional<Line> command(String start, String options) {
+    return start.isEmpty() ? Optional.empty() : Optional.of(Line.command(start + options));
   }
 
   private String option(String name, String value) {
-    return name(name) + Commands.quote(value);
+    return hasProperties()
+        ? " " + Commands.quote("-Dorca.%s=%s".formatted(name, value))
+        : " --%s %s".formatted(name, Commands.quote(value));
   }
 
-  private String name(String option) {
-    return launch().tool() == Launch.Tool.MAVEN ? " -Dorca." + option + "=" : " --" + option + " ";
+  private boolean hasProperties() {
+    return launch().tool() == Launch.Tool.MAVEN || launch().tool() == Launch.Tool.GRADLE;
   }
 
   /** Returns a setting as an element of {@code @OrcaTest}, or as a call of the run's builder. */
-  private Line java(String element, String call) {
-    return Line.quote(
-        launch().tool() == Launch.Tool.JUNIT
-            ? "@OrcaTest(…, " + element + ")"
-            : "Orca.test(…)" + call);
+  private Optional<Line> java(String element, String call) {
+    return switch (launch().tool()) {
+      case JUNIT_ANNOTATION -> Optional.of(Line.quote("@OrcaTest(…, " + element + ")"));
+      case JUNIT, LIBRARY -> Optional.of(Line.quote("Orca.test(…)" + call));
+      case COMMAND_LINE, MAVEN, GRADLE -> Optional.empty();
+    };
   }
 
-  private static List<Line> step(String advice, Line code) {
-    return List.of(Line.text(Line.capitalized(advice) + ":"), code);
+  private static List<Line> step(String advice, Optional<Line> code) {
+    return code.map(line -> List.of(Line.text(Line.capitalized(advice) + ":"), line))
+        .orElse(say(advice));
   }
 
   private Launch launch() {

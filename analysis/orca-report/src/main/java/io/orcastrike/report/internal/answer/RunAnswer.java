@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -61,7 +62,7 @@ public final class RunAnswer {
   }
 
   /** Returns the warnings that bear on a run's verdict, with any that its headline gives. */
-  static List<String> warnings(RunReport report, Deliveries deliveries) {
+  public static List<String> warnings(RunReport report, Deliveries deliveries) {
     return new RunAnswer(report, deliveries).warningTexts();
   }
 
@@ -195,7 +196,7 @@ public final class RunAnswer {
     return Stream.of(
             warnings.stream().map(this::text),
             report.thresholds().stream()
-                .filter(RunAnswer::passedDespiteGap)
+                .filter(each -> passedDespiteGap(each) || toleratesBadWrites(each))
                 .map(each -> each.description() + ": " + each.explanation()),
             deliveries.warnings().stream(),
             deliveries.sinks().stream()
@@ -218,6 +219,12 @@ public final class RunAnswer {
             .remark()
             .filter(it -> it instanceof Remark.ProbeGap || it instanceof Remark.CostGap)
             .isPresent();
+  }
+
+  private static boolean toleratesBadWrites(ThresholdResult result) {
+    return result.state() == State.PASSED
+        && result.kind() == Threshold.Kind.LEDGER
+        && result.observed().orElse(0) > 0;
   }
 
   private List<Line> next() {

@@ -1,5 +1,7 @@
 package io.orcastrike.report.internal.format;
 
+import io.orcastrike.core.internal.bundle.Platform;
+
 /** Command lines that the summary and the report offer. */
 public final class Commands {
   private Commands() {}
@@ -9,8 +11,21 @@ public final class Commands {
     return "orca check %s --from %s --iteration %s".formatted(test, folder, iteration);
   }
 
-  /** Quotes text as one word of a POSIX shell. */
+  /** Quotes text as one word for this system's shells. */
   public static String quote(String text) {
+    return quote(text, Platform.IS_WINDOWS);
+  }
+
+  /**
+   * On Windows, backslashes are ordinary except before a quote, and only double quotes work.
+   * PowerShell would split {@code -Dorca.scale=2} at the dot.
+   */
+  static String quote(String text, boolean isWindows) {
+    if (isWindows) {
+      return text.matches("(?!#|-D)[\\w+=:./\\\\#~-]+")
+          ? text
+          : '"' + text.replaceAll("(\\\\+)(?=\"|$)", "$1$1").replace("\"", "\"\"") + '"';
+    }
     return text.matches("(?!#)[\\w@%+=:,./#-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 }

@@ -12,26 +12,39 @@ import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** The figures to display for a run's progress. */
 public record ProgressSummary(Progress progress) {
   /** How long a run that was stopped may still wait for its iterations. */
   private static final Duration WAIT_AFTER_STOP = Duration.ofSeconds(30);
 
-  /** Returns the target rate per second of the last interval that all drones reported. */
+  private static final int ENOUGH_FOR_RATE = 20;
+
+  /** Returns how many iterations were due per second lately. */
   public double target() {
-    List<Interval> recent = progress.recent();
-    return recent.isEmpty()
-        ? 0
-        : (double) recent.getLast().dueIterations() / recent.getLast().seconds();
+    return lately(Interval::dueIterations);
   }
 
-  /** Returns the iterations that started per second in that interval. */
+  /** Returns how many iterations started per second in the same time. */
   public double started() {
-    List<Interval> recent = progress.recent();
-    return recent.isEmpty()
-        ? 0
-        : (double) recent.getLast().startedIterations() / recent.getLast().seconds();
+    return lately(Interval::startedIterations);
+  }
+
+  /** At a low rate, a single second has too few iterations to show it. */
+  private double lately(ToLongFunction<Interval> count) {
+    long due = 0;
+    long counted = 0;
+    long seconds = 0;
+    for (Interval each : progress.recent().reversed()) {
+      due += each.dueIterations();
+      counted += count.applyAsLong(each);
+      seconds += each.seconds();
+      if (due >= ENOUGH_FOR_RATE) {
+        break;
+      }
+    }
+    return (double) counted / Math.max(1, seconds);
   }
 
   /** Returns the users at the end of the last interval. */

@@ -25,7 +25,7 @@ public enum TextStyle {
     return "\u001b[" + code + "m";
   }
 
-  static TextStyle of(StatusStyle status) {
+  public static TextStyle of(StatusStyle status) {
     return switch (status) {
       case GOOD -> GOOD;
       case BAD -> BAD;

@@ -157,13 +157,31 @@ class RunAnswerTest {
   }
 
   @Test
-  void suggestsAProbeUnlessOneHadData() {
+  void suggestsAProbeUnlessTheRunHadOne() {
     RunReportDataBuilder slow = failed("p95 < 1 ms");
 
+    assertThat(next(slow)).endsWith("orca run Shop.java --jvm http://localhost:8080");
     assertThat(next(slow.probes(List.of(new ProbeResult("JvmProbe", false)))))
-        .endsWith("orca run Shop.java --jvm http://localhost:8080");
+        .noneMatch(line -> line.contains("--jvm"));
     assertThat(next(slow.probes(List.of(new ProbeResult("JvmProbe", true)))))
         .endsWith("orca find Shop.java");
+  }
+
+  @Test
+  void offersOnlyWhatTheToolCanDo() {
+    Launch maven = new Launch(Launch.Tool.MAVEN, "mvn orca:run", "", "mvn orca:check", "");
+    RunReportDataBuilder slow = failed("p95 < 1 ms");
+
+    assertThat(next(by(maven, passed()))).endsWith("mvn orca:run -Dorca.scale=2");
+    assertThat(next(by(Launch.by(Launch.Tool.JUNIT), slow)))
+        .endsWith("Orca.test(…).probe(JvmProbe.of(\"http://localhost:8080\"))");
+    assertThat(next(by(Launch.by(Launch.Tool.COMMAND_LINE), slow))).hasSize(1);
+    assertThat(next(by(maven, slow.probes(List.of(new ProbeResult("JvmProbe", true))))))
+        .endsWith("mvn orca:run -Dorca.scale=0.5");
+  }
+
+  private static RunReportDataBuilder by(Launch launch, RunReportDataBuilder report) {
+    return report.info(RunInfoData.toBuilder(report.build().info()).launch(launch).build());
   }
 
   @Test

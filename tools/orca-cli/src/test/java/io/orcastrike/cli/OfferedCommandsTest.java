@@ -1,0 +1,155 @@
+package io.orcastrike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.cli.option.BaselineOptions;
+import io.orcastrike.cli.option.Configuration;
+import io.orcastrike.cli.option.DronesOption;
+import io.orcastrike.cli.option.LaunchOptions;
+import io.orcastrike.cli.option.LoadOptions;
+import io.orcastrike.cli.option.MavenOptions;
+import io.orcastrike.cli.option.OutputOptions;
+import io.orcastrike.cli.option.ProbeOptions;
+import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.report.internal.answer.NextSteps;
+import io.orcastrike.result.Launch;
+import io.orcastrike.result.internal.RunInfoData;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The commands that an answer offers, as the parser reads them when they are pasted. */
+@DisabledOnOs(OS.WINDOWS)
+class OfferedCommandsTest {
+  private static final String RUN =
+      "orca run 'my tests/Shop.java' --drones 2 --scale 0.5 --seed 7 --max-duration 90s --only"
+          + " buyers --pause-scale 0 --param 'q=a b' --jvm shop:9010 --baseline kept"
+          + " --baseline-accept --plugins lib --offline --out 'my out' --note x";
+
+  private final TestConsole console = new TestConsole();
+
+  @Test
+  void repeatsTheRunWithOneScaleAndOneSeed() throws CliException {
+    CommandSpec again = parse(steps(launch(RUN)).repeatCommand().orElseThrow());
+
+    assertThat(again.positionalParameters().getFirst().<String>getValue())
+        .isEqualTo("my tests/Shop.java");
+    assertThat(given(again))
+        .containsExactlyInAnyOrder(
+            "--drones",
+            "--scale",
+            "--seed",
+            "--max-duration",
+            "--only",
+            "--pause-scale",
+            "--param",
+            "--jvm",
+            "--baseline",
+            "--plugins",
+            "--offline");
+  }
+
+  @Test
+  void searchesWithoutTheOptionsThatFindRejects() throws CliException {
+    assertThat(given(parse(launch(RUN).search())))
+        .containsExactlyInAnyOrder(
+            "--drones", "--only", "--pause-scale", "--param", "--jvm", "--plugins", "--offline");
+  }
+
+  @Test
+  void repeatsAnIterationFromTheOutputFolder() throws CliException {
+    CommandSpec check = parse(steps(launch(RUN)).iterationCommand("eu: buyers:3").orElseThrow());
+
+    assertThat(given(check))
+        .containsExactlyInAnyOrder("--only", "--param", "--offline", "--from", "--iteration");
+    assertThat(check.findOption("--from").<Object>getValue()).hasToString("my out");
+    assertThat(check.findOption("--iteration").<String>getValue()).isEqualTo("eu: buyers:3");
+  }
+
+  @Test
+  void namesParametersFromVariablesUnlessTheyHoldAPassword() throws CliException {
+    console.with("ORCA_PARAM_rate", "20").with("ORCA_PARAM_db", "https://ann:s3cret@db");
+
+    assertThat(launch("orca run Shop.java --param mail=smtp://bob:s3cret@mail").check())
+        .isEqualTo("orca check Shop.java --param 'mail=smtp://***@mail' --param rate=20");
+  }
+
+  @Test
+  void offersTheCommandsOfTheProgramThatStartedIt() throws CliException {
+    Launch outside =
+        new Launch(
+            Launch.Tool.COMMAND_LINE, "orca kubernetes run Shop.java --drones 2", "", "", "out");
+
+    assertThat(
+            launch(
+                "orca run /test/Shop.java '"
+                    + String.join("' '", LaunchOptions.words(outside))
+                    + "'"))
+        .isEqualTo(outside);
+  }
+
+  @Test
+  void takesABuildToolsCommandsFromVariables() throws CliException {
+    console.with("ORCA_LAUNCH_TOOL", "MAVEN").with("ORCA_LAUNCH_RUN", "mvn orca:run");
+
+    assertThat(steps(launch("orca run orca.classpath")).repeatCommand())
+        .contains("mvn orca:run -Dorca.scale=0.5 -Dorca.seed=7");
+  }
+
+  private static NextSteps steps(Launch launch) {
+    return new NextSteps(
+        RunInfoData.toBuilder(Examples.INFO).scale(0.5).seed(7).launch(launch).build());
+  }
+
+  private Launch launch(String command) throws CliException {
+    CommandSpec run = parse(command);
+    LoadOptions load = mixin(run, LoadOptions.class);
+    load.addFrom(Configuration.of(console.console(), List.of()));
+    return mixin(run, LaunchOptions.class)
+        .of(
+            "run",
+            run.positionalParameters().getFirst().getValue(),
+            mixin(run, DronesOption.class).flags(),
+            mixin(run, MavenOptions.class),
+            load,
+            mixin(run, ProbeOptions.class),
+            mixin(run, BaselineOptions.class),
+            mixin(run, OutputOptions.class));
+  }
+
+  private static <T> T mixin(CommandSpec command, Class<T> type) {
+    return command.mixins().values().stream()
+        .map(CommandSpec::userObject)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<String> given(CommandSpec command) {
+    return command.commandLine().getParseResult().matchedOptions().stream()
+        .map(OptionSpec::longestName)
+        .toList();
+  }
+
+  private CommandSpec parse(String command) throws CliException {
+    List<String> words =
+        Pattern.compile("(?:'[^']*'|[^ '])+")
+            .matcher(command)
+            .results()
+            .skip(1)
+            .map(word -> word.group().replace("'", ""))
+            .toList();
+    Console plain = console.console();
+    return new Cli(plain)
+        .commandLine(Configuration.of(plain, words), words)
+        .parseArgs(words.toArray(String[]::new))
+        .subcommand()
+        .commandSpec();
+  }
+}
