@@ -6,6 +6,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -40,18 +41,23 @@ public final class LoadTestRunner {
    *     run is aborted and over by then, so that its load does not overlap the next test
    */
   public static RunReport run(Orca.Builder asked) throws InterruptedException {
-    Run run = runToEnd(asked);
+    Run run = runToEnd(underJUnit(asked));
     RunReport report = run.await();
+    if (run.deliveries().outcome(report) != report.verdict()) { // the report alone would hide it
+      throw new AssertionError(answer(report, run.deliveries()));
+    }
     run.deliveries().warnings().forEach(OrcaRunner::warn);
-    assertDelivered(report, run.deliveries());
     return report;
   }
 
-  /** Fails if the report alone would hide that a delivery failed. */
-  static void assertDelivered(RunReport report, Deliveries deliveries) {
-    if (deliveries.outcome(report) != report.verdict()) {
-      throw new AssertionError(TextSummary.of(report, deliveries).brief().stripTrailing());
-    }
+  static String answer(RunReport report, Deliveries deliveries) {
+    return TextSummary.of(report, deliveries).brief().stripTrailing();
+  }
+
+  /** Returns a copy whose answer is written for JUnit, unless it names another tool. */
+  static Orca.Builder underJUnit(Orca.Builder asked) {
+    boolean isNamed = asked.launch().tool() != Launch.Tool.LIBRARY;
+    return isNamed ? asked.copy() : asked.copy().launch(Launch.by(Launch.Tool.JUNIT));
   }
 
   static Run runToEnd(Orca.Builder asked) throws InterruptedException {

@@ -20,15 +20,16 @@ import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.testkit.OrcaAssertions;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
@@ -51,6 +52,8 @@ import org.opentest4j.AssertionFailedError;
  */
 public final class OrcaRunner {
   private static final String PAGE = ReportPage.NAME;
+  private static final Set<Verdict> OF_FIGURES =
+      Set.of(Verdict.PASSED, Verdict.FAILED, Verdict.INVALID, Verdict.INCONCLUSIVE);
 
   private final ExtensionSettings settings;
   private final TestEnvironment environment;
@@ -111,7 +114,6 @@ public final class OrcaRunner {
     }
     RunReport report = ended.await();
     Deliveries deliveries = ended.deliveries();
-    deliveries.warnings().forEach(OrcaRunner::warn);
     Optional<BaselineResult> checked =
         baseline.filter(any -> !isSmoke()).map(it -> it.check(report, deliveries, folder));
 
@@ -130,18 +132,20 @@ public final class OrcaRunner {
       assertPassed(checked.get(), link);
       return report;
     }
-    if (report.verdict() != expected && deliveries.outcome(report) == expected) {
-      print(TextSummary.of(report, deliveries).brief().stripTrailing() + link);
+    if (isSmoke() && onlyHasToWork(deliveries.outcome(report), expected)) {
+      // Its report is of use only when the test fails, and the error then links to it.
+      OrcaAssertions.assertThat(report).works(settings.failures());
+      print(smokeSummary(report, deliveries));
       return report;
     }
-    LoadTestRunner.assertDelivered(report, deliveries);
-    if (expected == Verdict.PASSED && report.verdict() != expected && !isSmoke()) {
-      throw new AssertionError(summary(report)); // withPlaces adds the link
+    String answer = LoadTestRunner.answer(report, deliveries);
+    if (deliveries.outcome(report) != expected) { // withPlaces adds the link
+      throw new AssertionError(
+          expected == Verdict.PASSED
+              ? answer
+              : "expected the verdict to be %s, but it was:\n%s".formatted(expected, answer));
     }
-    assertVerdict(report, expected);
-    // The report of a smoke run is of use only when the test fails, and the error then links to it.
-    print(summary(report) + (isSmoke() ? "" : link));
-
+    print(answer + link);
     return report;
   }
 
@@ -213,7 +217,7 @@ public final class OrcaRunner {
   }
 
   private Orca.Builder configure(Orca.Builder asked) {
-    Orca.Builder run = asked.copy();
+    Orca.Builder run = LoadTestRunner.underJUnit(asked);
     settings.lag().ifPresent(run::maxLag);
     return run.parameters(settings.parameters()).secrets(environment);
   }
@@ -238,41 +242,27 @@ public final class OrcaRunner {
   }
 
   private static String link(Path page) {
-    return "\n  report: " + page.toUri();
+    return "\n  Report   " + page.toUri();
   }
 
-  private void assertVerdict(RunReport report, Verdict expected) {
-    boolean onlyHasToWork =
-        switch (expected) {
-          case PASSED -> isSmoke();
-          case FAILED, INVALID, INCONCLUSIVE -> isSmoke() && report.verdict() != expected;
-          default -> false;
-        };
-    if (onlyHasToWork) {
-      OrcaAssertions.assertThat(report).works(settings.failures());
-    } else {
-      OrcaAssertions.assertThat(report).hasVerdict(expected);
-    }
+  /** Tells whether both verdicts depend on the figures, which mean nothing in a smoke run. */
+  private static boolean onlyHasToWork(Verdict outcome, Verdict expected) {
+    return OF_FIGURES.contains(outcome)
+        && OF_FIGURES.contains(expected)
+        && (expected == Verdict.PASSED || outcome != expected);
   }
 
-  private String summary(RunReport report) {
-    List<String> lines = new ArrayList<>();
-    report.warnings().forEach(warning -> lines.add("warning: " + warning));
-    if (!isSmoke()) {
-      return lines(TextSummary.of(report).brief().stripTrailing(), lines);
-    }
-    lines.addFirst(
+  private static String smokeSummary(RunReport report, Deliveries deliveries) {
+    String head =
         String.format(
             Locale.ROOT,
-            "iterations: %,d succeeded, %,d failed",
+            "smoke run of %s: limits are not checked\n  iterations: %,d succeeded, %,d failed",
+            report.info().plan(),
             report.iterationTotals().succeeded(),
-            report.iterationTotals().failed()));
-    return lines(
-        "smoke run of %s: thresholds are not checked".formatted(report.info().plan()), lines);
-  }
-
-  private static String lines(String head, List<String> details) {
-    return details.stream().map(line -> "\n  " + line).collect(Collectors.joining("", head, ""));
+            report.iterationTotals().failed());
+    return Stream.concat(report.warnings().stream(), deliveries.warnings().stream())
+        .map(warning -> "\n  warning: " + warning)
+        .collect(Collectors.joining("", head, ""));
   }
 
   private static void print(String text) {

@@ -59,10 +59,10 @@ public @interface OrcaTest {
   String[] metrics() default {};
 
   /**
-   * Returns the target's JVMs to watch with Flight Recorder, each as the {@code HOST:PORT} of JMX
-   * or a process id. Credentials come from the environment as on the command line. If they are
-   * known only at run time, give an {@link OrcaRunner} a run with a {@link
-   * io.orcastrike.probes.JvmProbe}.
+   * Returns the target's JVMs to watch with Flight Recorder, each as its URL on this machine, the
+   * {@code HOST:PORT} of JMX or a process id. Credentials come from the environment as on the
+   * command line. If they are known only at run time, give an {@link OrcaRunner} a run with a
+   * {@link io.orcastrike.probes.JvmProbe}.
    */
   @Experimental
   String[] jvm() default {};

@@ -4,6 +4,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PostgresProbe;
 import io.orcastrike.probes.PrometheusProbe;
+import io.orcastrike.result.Launch;
 import java.util.Arrays;
 import java.util.Map;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -21,6 +22,7 @@ final class OrcaTestReader {
     requireConstructor(asked.value());
     Orca.Builder run =
         Orca.test(() -> ReflectionSupport.newInstance(asked.value()))
+            .launch(Launch.by(Launch.Tool.JUNIT_ANNOTATION))
             .drones(asked.drones())
             .only(asked.only())
             .scale(asked.scale())

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Launch;
+import io.orcastrike.result.RunReport;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
@@ -98,8 +101,8 @@ class OrcaTestTest {
     List<Map<String, String>> published = published(run(Examples.Good.class, printed));
 
     assertThat(printed.toString(UTF_8))
-        .contains("PASSED  shop", "30 iterations by ", "30 requests, no errors")
-        .contains("report: " + published.getFirst().get("orca.report"));
+        .contains("PASSED  shop", "30 iterations by ")
+        .contains("Report   " + published.getFirst().get("orca.report"));
     Path folder = reports.resolve(Examples.Good.class.getName());
     assertThat(published)
         .extracting(entry -> Path.of(URI.create(entry.get("orca.report"))))
@@ -121,29 +124,29 @@ class OrcaTestTest {
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("p99 of step \"pay\" of all scenarios in run ")
         .hasMessageContaining("plan \"shop\": PASSED")
-        .hasMessageContaining("times: checkout: 20 succeeded, p50 ")
-        .hasMessageContaining("times: checkout/pay: 20 succeeded, p50 ")
-        .hasMessageMatching("(?s).*\n  report: file:///.*/breaksItsOwnRule/report.html");
+        .hasMessageContaining("iterations: 20 planned")
+        .hasMessageMatching("(?s).*\n  Report   file:///.*/breaksItsOwnRule/report.html");
     assertThat(failure(results, "breaksItsOwnRule").getStackTrace())
         .anyMatch(frame -> frame.getClassName().equals(Examples.Bad.class.getName()));
     assertThat(failure(results, "breaksItsThreshold"))
-        .hasMessageMatching("(?s).*FAILED +p95 of scenario \"checkout\" .* 0.001 ms.*")
+        .hasMessageMatching("(?s)FAILED .*p95 of scenario \"checkout\" .* 0.001 ms.*")
         .hasMessageContaining("/breaksItsThreshold/report.html");
   }
 
   @Test
-  void failureHasTheAnswerAndOneLinkToTheReport() {
-    Path page = reports.resolve(Examples.Bad.class.getName()).resolve("fails/report.html");
+  void failureIsTheAnswerAndOneLinkToTheReport() throws Exception {
+    Path folder = reports.resolve(Examples.Bad.class.getName()).resolve("fails");
 
-    assertThat(failure(run(Examples.Bad.class), "fails"))
+    Throwable failure = failure(run(Examples.Bad.class), "fails");
+
+    RunReport report = ResultJson.read(folder.resolve(ResultJson.NAME));
+    assertThat(report.info().launch().tool()).isEqualTo(Launch.Tool.JUNIT_ANNOTATION);
+    assertThat(failure)
         .isInstanceOf(AssertionError.class)
-        .message()
-        .startsWith("FAILED  shop: \"pay\" failed 20 of 20 times: IOException: card refused")
-        .containsSubsequence(
-            "Load     20 iterations by ", "Result   20 requests, 20 failed (100%)", "Next     ")
-        .containsOnlyOnce("card refused")
-        .containsOnlyOnce("report.html")
-        .endsWith("report: " + page.toAbsolutePath().toUri());
+        .hasMessage(
+            TextSummary.of(report).brief()
+                + "  Report   "
+                + folder.resolve("report.html").toAbsolutePath().toUri());
   }
 
   @Test
@@ -163,8 +166,8 @@ class OrcaTestTest {
 
     EngineExecutionResults results = run(Examples.Small.class, printed);
 
-    assertThat(printed.toString(UTF_8)).contains("smoke run of shop").doesNotContain("report: ");
-    assertThat(failure(results, "isAskedForFailures")).hasMessageContaining("report: ");
+    assertThat(printed.toString(UTF_8)).contains("smoke run of shop").doesNotContain("Report   ");
+    assertThat(failure(results, "isAskedForFailures")).hasMessageContaining("Report   ");
   }
 
   @Test
@@ -237,11 +240,12 @@ class OrcaTestTest {
 
     assertThat(failure(results, "runsTwice"))
         .hasMessageStartingWith("FAILED  shop")
-        .hasMessageContaining("20 failed (100%)")
         .hasMessageContaining("/runsTwice/report.html")
         .hasMessageContaining("/runsTwice-2/report.html");
     Path folder = reports.resolve(Examples.Own.class.getName());
     assertThat(published(results)).hasSize(4);
+    assertThat(ResultJson.read(folder.resolve("runsTwice/result.json")).info().launch())
+        .isEqualTo(Launch.by(Launch.Tool.JUNIT));
     assertThat(folder)
         .isDirectoryContaining("glob:**/runsAgain")
         .isDirectoryContaining("glob:**/runsAgain-2");
@@ -252,7 +256,8 @@ class OrcaTestTest {
     EngineExecutionResults results = run(Examples.Expecting.class);
 
     results.testEvents().assertStatistics(stats -> stats.succeeded(1).failed(2));
-    assertThat(failure(results, "passesUnexpectedly")).hasMessageContaining("to be FAILED");
+    assertThat(failure(results, "passesUnexpectedly"))
+        .hasMessageStartingWith("expected the verdict to be FAILED, but it was:\nPASSED");
   }
 
   @Test

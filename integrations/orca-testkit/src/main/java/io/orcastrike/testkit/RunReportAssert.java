@@ -148,10 +148,14 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /** Verifies the state of the threshold with this expression, such as {@code p95 < 5 ms}. */
   public RunReportAssert hasThreshold(String expression, ThresholdResult.State expected) {
+    List<String> all =
+        nonNullReport().thresholds().stream()
+            .map(each -> each.expression() + " " + each.state())
+            .toList();
     boolean found =
         nonNullReport().thresholds().stream()
             .anyMatch(t -> t.expression().equals(expression) && t.state() == expected);
-    return rule(found, "the threshold %s to be %s".formatted(expression, expected));
+    return rule(found, "the threshold %s to be %s, among %s".formatted(expression, expected, all));
   }
 
   /** Begins assertions on how many requests succeeded after the warm-up. */

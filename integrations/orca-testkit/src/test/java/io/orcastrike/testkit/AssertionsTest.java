@@ -146,13 +146,12 @@ class AssertionsTest {
         .hasMessageContaining("expected the verdict to be PASSED")
         .hasMessageContaining("plan \"shop\": FAILED")
         .hasMessageContaining("because: threshold failed: p95(step shop) was 9.75 ms (limit 5 ms)")
-        .hasMessageContaining("totals: 2,006 planned, 2,003 started, 2,000 succeeded, 3 failed")
-        .hasMessageContaining("threshold: p95(step shop) < 5 ms failed, observed 9.75 ms")
+        .hasMessageContaining("iterations: 2,006 planned, 2,003 started, 2,000 succeeded, 3 failed")
         .hasMessageContaining("error: once in shop-0/shop: shop 0")
         .hasMessageContaining("warning: shop");
     fails(() -> assertThat(failed).scenario("shop-0").p99().isLessThan(ofMillis(1)))
         .hasMessageContaining("p99 of requests of scenario \"shop-0\"")
-        .hasMessageContaining("totals: ");
+        .hasMessageContaining("iterations: ");
     fails(() -> assertThat(failed).hasNoErrors());
     fails(() -> assertThat(SampleReports.builder("idle").build()).hasNoErrors())
         .hasMessageContaining("at least one iteration");
