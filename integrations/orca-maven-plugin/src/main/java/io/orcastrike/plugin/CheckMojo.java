@@ -8,6 +8,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.jspecify.annotations.Nullable;
 
 /** Compiles the project's load test and shows the planned load, without generating it. */
 @Mojo(name = "check", requiresDependencyResolution = ResolutionScope.RUNTIME, threadSafe = true)
@@ -17,13 +18,26 @@ public final class CheckMojo extends OrcaMojo {
   @Parameter(property = "orca.once", defaultValue = "false")
   private boolean once;
 
+  /** The folder or result.json of the run that {@code iteration} refers to. */
+  @Parameter(property = "orca.from")
+  private @Nullable String from;
+
+  /** An iteration of that run to repeat, such as {@code buyers:48213}. */
+  @Parameter(property = "orca.iteration")
+  private @Nullable String iteration;
+
   /** Called by Maven. */
   public CheckMojo() {}
 
   @Override
   void run()
       throws MojoExecutionException, MojoFailureException, IOException, InterruptedException {
-    int exitCode = orca("check", compiledTest()).flag("--once", once).run();
+    int exitCode =
+        orca("check", compiledTest())
+            .flag("--once", once)
+            .option("--from", from)
+            .option("--iteration", iteration)
+            .run();
     if (exitCode != 0) {
       throw new MojoFailureException(
           "The check failed with exit code %s. See Orca's output above.".formatted(exitCode));

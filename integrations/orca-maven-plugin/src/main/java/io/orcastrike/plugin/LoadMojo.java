@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.maven.RepositoryUtils;
+import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.descriptor.PluginDescriptor;
@@ -22,6 +23,14 @@ abstract class LoadMojo extends OrcaMojo {
   /** The folder for the result files. */
   @Parameter(property = "orca.out", defaultValue = "${project.build.directory}/orca")
   private File out;
+
+  /** The JVM to watch: its URL on this machine, its JMX port as HOST:PORT, or its process id. */
+  @Parameter(property = "orca.jvm")
+  private @Nullable String jvm;
+
+  /** The random seed, to repeat the choices of an earlier run. */
+  @Parameter(property = "orca.seed")
+  private @Nullable String seed;
 
   /** A folder of earlier results. The build fails if this run is worse. */
   @Parameter(property = "orca.baseline")
@@ -54,6 +63,9 @@ abstract class LoadMojo extends OrcaMojo {
   @Parameter(defaultValue = "${plugin}", readonly = true)
   private PluginDescriptor descriptor;
 
+  @Parameter(defaultValue = "${mojoExecution}", readonly = true)
+  private MojoExecution execution;
+
   abstract OrcaProcess process() throws MojoExecutionException, IOException;
 
   @Override
@@ -63,6 +75,8 @@ abstract class LoadMojo extends OrcaMojo {
     OrcaProcess process =
         process()
             .option("--out", out)
+            .option("--jvm", jvm)
+            .option("--seed", seed)
             .option("--baseline", baseline)
             .flag("--baseline-read-only", baselineReadOnly)
             .flag("--baseline-accept", baselineAccept)
@@ -70,12 +84,25 @@ abstract class LoadMojo extends OrcaMojo {
             .option("--min-change", minChange)
             .option("--min-difference", minDifference)
             .variable("ORCA_SINK", sink); // may contain a token, so not in the process list
+    addLaunch(process);
     addPlugins(process);
     int exitCode = process.run();
     Optional<String> failure = result.failure(exitCode);
     if (failure.isPresent()) {
       throw new MojoFailureException(failure.get());
     }
+  }
+
+  /** Makes the answer offer this plugin's commands. Maven reads a relative path from the module. */
+  private void addLaunch(OrcaProcess process) {
+    MavenCommands commands = MavenCommands.of(session);
+    Path module = project.getBasedir().toPath();
+    Path folder = out.toPath().startsWith(module) ? module.relativize(out.toPath()) : out.toPath();
+    process
+        .variable("ORCA_LAUNCH_TOOL", "MAVEN")
+        .variable("ORCA_LAUNCH_RUN", commands.run(execution.getGoal()))
+        .variable("ORCA_LAUNCH_CHECK", commands.check())
+        .variable("ORCA_LAUNCH_FOLDER", folder.toString());
   }
 
   /** Passes the dependencies in this Maven plugin's declaration as Orca's plug-ins. */

@@ -1,20 +1,22 @@
 package io.orcastrike.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * The {@code result.json} that a run is about to write. An exit code alone proves nothing: a test
- * can halt its JVM with 0.
+ * The {@code junit.xml} that a run is about to write. An exit code alone proves nothing: a test can
+ * halt its JVM with 0.
  */
 final class ResultFile {
   private static final int USAGE = 2;
@@ -22,13 +24,19 @@ final class ResultFile {
       " In Maven, choose a test with -Dorca.test=com.acme.ShopTest, pass other options with"
           + " -Dorca.args, and run mvn deploy before orca:lead.";
 
+  private static final String RUN = "/testsuite/properties/property[@name='run']/@value";
+
+  /** The message of the last of these test cases that failed: the baseline's, or the verdict's. */
+  private static final String ANSWER =
+      "(/testsuite/testcase[@name='verdict' or @name='baseline']/*/@message)[last()]";
+
   private final Path file;
-  private final JsonNode earlierRun;
+  private final String earlierRun;
 
   /** Call before the run, so that an earlier run's file is not taken for the new one. */
   ResultFile(Path folder) {
-    file = folder.resolve("result.json");
-    earlierRun = runId(read());
+    file = folder.resolve("junit.xml");
+    earlierRun = read(RUN);
   }
 
   /**
@@ -36,40 +44,20 @@ final class ResultFile {
    * earlier run's files get the suffix {@code .earlier}, so that a CI server does not publish them.
    */
   Optional<String> failure(int exitCode) throws IOException {
-    JsonNode result = read();
-    if (runId(result).equals(earlierRun) || !result.path("verdict").isTextual()) {
+    String run = read(RUN);
+    if (run.isEmpty() || run.equals(earlierRun)) {
       renameEarlierFiles();
       return Optional.of(
           "Orca exited with code %s and wrote no result. See its output above.%s"
               .formatted(exitCode, exitCode == USAGE ? USAGE_HINT : ""));
     }
-    String verdict = result.path("verdict").asText();
-    String report = " Report: " + file.resolveSibling("report.html");
-    List<String> undelivered =
-        result.at("/deliveries/failures").valueStream().map(JsonNode::asText).toList();
-    if (!verdict.equals("PASSED")) {
-      Stream<String> ofLoad =
-          result
-              .path("reasons")
-              .valueStream()
-              .flatMap(reason -> Stream.of("text", "explanation", "advice").map(reason::path))
-              .map(part -> part.asText(""))
-              .filter(text -> !text.isEmpty());
-      String reasons =
-          Stream.concat(ofLoad, undelivered.stream()).collect(Collectors.joining("; "));
-      return Optional.of(
-          "Load test %s: %s.%s".formatted(verdict.replace('_', ' '), reasons, report));
+    String answer = read(ANSWER);
+    if (!answer.isEmpty()) {
+      return Optional.of(answer + "\n  Report   " + file.resolveSibling("report.html"));
     }
-    if (!undelivered.isEmpty()) {
-      return Optional.of(
-          "The load test passed, but %s.%s".formatted(String.join("; ", undelivered), report));
-    }
-    if (exitCode != 0) {
-      return Optional.of(
-          "The load test passed its thresholds, but Orca exited with code %s: %s.%s"
-              .formatted(exitCode, explain(exitCode), report));
-    }
-    return Optional.empty();
+    return exitCode == 0
+        ? Optional.empty()
+        : Optional.of("Orca exited with code %s. See its output above.".formatted(exitCode));
   }
 
   private void renameEarlierFiles() throws IOException {
@@ -89,23 +77,20 @@ final class ResultFile {
     }
   }
 
-  private static String explain(int exitCode) {
-    return switch (exitCode) {
-      case 99 -> "the run is worse than its baseline (-Dorca.baselineAccept accepts it)";
-      case 98 -> "the run cannot be compared with its baseline (-Dorca.baselineAccept accepts it)";
-      default -> "see its output above";
-    };
-  }
-
-  private static JsonNode runId(JsonNode result) {
-    return result.path("info").path("runId");
-  }
-
-  private JsonNode read() {
+  /** Returns the text at an XPath; empty if the file is absent or truncated. */
+  private String read(String path) {
     try {
-      return new ObjectMapper().readTree(file.toFile());
-    } catch (IOException e) {
-      return MissingNode.getInstance(); // absent or truncated
+      DocumentBuilderFactory parsers = DocumentBuilderFactory.newDefaultInstance();
+      parsers.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+      DocumentBuilder parser = parsers.newDocumentBuilder();
+      parser.setErrorHandler(new DefaultHandler()); // which prints nothing
+      return XPathFactory.newDefaultInstance()
+          .newXPath()
+          .evaluate(path, parser.parse(file.toFile()));
+    } catch (IOException | SAXException e) {
+      return "";
+    } catch (ParserConfigurationException | XPathExpressionException e) {
+      throw new IllegalStateException("cannot read " + file, e);
     }
   }
 }

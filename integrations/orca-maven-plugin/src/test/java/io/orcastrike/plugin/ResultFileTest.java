@@ -10,13 +10,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The goals themselves are tested from a separate project, by {@code .ci/team}. */
 class ResultFileTest {
+  private static final String PASSED =
+      "<testcase name='verdict'><system-out>PASSED  shop</system-out></testcase>";
+  private static final String FAILED =
+      "<testcase name='verdict'><failure message='FAILED  shop&#10;  Next'/></testcase>";
+
   @TempDir Path folder;
 
   @Test
   void passesOnACompleteResultThatPassed() throws IOException {
-    write("earlier", "FAILED");
+    write("earlier", FAILED);
     ResultFile result = new ResultFile(folder);
-    write("new", "PASSED");
+    write("new", PASSED);
     assertThat(result.failure(0)).isEmpty();
   }
 
@@ -27,56 +32,55 @@ class ResultFileTest {
 
   @Test
   void ignoresTheResultOfAnEarlierRun() throws IOException {
-    write("earlier", "PASSED");
+    write("earlier", PASSED);
     assertThat(new ResultFile(folder).failure(0)).get().asString().contains("wrote no result");
-    assertThat(folder.toFile().list()).containsExactly("result.json.earlier");
+    assertThat(folder.toFile().list()).containsExactly("junit.xml.earlier");
   }
 
   @Test
   void rejectsATruncatedResult() throws IOException {
-    write("earlier", "PASSED");
+    write("earlier", PASSED);
     ResultFile result = new ResultFile(folder);
-    Files.writeString(folder.resolve("result.json"), "{\"verdict\": \"PASSED\", ");
+    Files.writeString(folder.resolve("junit.xml"), "<testsuite><properties>");
     assertThat(result.failure(0)).get().asString().contains("wrote no result");
   }
 
   @Test
-  void reportsTheVerdictWithItsReasons() throws IOException {
+  void failsWithTheAnswerAndTheReport() throws IOException {
     ResultFile result = new ResultFile(folder);
-    write("new", "NOT_PREPARED");
-    assertThat(result.failure(4))
-        .contains(
-            "Load test NOT PREPARED: first; why; second; retry. Report: "
-                + folder.resolve("report.html"));
+    write("new", "<testcase name='p95'><failure message='observed 2 s'/></testcase>" + FAILED);
+    assertThat(result.failure(99))
+        .contains("FAILED  shop\n  Next\n  Report   " + folder.resolve("report.html"));
   }
 
   @Test
-  void failsAPassedRunThatIsWorseThanItsBaseline() throws IOException {
+  void prefersTheAnswerOfTheBaseline() throws IOException {
     ResultFile result = new ResultFile(folder);
-    write("new", "PASSED");
-    assertThat(result.failure(99)).get().asString().contains("worse than its baseline");
+    write("new", FAILED + "<testcase name='baseline'><failure message='WORSE  shop'/></testcase>");
+    assertThat(result.failure(99)).get().asString().startsWith("WORSE  shop\n");
   }
 
   @Test
-  void failsAPassedRunWhoseRequiredSinkLostData() throws IOException {
+  void failsARunThatWasNotCompletedWhateverTheExitCode() throws IOException {
     ResultFile result = new ResultFile(folder);
-    Files.writeString(
-        folder.resolve("result.json"),
-        """
-        {"info": {"runId": "new"}, "verdict": "PASSED",
-         "deliveries": {"failures": ["es is missing data: 9 of 10"]}}
-        """);
-    assertThat(result.failure(5)).get().asString().contains("es is missing data: 9 of 10");
+    write(
+        "new",
+        "<testcase name='verdict'><error message='NOT COMPLETED'/></testcase><testcase"
+            + " name='baseline'/>");
+    assertThat(result.failure(0)).get().asString().startsWith("NOT COMPLETED\n");
   }
 
-  private void write(String runId, String verdict) throws IOException {
+  @Test
+  void failsAPassedRunIfTheProcessFailed() throws IOException {
+    ResultFile result = new ResultFile(folder);
+    write("new", PASSED);
+    assertThat(result.failure(1)).get().asString().contains("exited with code 1");
+  }
+
+  private void write(String runId, String cases) throws IOException {
     Files.writeString(
-        folder.resolve("result.json"),
-        """
-        {"info": {"runId": "%s"}, "verdict": "%s",
-         "reasons": [{"text": "first", "explanation": "why", "advice": null},
-                     {"text": "second", "explanation": "", "advice": "retry"}]}
-        """
-            .formatted(runId, verdict));
+        folder.resolve("junit.xml"),
+        "<testsuite><properties><property name='run' value='%s'/></properties>%s</testsuite>"
+            .formatted(runId, cases));
   }
 }
