@@ -7,7 +7,7 @@ public enum Validity {
   /** All load was generated, but some timings include drone delays. A warning says how much. */
   LATE("load generated, but on a busy machine"),
   /** All load was generated, but too late to decide a threshold. */
-  UNDECIDED("the machine that generated the load was too busy"),
+  UNDECIDED("Orca's machine was too busy"),
   /** The load was lower or higher than planned. */
   NOT_AS_PLANNED("load not generated as planned"),
   /** Not all data of the drones has arrived. */

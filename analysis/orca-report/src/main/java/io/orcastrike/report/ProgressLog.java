@@ -13,9 +13,9 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -35,7 +35,7 @@ public final class ProgressLog implements ResultSink {
   private static final long SECONDS = 10;
 
   private final Consumer<String> lines;
-  private ChronoUnit unit = ChronoUnit.SECONDS;
+  private TimeUnit unit = TimeUnit.SECONDS;
   private long printed;
   private boolean isWaiting;
   private boolean isVerifying;
@@ -115,7 +115,7 @@ public final class ProgressLog implements ResultSink {
     line.add((progress.isWarmingUp() ? "state=warm-up " : "") + load(now));
     line.add(
         "requests="
-            + (progress.hasCurrentData() ? rate(now.requestRate(), ChronoUnit.SECONDS) : "-"));
+            + (progress.hasCurrentData() ? rate(now.requestRate(), TimeUnit.SECONDS) : "-"));
     line.add("failed=" + Formats.percent(requests.errorRate()));
     if (!times.isEmpty()) {
       line.add(
@@ -168,8 +168,8 @@ public final class ProgressLog implements ResultSink {
     return '"' + TerminalText.harmless(text).replace('"', '\'') + '"';
   }
 
-  private static String rate(double perSecond, ChronoUnit unit) {
-    return Formats.ungrouped(Formats.number(perSecond * (double) unit.getDuration().toSeconds()))
+  private static String rate(double perSecond, TimeUnit unit) {
+    return Formats.ungrouped(Formats.number(perSecond * (double) unit.toSeconds(1)))
         + switch (unit) {
           case SECONDS -> "/s";
           case MINUTES -> "/min";

@@ -282,7 +282,7 @@ public final class Examples {
         .thresholds(Collections.nCopies(40, THRESHOLDS.get(1)))
         .invalid(
             List.of(
-                "the machine that generated the load was too busy: drone-1 stood still for 30 of 72"
+                "Orca's machine was too busy: drone-1 stood still for 30 of 72"
                     + " s; give Orca more free CPU or more machines, or reduce the load",
                 "second reason",
                 "third reason"))

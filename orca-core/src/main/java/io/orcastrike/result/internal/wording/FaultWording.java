@@ -29,7 +29,7 @@ public record FaultWording(int drones) {
   /** For the faults that name no drone. */
   public static final FaultWording ALONE = new FaultWording(1);
 
-  static final String TOO_BUSY = "the machine that generated the load was too busy";
+  static final String TOO_BUSY = "Orca's machine was too busy";
   private static final String REMEDY = "give Orca more free CPU, or lower the load";
   private static final String NO_IDS = "keep ids out of names, as in get(\"/items/{id}\", id)";
   private static final int MAX_NAMED = 5;

@@ -29,7 +29,8 @@ class ProtocolVersionTest {
           entry(14, "c523d21ff9bf4f46"),
           entry(15, "8fe3cc73351fc86b"),
           entry(16, "1e048fcfe1d3fdf4"),
-          entry(17, "bc311aa913b7f465"));
+          entry(17, "bc311aa913b7f465"),
+          entry(18, "3f7f495e5e3f929d"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -123,7 +123,7 @@ class ValidityCheckTest {
         .singleElement()
         .asString()
         .isEqualTo(
-            "the machine that generated the load was too busy: Orca stood still for 3 s, or 30% of"
+            "Orca's machine was too busy: Orca stood still for 3 s, or 30% of"
                 + " the time; give Orca more free CPU, or lower the load");
   }
 
@@ -209,7 +209,7 @@ class ValidityCheckTest {
     assertThat(reasons())
         .singleElement()
         .asString()
-        .startsWith("the machine that generated the load was too busy: ")
+        .startsWith("Orca's machine was too busy: ")
         .contains("% of their time waiting for it", "workload \"load\"");
   }
 

@@ -302,8 +302,7 @@ class VerdictRulesTest {
         .map(Notice::toString)
         .containsExactly(
             "threshold undecided: p95 (limit 5 ms); it might pass without Orca's own delays",
-            "the machine that generated the load was too busy; give Orca more free CPU, or lower"
-                + " the load");
+            "Orca's machine was too busy; give Orca more free CPU, or lower" + " the load");
     thresholds(State.UNDECIDED, State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
   }

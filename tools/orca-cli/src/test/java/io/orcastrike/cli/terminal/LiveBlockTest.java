@@ -137,8 +137,7 @@ class LiveBlockTest {
   @Test
   void showsWhyRunIsInvalid() {
     List<String> lines = LiveBlock.lines(Examples.INFO, Examples.crowded(), UNICODE, 120);
-    assertThat(lines.get(lines.size() - 2))
-        .startsWith("          the machine that generated the load was too busy: ");
+    assertThat(lines.get(lines.size() - 2)).startsWith("          Orca's machine was too busy: ");
     assertThat(lines.getLast()).endsWith("reduce the load; second reason; third reason");
   }
 

@@ -48,8 +48,7 @@ class ProgressLogTest {
 
   @Test
   void saysWhyTheLoadIsNotAsPlanned() {
-    assertThat(line(Examples.crowded()))
-        .contains(" note=\"the machine that generated the load was too busy: ");
+    assertThat(line(Examples.crowded())).contains(" note=\"Orca's machine was too busy: ");
   }
 
   @Test
