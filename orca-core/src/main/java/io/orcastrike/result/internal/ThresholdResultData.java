@@ -24,7 +24,7 @@ import java.util.OptionalDouble;
  * The implementation of {@link ThresholdResult}.
  *
  * @param words the metric with any from and until, for people, such as: p95 of "pay"
- * @param ofIterations whether it limits whole iterations; empty if it has no selector
+ * @param ofIterations whether it limits whole iterations
  * @param successTimes the figure that it limits, if that is one of the times of successes
  */
 @RecordBuilder
@@ -43,7 +43,7 @@ public record ThresholdResultData(
     Optional<String> subject,
     Optional<String> scenario,
     Optional<String> step,
-    Optional<Boolean> ofIterations,
+    boolean ofIterations,
     Optional<SuccessTimes> successTimes,
     Origin origin,
     Threshold.Comparison comparison,

@@ -258,7 +258,7 @@ final class RandomReports {
         .metric(text())
         .limit(text())
         .words(Optional.of(text()))
-        .ofIterations(maybe(random::nextBoolean))
+        .ofIterations(random.nextBoolean())
         .successTimes(maybe(() -> new SuccessTimes(OptionalDouble.of(95))))
         .kind(any(Threshold.Kind.values()))
         .subject(Optional.of(text()))

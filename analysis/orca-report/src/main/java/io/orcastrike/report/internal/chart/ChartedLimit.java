@@ -44,6 +44,6 @@ public record ChartedLimit(ThresholdResult threshold, SuccessTimes times) {
   }
 
   private static boolean isOfIterations(ThresholdResult limit) {
-    return ((ThresholdResultData) limit).ofIterations().orElse(false);
+    return ((ThresholdResultData) limit).ofIterations();
   }
 }
