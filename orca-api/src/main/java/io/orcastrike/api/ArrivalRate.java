@@ -146,9 +146,11 @@ public sealed interface ArrivalRate extends LoadProfile permits ArrivalRateData 
     return Stage.reached(start().perSecond(), stages());
   }
 
-  /** The start carries the unit in which the author gave the latest rate. */
-  private ArrivalRate then(Rate latest, Stage... more) {
-    Rate start = new Rate(start().perSecond(), latest.unit());
+  /** The start carries the unit of the first rate above zero. */
+  private ArrivalRate then(Rate given, Stage... more) {
+    boolean isFirst =
+        start().perSecond() == 0 && stages().stream().allMatch(each -> each.target() == 0);
+    Rate start = isFirst ? new Rate(0, given.unit()) : start();
     return new ArrivalRateData(
         start, Stage.append(stages(), more), spacing(), maxInFlight(), whenFull(), bounds());
   }

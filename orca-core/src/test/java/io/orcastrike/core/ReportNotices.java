@@ -15,10 +15,14 @@ public final class ReportNotices {
     return Stream.concat(report.reasons().stream(), warnings(report).stream()).toList();
   }
 
-  /** Returns the warnings, apart from those about lag. */
+  /** Returns the warnings, apart from those that the machine was busy. */
   public static List<Notice> warnings(RunReport report) {
     return report.warnings().stream()
-        .filter(each -> each.faults().stream().noneMatch(Fault.Lag.class::isInstance))
+        .filter(
+            each ->
+                each.faults().stream()
+                    .noneMatch(
+                        it -> it instanceof Fault.Lag || it instanceof Fault.SharedMachineBusy))
         .toList();
   }
 }

@@ -52,7 +52,7 @@ import org.opentest4j.AssertionFailedError;
  */
 public final class OrcaRunner {
   private static final String PAGE = ReportPage.NAME;
-  private static final Set<Verdict> OF_FIGURES =
+  private static final Set<Verdict> DECIDED_BY_FIGURES =
       Set.of(Verdict.PASSED, Verdict.FAILED, Verdict.INVALID, Verdict.INCONCLUSIVE);
 
   private final ExtensionSettings settings;
@@ -247,8 +247,8 @@ public final class OrcaRunner {
 
   /** Tells whether both verdicts depend on the figures, which mean nothing in a smoke run. */
   private static boolean onlyHasToWork(Verdict outcome, Verdict expected) {
-    return OF_FIGURES.contains(outcome)
-        && OF_FIGURES.contains(expected)
+    return DECIDED_BY_FIGURES.contains(outcome)
+        && DECIDED_BY_FIGURES.contains(expected)
         && (expected == Verdict.PASSED || outcome != expected);
   }
 

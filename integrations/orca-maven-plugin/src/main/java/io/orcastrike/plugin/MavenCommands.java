@@ -1,6 +1,7 @@
 package io.orcastrike.plugin;
 
 import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,34 +9,45 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
 
 /**
  * The commands that the answer of a run offers: the goals of this plugin, with what the user gave
- * to this build. The command line masks the passwords in URLs, and the secrets of the test.
+ * to this build. If any of that could hold a secret, there is no command.
  *
  * @param program such as {@code mvn}
- * @param selection the options that select modules and profiles
+ * @param selection the options that select the project, its modules and its settings
  * @param properties those that the user has set with {@code -D}
  */
 record MavenCommands(String program, List<String> selection, Map<String, String> properties) {
   private static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
-  /** What an answer appends itself, what must be given only once, and what may be a token. */
+  /** What an answer appends itself, and what must be given only once. */
   private static final Set<String> NOT_REPEATED =
-      Set.of("orca.scale", "orca.seed", "orca.baselineAccept", "orca.sink");
+      Set.of("orca.scale", "orca.seed", "orca.baselineAccept");
 
-  private static final Pattern NOT_REPEATED_ARGUMENT =
-      Pattern.compile("--(scale|seed|sink)[= ]+\\S+ *|--baseline-accept\\S* *");
+  /** The properties whose free text could hold a password or a token. */
+  private static final Set<String> UNSAFE = Set.of("orca.args", "orca.jvmArgs", "orca.sink");
 
-  /** The query of a URL, or the value of an option such as a key store's password. */
-  private static final Pattern SECRET =
-      Pattern.compile("(?i)(\\?|(?:password|secret|token|key)=)[^\\s'\"]+");
+  private static final Pattern PLAIN_SERVER = Pattern.compile("\\w+://[\\w.:-]+");
 
   static MavenCommands of(MavenSession session) {
     MavenExecutionRequest request = session.getRequest();
     List<String> selection = new ArrayList<>();
+    File pom = request.getPom();
+    if (pom != null && !pom.equals(new File("pom.xml").getAbsoluteFile())) {
+      selection.addAll(List.of("-f", pom.getPath()));
+    }
+    File settings = request.getUserSettingsFile();
+    if (settings != null && !settings.toPath().endsWith(Path.of(".m2", "settings.xml"))) {
+      selection.addAll(List.of("-s", settings.getPath()));
+    }
+    if (request.isOffline()) {
+      selection.add("-o");
+    }
     if (!request.getSelectedProjects().isEmpty()) {
       selection.addAll(List.of("-pl", String.join(",", request.getSelectedProjects())));
     }
@@ -68,23 +80,21 @@ record MavenCommands(String program, List<String> selection, Map<String, String>
   }
 
   private String command(String goal, Predicate<String> isRepeated) {
-    StringBuilder command = new StringBuilder(program).append(" orca:").append(goal);
-    selection.forEach(word -> command.append(' ').append(quote(word)));
-    properties.forEach(
-        (name, value) -> {
-          if (isRepeated.test(name)) {
-            command.append(' ').append(quote("-D" + name + "=" + shown(name, value)));
-          }
-        });
-    return command.toString();
+    List<String> names = properties.keySet().stream().filter(isRepeated).toList();
+    if (names.stream().anyMatch(this::mayHoldSecret)) {
+      return "";
+    }
+    return Stream.concat(
+            selection.stream(),
+            names.stream().map(name -> "-D" + name + "=" + properties.get(name)))
+        .map(word -> " " + quote(word))
+        .collect(Collectors.joining("", program + " orca:" + goal, ""));
   }
 
-  private static String shown(String name, String value) {
-    if (!name.equals("orca.args") && !name.equals("orca.jvmArgs")) {
-      return value;
-    }
-    String repeated = NOT_REPEATED_ARGUMENT.matcher(value).replaceAll("").strip();
-    return SECRET.matcher(repeated).replaceAll("$1***");
+  private boolean mayHoldSecret(String name) {
+    return UNSAFE.contains(name)
+        || (name.equals("orca.on")
+            && !PLAIN_SERVER.matcher(properties.getOrDefault(name, "")).matches());
   }
 
   private static String quote(String word) {

@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisabledOnOs(OS.WINDOWS)
 class MavenCommandsTest {
@@ -28,8 +30,8 @@ class MavenCommandsTest {
 
   @Test
   void leavesOutWhatAnAnswerAppends() {
-    assertThat(run(Map.of("orca.scale", "2", "orca.args", "--seed 7 --live --scale=2")))
-        .isEqualTo("mvn orca:run -Dorca.args=--live");
+    assertThat(run(Map.of("orca.scale", "2", "orca.seed", "7", "orca.on", "redis://redis:6379")))
+        .isEqualTo("mvn orca:run -Dorca.on=redis://redis:6379");
   }
 
   @Test
@@ -38,18 +40,21 @@ class MavenCommandsTest {
         .isEqualTo("mvn orca:run -Dorca.baseline=kept");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "orca.sink, chat:https://hooks.example/s3cret",
+    "orca.args, --metrics http://shop/m?t=s3cret",
+    "orca.jvmArgs, -Ddb.pwd=s3cret",
+    "orca.on, jms:https://broker.example/s3cret",
+    "orca.on, redis://:s3cret@redis"
+  })
+  void hasNoCommandIfAnOptionCouldHoldASecret(String name, String value) {
+    assertThat(run(Map.of(name, value))).isEmpty();
+  }
+
   @Test
-  void showsNoSecrets() {
-    assertThat(
-            run(
-                Map.of(
-                    "gpg.passphrase", "s3cret",
-                    "orca.sink", "chat:https://hooks.example/s3cret",
-                    "orca.args",
-                        "--sink chat:https://hooks.example/s3cret --metrics http://shop/m?t=s3cret",
-                    "orca.jvmArgs", "-Xmx2g -Djavax.net.ssl.trustStorePassword=s3cret")))
-        .contains("--metrics http://shop/m", "-Xmx2g")
-        .doesNotContain("s3cret");
+  void leavesOutThePropertiesOfOtherPlugins() {
+    assertThat(run(Map.of("gpg.passphrase", "s3cret"))).isEqualTo("mvn orca:run");
   }
 
   private static String run(Map<String, String> properties) {

@@ -118,8 +118,8 @@ class SwarmElasticsearchTest {
     assertThat(answer)
         .startsWith("PASSED")
         .contains("elasticsearch is missing data: 0 documents, the rest pending: ");
-    Matcher replay = REPLAY.matcher(answer);
-    assertThat(replay.find()).as(away.out()).isTrue();
+    Matcher replay = REPLAY.matcher(away.err());
+    assertThat(replay.find()).as(away.err()).isTrue();
     assertThat(replay.group(2)).isEqualTo(nobody);
     String folder = replay.group(1);
     JsonNode result =

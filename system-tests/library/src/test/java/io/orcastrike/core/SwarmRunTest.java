@@ -191,7 +191,7 @@ class SwarmRunTest {
         .singleElement()
         .asString()
         .isEqualTo("drone a was lost: it was stopped");
-    assertThat(report.warnings()).doesNotContainAnyElementsOf(report.reasons());
+    assertThat(report.warnings()).map(Notice::text).noneMatch(text -> text.contains("was lost"));
     // One may have been interrupted before its first instruction.
     long ran = numbers.size();
     assertThat(report.iterationTotals().started())

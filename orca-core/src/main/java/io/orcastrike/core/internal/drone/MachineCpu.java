@@ -25,7 +25,7 @@ final class MachineCpu {
   private static final int WAITING_FOR_IO = 4;
 
   private final Path stat;
-  private Optional<Ticks> last = Optional.empty();
+  private Optional<Ticks> last;
 
   private record Ticks(long idle, long all) {
     OptionalDouble busySince(Ticks before) {
@@ -38,9 +38,10 @@ final class MachineCpu {
 
   MachineCpu(Path stat) {
     this.stat = stat;
+    last = read();
   }
 
-  /** Returns the busy share since the last call, 0 to 1; empty if it is unknown. */
+  /** Returns the busy share since the last call or the start, 0 to 1; empty if it is unknown. */
   OptionalDouble sample() {
     if (!Files.exists(stat)) {
       double load = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();

@@ -37,7 +37,6 @@ final class SharedMachine {
   SharedMachine(Supplier<OptionalDouble> cpu, Executor lookups) {
     this.cpu = cpu;
     this.lookups = lookups;
-    cpu.get();
   }
 
   /** Watches this machine. Its load in the seconds of any clock but the system's is unknown. */

@@ -27,7 +27,6 @@ import io.orcastrike.core.internal.verdict.ThresholdParts;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
@@ -222,14 +221,11 @@ public final class RunResults {
             probed.databases(),
             parts.failed(evaluation.thresholds()));
 
-    boolean isShared =
-        evaluation.faults().stream().anyMatch(Fault.SharedMachineBusy.class::isInstance);
     return RunReportData.builder(info, evaluation.verdict())
         .validity(evaluation.validity())
         .faults(
             Stream.of(evaluation.faults(), diagnosis.disturbances(), diagnosis.warnings())
                 .flatMap(List::stream)
-                .filter(each -> !(isShared && each instanceof Fault.TargetMachineBusy))
                 .toList())
         .elapsed(end.loadTime().orElse(Duration.ofSeconds(aggregation.covered())))
         .iterationTotals(end.totals())

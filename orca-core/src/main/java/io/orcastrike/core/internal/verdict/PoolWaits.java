@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * connections. A slow service fills any pool, so a long wait alone shows nothing.
  *
  * <p>The time of a request without its wait is not recorded. It is estimated from the other phases,
- * and the estimate errs on the high side.
+ * each without its slowest calls.
  */
 record PoolWaits(Measurements run) {
   /** The share of slow calls that is allowed under a limit that is not on a percentile. */

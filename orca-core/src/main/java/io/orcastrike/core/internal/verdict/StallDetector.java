@@ -162,10 +162,12 @@ final class StallDetector {
     longest.values().stream()
         .filter(each -> each.isUnusual(run))
         .forEach(each -> byWorkload.merge(each.request.workload(), each, Stall.LONGER));
-    hangs(run).stream()
-        .filter(hang -> thresholds.stream().anyMatch(each -> each.faults().contains(hang)))
-        .map(Fault.Hang::workload)
-        .forEach(byWorkload::remove);
+    for (ThresholdResult threshold : thresholds) {
+      if (!threshold.faults().isEmpty()
+          && threshold.faults().getFirst() instanceof Fault.Hang hang) {
+        byWorkload.remove(hang.workload());
+      }
+    }
     return byWorkload.values().stream().map(each -> each.toFault(run)).toList();
   }
 }

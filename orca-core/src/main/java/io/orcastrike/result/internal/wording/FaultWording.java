@@ -240,7 +240,7 @@ public record FaultWording(int drones) {
           say(
                   Kind.TEST,
                   "%s of the time was spent waiting for one of the test's own connections; the"
-                      + " service itself answered within %s",
+                      + " service itself answered within about %s",
                   percent(it.share()),
                   time(it.serviceTime()))
               .advising(

@@ -15,6 +15,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ExitGuard;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.SignalHandler;
+import io.orcastrike.cli.process.SuspensionWatch;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.BundleSaver;
 import io.orcastrike.cli.source.SwarmTestArgument;
@@ -183,7 +184,9 @@ public final class FindCommand implements Callable<Integer> {
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
       finder = search.build();
       Trials trials = new Trials(finder, inline, guard);
-      try (SignalHandler signals = SignalHandler.end(trials, console.screen())) {
+      try (SignalHandler signals = SignalHandler.end(trials, console.screen());
+          SuspensionWatch watch =
+              SuspensionWatch.start(console.clock(), console.screen()::progress)) {
         result = finder.find(trials);
       }
     } catch (OptionException e) {

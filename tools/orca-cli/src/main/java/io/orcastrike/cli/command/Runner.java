@@ -118,7 +118,6 @@ final class Runner {
     }
   }
 
-  @SuppressWarnings("try") // the watch is only closed
   private RunReport await(Run run) throws InterruptedException {
     try (SuspensionWatch watch =
         SuspensionWatch.start(console.clock(), console.screen()::progress)) {
@@ -177,16 +176,19 @@ final class Runner {
     return checked.map(BaselineResult::exitCode).orElse(deliveries.outcome(report).exitCode());
   }
 
-  /** If results are missing somewhere, the next step is to get them there. */
+  /** If results are missing somewhere, offers the command that gets them there. */
   private void offerRecovery(
       TextSummary summary, Deliveries deliveries, RunFiles files, String runId) {
     String folder = Commands.quote(files.named(runId).toString());
     if (files.isResultUnsaved()) {
       summary.nextStep("Solve the problem above, and save the result:", "orca report " + folder);
     } else if (!deliveries.sinks().stream().allMatch(Delivery::complete)) {
-      summary.nextStep(
-          "Solve the problem above, and send the results again:",
-          "orca sink replay " + folder + output.sinks.flags());
+      String replay = "orca sink replay " + folder + output.sinks.flags();
+      if (deliveries.failed()) {
+        summary.nextStep("Solve the problem above, and send the results again:", replay);
+      } else { // an optional sink must not take the place of the run's own next step
+        console.screen().line("to send the results again: " + replay);
+      }
     }
   }
 }
