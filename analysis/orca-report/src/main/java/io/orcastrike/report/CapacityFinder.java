@@ -115,7 +115,7 @@ public final class CapacityFinder {
     }
 
     /** Returns the run that did not take place as planned, and so ended the search. */
-    public Optional<EarlyEnd> failed() {
+    public Optional<EarlyEnd> earlyEnd() {
       return runs.earlyEnd();
     }
   }

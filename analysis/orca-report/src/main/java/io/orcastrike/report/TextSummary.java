@@ -1,23 +1,26 @@
 package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.BaselineAnswer;
+import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.Line;
+import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.text.AnswerText;
-import io.orcastrike.report.internal.text.BaselineText;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
 import io.orcastrike.report.internal.text.RunText;
-import io.orcastrike.report.internal.text.Summary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextPage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,7 +36,8 @@ import java.util.stream.Stream;
  * symbols. Used by one thread at a time.
  */
 public final class TextSummary {
-  private final Summary subject;
+  private final Answer answer;
+  private final Consumer<TextPage> details;
   private boolean color;
   private boolean unicode;
   private boolean truncate;
@@ -42,8 +46,9 @@ public final class TextSummary {
   private List<Path> files = List.of();
   private List<Line> next = List.of();
 
-  private TextSummary(Summary subject) {
-    this.subject = subject;
+  private TextSummary(Answer answer, Consumer<TextPage> details) {
+    this.answer = answer;
+    this.details = details;
   }
 
   /** Like {@link #of(RunReport, Deliveries)}, without deliveries. */
@@ -53,28 +58,36 @@ public final class TextSummary {
 
   /** Returns the summary of a run. */
   public static TextSummary of(RunReport report, Deliveries deliveries) {
-    return new TextSummary(new RunText(report, deliveries));
+    return new TextSummary(
+        RunAnswer.of(report, deliveries), new RunText(report, deliveries)::addDetails);
   }
 
   /** Returns the summary of a comparison of two runs: the outcome, and what changed. */
   @Experimental
   public static TextSummary of(RunReport before, RunReport after, Comparison comparison) {
-    return new TextSummary(
-        new ComparisonText(new ComparisonAnswer(before, after, Deliveries.NONE, comparison)));
+    ComparisonAnswer compared = new ComparisonAnswer(before, after, Deliveries.NONE, comparison);
+    return new TextSummary(compared.answer(), new ComparisonText(compared)::addDetails);
   }
 
   /** Returns the summary of a run with a baseline. Its first line agrees with the exit code. */
   @Experimental
   public static TextSummary of(BaselineResult checked) {
-    return new TextSummary(new BaselineText(checked));
+    BaselineAnswer baseline = new BaselineAnswer(checked);
+    return new TextSummary(
+        baseline.answer(),
+        page -> {
+          new RunText(checked.report(), checked.deliveries()).addDetails(page);
+          baseline.comparison().ifPresent(it -> new ComparisonText(it).addDetails(page));
+        });
   }
 
   /** Returns the summary of a capacity search: the load that was found, and the trials. */
   @Experimental
   public static TextSummary of(CapacityFinder.Result found) {
-    List<String> told = found.search().warnings();
-    return new TextSummary(new CapacityText(found.search(), found.runs()))
-        .warnings(found.warnings().stream().filter(each -> !told.contains(each)).toList());
+    return new TextSummary(
+            CapacityAnswer.of(found.search(), found.runs()),
+            new CapacityText(found.search(), found.runs())::addDetails)
+        .warnings(found.warnings());
   }
 
   /** Sets whether the text has ANSI colors. */
@@ -122,15 +135,15 @@ public final class TextSummary {
   /** Returns all tables and then the answer, ending with a line break. */
   public String text() {
     TextPage page = new TextPage(capabilities());
-    subject.addDetails(page);
+    details.accept(page);
     return joined(page.lines()) + brief();
   }
 
   /** Returns only the answer and the report's path, ending with a line break. */
   public String brief() {
-    Answer answer = subject.answer().withWarnings(warnings);
+    Answer warned = answer.withWarnings(warnings);
     AnswerText text = new AnswerText(capabilities());
-    return joined(text.lines(next.isEmpty() ? answer : answer.withNext(next)))
+    return joined(text.lines(next.isEmpty() ? warned : warned.withNext(next)))
         + joined(text.lines(List.of(files())));
   }
 
@@ -147,7 +160,10 @@ public final class TextSummary {
     return new TerminalCapabilities(truncate, color, unicode);
   }
 
+  /** Wrapping can bring a server's words to the start of a line, where CI looks for commands. */
   private static String joined(List<String> lines) {
-    return lines.stream().map(line -> line + System.lineSeparator()).collect(Collectors.joining());
+    return lines.stream()
+        .map(line -> ForeignText.inert(line) + System.lineSeparator())
+        .collect(Collectors.joining());
   }
 }

@@ -173,7 +173,11 @@ public final class Formats {
 
   /** Returns a measured time as people say it: {@code 8.2 ms}, {@code 240 ms}, {@code 7.25 s}. */
   public static String time(Duration time) {
-    double millis = time.getSeconds() * 1e3 + time.getNano() / 1e6;
+    return timeOfMillis(time.getSeconds() * 1e3 + time.getNano() / 1e6);
+  }
+
+  /** Like {@link #time}, for a number of milliseconds. */
+  public static String timeOfMillis(double millis) {
     return millis < 999.5 ? number(millis) + " ms" : number(millis / 1e3) + " s";
   }
 

@@ -8,11 +8,10 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.CostComparer.Load;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.Subjects;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
@@ -238,15 +237,8 @@ public final class RunComparer {
 
   /** Tells whether the later run failed on a threshold that the earlier run passed. */
   private static boolean breaksThreshold(RunReport before, RunReport after) {
-    List<String> passed =
-        before.thresholds().stream()
-            .filter(was -> was.state() == State.PASSED)
-            .map(ThresholdResult::expression)
-            .toList();
     return after.verdict() == Verdict.FAILED
-        && after.thresholds().stream()
-            .filter(is -> is.state() == State.FAILED || is.state() == State.NO_DATA)
-            .anyMatch(is -> passed.contains(is.expression()));
+        && after.thresholds().stream().anyMatch(is -> Limits.formerPass(before, is).isPresent());
   }
 
   /** Returns the reasons to doubt a run's results. */

@@ -1,28 +1,35 @@
 package io.orcastrike.report.file;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.BaselineAnswer;
+import io.orcastrike.report.internal.answer.Breach;
+import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
-import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Verdict;
+import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Writes {@code junit.xml} for build servers: a test case for each threshold, and the verdict. */
 @Experimental
 public final class JUnitXml implements OutcomeSink {
+  private static final String NO_TIME = "0.000";
+
   private final Path folder;
 
   /** Creates a sink that writes into a folder, creating the folder if needed. */
@@ -62,81 +69,61 @@ public final class JUnitXml implements OutcomeSink {
 
   private static String text(
       RunReport report, Deliveries deliveries, Answer answer, Optional<Comparison> comparison) {
-    Verdict outcome = deliveries.outcome(report);
-    StringBuilder cases = new StringBuilder();
-    int failures = 0;
-    int errors = 0;
-    for (ThresholdResult threshold : report.thresholds()) {
-      switch (threshold.state()) {
-        case PASSED -> {}
-        case FAILED, NO_DATA -> failures++;
-        case UNDECIDED, INCONCLUSIVE -> errors++;
-      }
-      addCase(cases, report, threshold.expression(), "0.000", problem(threshold));
-    }
-    if (outcome == Verdict.FAILED) {
-      failures++;
-    } else if (outcome != Verdict.PASSED) {
-      errors++;
-    }
-    addCase(cases, report, "verdict", seconds(report), problem(answer, outcome));
-    if (comparison.isPresent()) {
-      String problem =
-          comparison.get().exitCode() == 0
-              ? ""
-              : element("failure", "baseline", AnswerText.plain(answer));
-      failures += problem.isEmpty() ? 0 : 1;
-      addCase(cases, report, "baseline", "0.000", problem);
-    }
+    List<Case> cases = new ArrayList<>();
+    report.thresholds().forEach(each -> cases.add(ofThreshold(report, each)));
+    String text = AnswerText.plain(answer);
+    Result verdict =
+        switch (deliveries.outcome(report)) {
+          case PASSED -> Result.PASSED;
+          case FAILED -> Result.FAILURE;
+          default -> Result.ERROR;
+        };
+    // Only the verdict has the run's duration, since build servers sum the times.
+    cases.add(new Case("verdict", seconds(report), verdict, "verdict", text));
+    comparison.ifPresent(
+        it ->
+            cases.add(
+                it.exitCode() == 0
+                    ? Case.passed("baseline")
+                    : new Case("baseline", NO_TIME, Result.FAILURE, "baseline", text)));
     return """
     <?xml version="1.0" encoding="UTF-8"?>
-    <testsuite name="%s" tests="%s" failures="%s" errors="%s" skipped="0" time="%s">
+    <testsuite name="%s" tests="%s" failures="%s" errors="%s" skipped="%s" time="%s">
     %s%s</testsuite>
     """
         .formatted(
             suite(report),
-            report.thresholds().size() + (comparison.isPresent() ? 2 : 1),
-            failures,
-            errors,
+            cases.size(),
+            count(cases, Result.FAILURE),
+            count(cases, Result.ERROR),
+            count(cases, Result.SKIPPED),
             seconds(report),
             properties(report),
-            cases);
+            cases.stream().map(each -> each.xml(suite(report))).collect(Collectors.joining()));
   }
 
-  /**
-   * Adds a test case. Only the verdict has the run's duration, since build servers sum the times.
-   */
-  private static void addCase(
-      StringBuilder to, RunReport report, String name, String seconds, String problem) {
-    to.append(
-        "  <testcase classname=\"%s\" name=\"%s\" time=\"%s\""
-            .formatted(suite(report), Xml.escape(name), seconds));
-    to.append(problem.isEmpty() ? "/>\n" : ">\n    " + problem + "\n  </testcase>\n");
+  private static long count(List<Case> cases, Result result) {
+    return cases.stream().filter(each -> each.result == result).count();
   }
 
-  private static String problem(ThresholdResult threshold) {
-    String observed =
-        threshold.observed().isPresent()
-            ? "observed " + threshold.observedText()
-            : "nothing observed";
-    String breach = new ThresholdRow(threshold).breachText();
-    String since = breach.isEmpty() ? "" : ", " + breach;
-    String why = threshold.explanation().isEmpty() ? "" : ": " + threshold.explanation();
-    return switch (threshold.state()) {
-      case PASSED -> "";
-      case FAILED -> element("failure", "threshold", observed + since + why);
-      case NO_DATA ->
-          element("failure", "no data", "no measurements for this threshold's metric" + why);
-      case UNDECIDED -> element("error", "undecided", observed + why);
-      case INCONCLUSIVE -> element("error", "inconclusive", observed + why);
-    };
-  }
-
-  private static String problem(Answer answer, Verdict outcome) {
-    String text = AnswerText.plain(answer);
-    return outcome == Verdict.PASSED
-        ? "<system-out>%s</system-out>".formatted(Xml.escape(text))
-        : element(outcome == Verdict.FAILED ? "failure" : "error", "verdict", text);
+  private static Case ofThreshold(RunReport report, ThresholdResult limit) {
+    String name = limit.expression();
+    String type = Formats.words(limit.state()).toLowerCase(Locale.ROOT);
+    String text = new Breach(report, limit).inFull();
+    if (limit.state() == State.UNDECIDED || limit.state() == State.INCONCLUSIVE) {
+      return new Case(name, NO_TIME, Result.ERROR, type, text);
+    }
+    if (!new LimitFigures(report).wasJudged(limit)) {
+      return new Case(name, NO_TIME, Result.SKIPPED, "", "");
+    }
+    return limit.state() == State.PASSED
+        ? Case.passed(name)
+        : new Case(
+            name,
+            NO_TIME,
+            Result.FAILURE,
+            limit.state() == State.FAILED ? "threshold" : type,
+            text);
   }
 
   /** Returns run details as properties, since some build servers reject them as attributes. */
@@ -157,16 +144,40 @@ public final class JUnitXml implements OutcomeSink {
     return "    <property name=\"%s\" value=\"%s\"/>\n".formatted(name, Xml.escape(value));
   }
 
-  private static String element(String name, String type, String message) {
-    return "<%s type=\"%s\" message=\"%s\"/>".formatted(name, type, Xml.escape(message));
-  }
-
   private static String suite(RunReport report) {
     return Xml.escape("orca." + report.info().plan());
   }
 
   private static String seconds(RunReport report) {
     return String.format(Locale.ROOT, "%.3f", report.elapsed().toNanos() / 1e9);
+  }
+
+  private enum Result {
+    PASSED,
+    SKIPPED,
+    FAILURE,
+    ERROR
+  }
+
+  private record Case(String name, String seconds, Result result, String type, String text) {
+    static Case passed(String name) {
+      return new Case(name, NO_TIME, Result.PASSED, "", "");
+    }
+
+    String xml(String suite) {
+      String details = "type=\"%s\" message=\"%s\"".formatted(type, Xml.escape(text));
+      String inside =
+          switch (result) {
+            case PASSED ->
+                text.isEmpty() ? "" : "<system-out>" + Xml.escape(text) + "</system-out>";
+            case SKIPPED -> "<skipped message=\"not judged\"/>";
+            case FAILURE -> "<failure " + details + "/>";
+            case ERROR -> "<error " + details + "/>";
+          };
+      return "  <testcase classname=\"%s\" name=\"%s\" time=\"%s\""
+              .formatted(suite, Xml.escape(name), seconds)
+          + (inside.isEmpty() ? "/>\n" : ">\n    " + inside + "\n  </testcase>\n");
+    }
   }
 
   /** Escapes text for XML 1.0. */

@@ -17,6 +17,7 @@ import io.orcastrike.report.internal.answer.Line;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
+import io.orcastrike.report.internal.format.Texts;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.Deliveries;
@@ -197,9 +198,6 @@ public final class SummaryMarkdown implements OutcomeSink {
       return;
     }
     to.append("\n%s:\n\n".formatted(title));
-    texts.stream().limit(MAX_TEXTS).forEach(line -> to.append(wrapped("- " + plain(line))));
-    if (texts.size() > MAX_TEXTS) {
-      to.append("- and %s more in result.json\n".formatted(texts.size() - MAX_TEXTS));
-    }
+    Texts.ofResult(texts, MAX_TEXTS).forEach(line -> to.append(wrapped("- " + plain(line))));
   }
 }

@@ -3,12 +3,12 @@ package io.orcastrike.report.html;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Every limit of a run, including the defaults that passed. */
 final class LimitsSection {
@@ -25,7 +25,7 @@ final class LimitsSection {
     TextList.write(
         html,
         report.thresholds().stream()
-            .flatMap(each -> each.requests().isEmpty() ? Stream.of(each) : each.requests().stream())
+            .flatMap(Limits::byRequest)
             .filter(each -> !each.explanation().isEmpty())
             .map(each -> each.description() + ": " + each.explanation())
             .toList());

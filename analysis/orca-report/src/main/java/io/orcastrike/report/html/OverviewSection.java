@@ -6,7 +6,7 @@ import io.orcastrike.report.internal.answer.Period;
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.ChartTimeline.Mark;
-import io.orcastrike.report.internal.chart.Course;
+import io.orcastrike.report.internal.chart.FigureOverTime;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunReport;
@@ -37,20 +37,20 @@ final class OverviewSection {
         .flatMap(Breach::period)
         .ifPresent(period -> marks.add(band(report, period)));
     StaticCharts charts = new StaticCharts(new ChartTimeline(report.timeline(), marks));
-    Optional<Course> course =
+    Optional<FigureOverTime> drawn =
         isInvalid
             ? Optional.empty()
             : breach.map(it -> deciding(report, it.limit())).orElseGet(() -> closest(report));
 
     html.begin("figure", "class", "answer", "id", "overview");
-    course.ifPresent(it -> chart(html, it.title(), charts.figure(it)));
+    drawn.ifPresent(it -> chart(html, it.title(), charts.figure(it)));
     boolean hasArrivals =
         report.workloads().values().stream()
             .anyMatch(each -> each.plannedArrivalRate().isPresent());
     if (hasArrivals || isInvalid) {
       boolean hasOnlyArrivals = hasArrivals && report.info().peak().users() == 0;
       String title = "load, in %s a second".formatted(hasOnlyArrivals ? "arrivals" : "iterations");
-      chart(html, title, charts.smallArrivals(course.isEmpty()));
+      chart(html, title, charts.smallArrivals(drawn.isEmpty()));
     }
     if (!hasArrivals) {
       chart(html, "load, in users", charts.smallUsers());
@@ -62,18 +62,18 @@ final class OverviewSection {
     html.element("h2", title, "class", "asked", "dir", "auto").add(chart);
   }
 
-  private static Optional<Course> deciding(RunReport report, ThresholdResult limit) {
-    return Course.of(report, limit).or(() -> Course.related(report, limit.kind()));
+  private static Optional<FigureOverTime> deciding(RunReport report, ThresholdResult limit) {
+    return FigureOverTime.of(report, limit).or(() -> FigureOverTime.related(report, limit.kind()));
   }
 
   /** Only the author's limits count, since the answer shows no default that passed. */
-  private static Optional<Course> closest(RunReport report) {
+  private static Optional<FigureOverTime> closest(RunReport report) {
     return report.thresholds().stream()
         .filter(each -> each.origin() == ThresholdResult.Origin.PLAN && each.margin().isPresent())
         .sorted(Comparator.comparingDouble(each -> each.margin().orElseThrow()))
-        .flatMap(each -> Course.of(report, each).stream())
+        .flatMap(each -> FigureOverTime.of(report, each).stream())
         .findFirst()
-        .or(() -> Course.related(report, Threshold.Kind.LATENCY));
+        .or(() -> FigureOverTime.related(report, Threshold.Kind.LATENCY));
   }
 
   private static Mark band(RunReport report, Period period) {

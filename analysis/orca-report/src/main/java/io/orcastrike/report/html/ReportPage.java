@@ -15,6 +15,7 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,24 +30,21 @@ public final class ReportPage {
 
   private final RunReport report;
   private final Deliveries deliveries;
-  private final @Nullable BaselineAnswer baseline;
+  private final String title;
+  private final Consumer<PageBody> opening;
   private final @Nullable RunReport earlier;
-  private final @Nullable ComparisonAnswer comparison;
-  private final @Nullable CapacitySection capacity;
 
   private ReportPage(
       RunReport report,
       Deliveries deliveries,
-      @Nullable BaselineAnswer baseline,
-      @Nullable RunReport earlier,
-      @Nullable ComparisonAnswer comparison,
-      @Nullable CapacitySection capacity) {
+      String title,
+      Consumer<PageBody> opening,
+      @Nullable RunReport earlier) {
     this.report = report;
     this.deliveries = deliveries;
-    this.baseline = baseline;
+    this.title = title;
+    this.opening = opening;
     this.earlier = earlier;
-    this.comparison = comparison;
-    this.capacity = capacity;
   }
 
   /** Like {@link #of(RunReport, Deliveries)}, without deliveries. */
@@ -56,43 +54,69 @@ public final class ReportPage {
 
   /** Returns the page of a run. */
   public static ReportPage of(RunReport report, Deliveries deliveries) {
-    return new ReportPage(report, deliveries, null, null, null, null);
+    Answer answer = RunAnswer.of(report, deliveries);
+    return new ReportPage(
+        report,
+        deliveries,
+        title(report, answer),
+        body -> HeaderSection.write(body.top(), report, answer),
+        null);
   }
 
   /** Returns the page of a run with a baseline, and with the stored run laid over it. */
   @Experimental
   public static ReportPage of(BaselineResult checked) {
-    BaselineAnswer answer = new BaselineAnswer(checked);
+    RunReport report = checked.report();
+    BaselineAnswer baseline = new BaselineAnswer(checked);
+    Answer answer = baseline.answer();
+    Consumer<PageBody> opening =
+        body -> {
+          baseline
+              .comparison()
+              .filter(any -> baseline.isComparisonDecisive())
+              .ifPresentOrElse(
+                  it ->
+                      ComparisonSection.writeOpening(body.top(), report.info().plan(), answer, it),
+                  () -> HeaderSection.write(body.top(), report, answer));
+          baseline.comparison().ifPresent(it -> ComparisonSection.writeDetails(body.folded(), it));
+        };
     return new ReportPage(
-        checked.report(),
+        report,
         checked.deliveries(),
-        answer,
-        checked.reference().orElse(null),
-        answer.comparison().orElse(null),
-        null);
+        title(report, answer),
+        opening,
+        checked.reference().orElse(null));
   }
 
   /** Returns the page with an earlier run laid over it, and with what has changed since. */
   @Experimental
   public ReportPage against(RunReport earlierReport, Comparison change) {
-    ComparisonAnswer answer = new ComparisonAnswer(earlierReport, report, Deliveries.NONE, change);
-    return new ReportPage(report, deliveries, null, earlierReport, answer, capacity);
+    ComparisonAnswer compared = new ComparisonAnswer(earlierReport, report, deliveries, change);
+    Answer answer = compared.answer();
+    Consumer<PageBody> both =
+        body -> {
+          ComparisonSection.writeOpening(body.top(), report.info().plan(), answer, compared);
+          ComparisonSection.writeDetails(body.folded(), compared);
+        };
+    return new ReportPage(report, deliveries, title(report, answer), both, earlierReport);
   }
 
   /** Returns the page of a capacity search, whose best trial is this run. */
   @Experimental
   public ReportPage capacity(CapacitySearchResult search, DecidingRuns runs) {
+    CapacitySection section = new CapacitySection(search, runs);
     return new ReportPage(
-        report, deliveries, baseline, earlier, comparison, new CapacitySection(search, runs));
+        report,
+        deliveries,
+        section.answer().headline(),
+        body -> section.write(body.top()),
+        earlier);
   }
 
   /** Returns the page. */
   public String html() {
     HtmlWriter html = new HtmlWriter();
-    String title =
-        capacity != null
-            ? capacity.answer().headline()
-            : "%s %s".formatted(report.info().plan(), answer().outcome());
+
     PageFrame frame = PageFrame.begin(html, title, false, !report.profiles().isEmpty());
     writeSections(html);
     frame.endSections();
@@ -107,25 +131,13 @@ public final class ReportPage {
   /** Writes the sections inside the page's frame. */
   void writeSections(HtmlWriter html) {
     PageBody body = new PageBody();
-    if (capacity != null) {
-      capacity.write(body.top());
-    } else if (comparison != null && (baseline == null || baseline.isComparisonDecisive())) {
-      ComparisonSection.writeOpening(body.top(), report.info().plan(), answer(), comparison);
-    } else {
-      HeaderSection.write(body.top(), report, answer());
-    }
-    if (comparison != null) {
-      ComparisonSection.writeDetails(body.folded(), comparison);
-    }
+    opening.accept(body);
     RunSections.write(body, report, deliveries, earlier);
     body.writeTo(html);
   }
 
-  private Answer answer() {
-    if (baseline != null) {
-      return baseline.answer();
-    }
-    return comparison != null ? comparison.answer() : RunAnswer.of(report, deliveries);
+  private static String title(RunReport report, Answer answer) {
+    return report.info().plan() + " " + answer.outcome();
   }
 
   /** Writes the page to a file atomically, creating its folder if needed. */

@@ -3,7 +3,6 @@ package io.orcastrike.report.html;
 import static io.orcastrike.report.internal.format.Commands.quote;
 
 import io.orcastrike.report.internal.answer.NextSteps;
-import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
 
@@ -30,7 +29,7 @@ final class RerunSection {
         "p",
         "To repeat one iteration after the run, expand it under Slowest iterations or Errors."
             + " --from takes the run's folder."
-            + (hasAddress(info)
+            + (hasAddress(info) || !info.launch().check().isEmpty()
                 ? ""
                 : " Replace TEST with the test's file, folder or coordinates."),
         "class",
@@ -43,11 +42,12 @@ final class RerunSection {
     return new NextSteps(info)
         .iterationCommand(iteration)
         .orElseGet(
-            () -> Commands.repeat(test(info), quote("orca-out/" + info.runId()), quote(iteration)));
-  }
-
-  private static String test(RunInfo info) {
-    return hasAddress(info) ? quote(info.test()) : "TEST";
+            () ->
+                "orca check %s --from %s --iteration %s"
+                    .formatted(
+                        hasAddress(info) ? quote(info.test()) : "TEST",
+                        quote("orca-out/" + info.runId()),
+                        quote(iteration)));
   }
 
   /** Neither a test on the class path nor one that the leader sent has an address to type. */

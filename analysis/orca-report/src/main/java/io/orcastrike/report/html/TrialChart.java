@@ -10,6 +10,7 @@ import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.SvgChart;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.LoadScale;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ record TrialChart(LoadScale scale, ThresholdResult limit, List<Point> points) {
     for (Trial trial : search.capacity().trials()) {
       figures
           .decidingIn(trial)
-          .map(it -> it.requests().stream().findFirst().orElse(it))
+          .map(Limits::worst)
           .filter(it -> it.observed().isPresent())
           .map(
               it ->

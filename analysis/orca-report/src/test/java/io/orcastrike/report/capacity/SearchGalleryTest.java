@@ -17,8 +17,11 @@ import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.Gallery;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultDataBuilder;
 import io.orcastrike.report.internal.capacity.Journey;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
@@ -137,6 +140,21 @@ class SearchGalleryTest {
     freezesFrom = 15;
 
     Gallery.assertIs("search-out-of-reach", TextSummary.of(find()));
+  }
+
+  @Test
+  void namesTheCauseOfATrialThatFellBehind() throws Exception {
+    probes = report -> RunReportData.toBuilder(report).findings(List.of(LOCK)).build();
+    CapacityFinder.Result found = find();
+    TrialRun failure = found.runs().lowestFailure().orElseThrow();
+    RunReport withinLimits =
+        RunReportData.toBuilder(failure.report()).verdict(Verdict.PASSED).faults(List.of()).build();
+
+    Answer answer =
+        CapacityAnswer.of(found.search(), DecidingRuns.NONE.plus(failure.trial(), withinLimits));
+
+    assertThat(answer.cause()).anyMatch(line -> line.text().contains("chargeCard"));
+    assertThat(answer.next()).isEqualTo(CapacityAnswer.of(found.search(), found.runs()).next());
   }
 
   @Test

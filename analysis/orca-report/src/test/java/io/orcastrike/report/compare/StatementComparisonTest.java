@@ -267,7 +267,7 @@ class StatementComparisonTest {
     RunReport run = run(statement("select a || \"`<img src=x>@all\u001b\" from pets", 2, 3, 1));
 
     assertThat(SummaryMarkdown.text(run))
-        .contains("| 2 | 2 | 6 | 1 | `select a \\|\\| \"'<img src=x>@all \" from pets` |");
+        .contains("| 2 | 2 | 6 | 1 | `` select a \\|\\| \"`<img src=x>@all \" from pets `` |");
     assertThat(ReportPage.of(run).html()).contains("&lt;img src=x").doesNotContain("<img src=x");
     assertThat(TextSummary.of(run).text()).contains("from pets").doesNotContain("\u001b");
   }

@@ -36,7 +36,7 @@ class JUnitXmlTest {
   void reportsObservedValueAndPeriod() throws Exception {
     Element failure = (Element) document().getElementsByTagName("failure").item(0);
     assertThat(failure.getAttribute("message"))
-        .isEqualTo("observed 9 ms, failed from 00:03 (120/s) to 00:05; recovered");
+        .isEqualTo("p95 of scenario \"pay\" was 9 ms, limit 5 ms, until 00:05, and then recovered");
   }
 
   @Test

@@ -479,7 +479,8 @@ public record FaultWording(int drones) {
     return hadWarmUp ? " after the warm-up" : "";
   }
 
-  private static String of(long part, long total) {
+  /** Returns a part of a total, such as {@code 3 of 1,200}. */
+  public static String of(long part, long total) {
     return count(part) + " of " + count(total);
   }
 
@@ -496,7 +497,8 @@ public record FaultWording(int drones) {
     return new Words(kind, String.format(Locale.ROOT, format, arguments), Optional.empty());
   }
 
-  static String quote(String name) {
+  /** Returns a name in double quotes. */
+  public static String quote(String name) {
     return '"' + name + '"';
   }
 

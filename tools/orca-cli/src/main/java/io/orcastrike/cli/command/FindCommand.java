@@ -299,7 +299,7 @@ public final class FindCommand implements Callable<Integer> {
         TextSummary.of(found).files(found.files().stream().map(this::shown).toList());
     if (output.json) {
       console.print(CapacityJson.text(found.search()));
-      found.failed().map(CapacityText::endedBy).ifPresent(console.screen()::line);
+      found.earlyEnd().map(CapacityText::endedBy).ifPresent(console.screen()::line);
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
       console.printAnswer(summary, common.verbose);

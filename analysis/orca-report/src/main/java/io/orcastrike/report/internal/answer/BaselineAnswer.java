@@ -6,7 +6,9 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Verdict;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Chooses the one {@link Answer} of a run with a baseline: the comparison's if that agrees with the
@@ -21,9 +23,16 @@ public record BaselineAnswer(BaselineResult result) {
             .orElseGet(this::ofRun);
     return AnswerBuilder.builder(answer)
         .baseline((comparisonLeftOut() + " " + storage()).strip())
-        .next(result.isRejected() ? new NextSteps(result.report().info()).accept() : answer.next())
+        .next(result.isRejected() ? fixOrAccept(answer) : answer.next())
         .build()
         .withWarnings(result.warnings());
+  }
+
+  private List<Line> fixOrAccept(Answer answer) {
+    List<Line> accept = new NextSteps(result.report().info()).accept();
+    return comparison().filter(ComparisonAnswer::hasRemedy).isPresent()
+        ? Stream.concat(answer.next().stream(), accept.stream()).toList()
+        : accept;
   }
 
   /** Returns the comparison with the stored runs, if there was one. */
@@ -54,7 +63,7 @@ public record BaselineAnswer(BaselineResult result) {
     Answer run = RunAnswer.of(result.report(), result.deliveries());
     return result.verdict() == Verdict.PASSED
         ? AnswerBuilder.builder(run)
-            .style(StatusStyle.DOUBTFUL)
+            .baseStyle(StatusStyle.DOUBTFUL)
             .headline(run.headline() + "; nothing was compared")
             .build()
         : run;
@@ -67,8 +76,8 @@ public record BaselineAnswer(BaselineResult result) {
     }
     if (result.comparison().isEmpty()) {
       return result.loadChanges().isEmpty()
-          ? "It had no run of this plan and load."
-          : "It had no run of this load: %s.".formatted(String.join(", ", result.loadChanges()));
+          ? "No stored run has this plan and load."
+          : "No stored run has this load: %s.".formatted(String.join(", ", result.loadChanges()));
     }
     String change =
         comparison()

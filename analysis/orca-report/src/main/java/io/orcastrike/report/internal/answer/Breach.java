@@ -1,7 +1,11 @@
 package io.orcastrike.report.internal.answer;
 
+import static io.orcastrike.result.internal.wording.FaultWording.of;
+import static io.orcastrike.result.internal.wording.FaultWording.quote;
+
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
@@ -124,16 +128,18 @@ public record Breach(RunReport report, ThresholdResult limit) {
   }
 
   private Optional<String> clause(Fault fault) {
-    Stats all = report.measured();
+    Stats all = Limits.requests(worst(), report.measured());
     return Optional.ofNullable(
         switch (fault) {
           case Fault.StepFailed it
               when worst().faults().size() > 1 || it.place().step().isEmpty() ->
-              of(all.failed(), all.count()) + " requests failed" + commonStatus(it);
+              of(all.failed(), all.count()) + " requests failed" + commonStatus(it, all.failed());
           case Fault.StepFailed it ->
               "%s %s requests failed%s"
                   .formatted(
-                      of(it.failed(), it.total()), quote(it.place().step()), commonStatus(it));
+                      of(it.failed(), it.total()),
+                      quote(it.place().step()),
+                      commonStatus(it, it.failed()));
           case Fault.IterationsFailed it ->
               "%s iterations%s failed"
                   .formatted(
@@ -145,13 +151,14 @@ public record Breach(RunReport report, ThresholdResult limit) {
           case Fault.Hang it ->
               "no request of %s succeeded after %s"
                   .formatted(quote(it.workload()), Period.clock(it.since()));
+          case Fault.ConnectionsLost it -> of(it.lost(), it.total()) + " connections were lost";
           case Fault.TooSlow it -> null;
           default -> FaultWording.ALONE.notice(fault).text();
         });
   }
 
   /** Names the status of the most frequent failures, if most or all failures had it. */
-  private String commonStatus(Fault.StepFailed first) {
+  private String commonStatus(Fault.StepFailed first, long failed) {
     OptionalInt status = first.cause().map(Fault.Cause::status).orElse(OptionalInt.empty());
     if (status.isEmpty()) {
       return "";
@@ -163,7 +170,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
             .filter(cause -> cause.status().equals(status))
             .mapToLong(cause -> cause.count().orElse(0))
             .sum();
-    long failed = worst().faults().size() > 1 ? report.measured().failed() : first.failed();
+
     String with = " with status " + status.getAsInt();
     return alike == failed ? with : 2 * alike > failed ? ", most" + with : "";
   }
@@ -176,12 +183,19 @@ public record Breach(RunReport report, ThresholdResult limit) {
     };
   }
 
+  /** Says all about it without the rest of the answer: its figure, its period and the details. */
+  public String inFull() {
+    return (worst().observed().isPresent() ? figure(worst()) : clause())
+        + period().map(it -> ", " + it.textWithLoad()).orElse("")
+        + (limit.explanation().isEmpty() ? "" : ": " + limit.explanation());
+  }
+
   /** Returns what neither its figure nor the cause of the run says; may be empty. */
   String explanation() {
     boolean isTold =
         limit.state() == State.UNDECIDED
             || limit.bestCase().isPresent()
-            || limit.kind() == Threshold.Kind.ERROR_RATE
+            || (hasFailed() && limit.kind() == Threshold.Kind.ERROR_RATE)
             || fault()
                 .filter(
                     it ->
@@ -239,11 +253,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   /** Returns the result that decided it: for a limit on each request, that of the worst. */
   public ThresholdResult worst() {
-    return worst(limit);
-  }
-
-  static ThresholdResult worst(ThresholdResult limit) {
-    return limit.requests().stream().findFirst().orElse(limit);
+    return Limits.worst(limit);
   }
 
   Optional<Fault> fault() {
@@ -256,13 +266,5 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   boolean hasFailed(Topic topic) {
     return hasFailed() && topic() == topic;
-  }
-
-  private static String of(long part, long total) {
-    return Formats.count(part) + " of " + Formats.count(total);
-  }
-
-  static String quote(String name) {
-    return '"' + name + '"';
   }
 }

@@ -11,6 +11,7 @@ import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.format.Texts;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the {@link Answer} of a capacity search, which compares its result with the plan. */
@@ -60,14 +60,16 @@ public final class CapacityAnswer {
     return new Answer(
         style(),
         isComplete() ? "CAPACITY" : Formats.words(search.outcome()),
+        false, // a search has a figure, and no verdict for a warning to qualify
         low > 0 ? comparedWithPlan() : withoutCapacity(),
         tested(),
         List.of(new TrialFigures(capacity, runs).figures()),
         why(),
-        runs.lowestFailure().map(CapacityAnswer::cause).orElse(List.of()),
+        cause(),
         warnings(),
         trust(),
-        new SearchSteps(search, runs).next());
+        new SearchSteps(search, runs).next(),
+        "");
   }
 
   private boolean isComplete() {
@@ -161,13 +163,10 @@ public final class CapacityAnswer {
     return lines;
   }
 
-  private static List<Line> cause(TrialRun failure) {
-    List<Line> lines = new ArrayList<>(new Cause(failure.report()).lines());
-    if (lines.isEmpty()) {
-      lines.add(Line.text("Not known."));
-    }
-    lines.addFirst(Line.text("Why %s failed:".formatted(failure.trial().offered())));
-    return lines;
+  private List<Line> cause() {
+    return runs.lowestFailure()
+        .map(run -> new Cause(run).linesAt(run.trial().offered()))
+        .orElse(List.of());
   }
 
   /** A warning that both deciding trials have is given once. */
@@ -178,7 +177,7 @@ public final class CapacityAnswer {
     for (TrialRun run :
         Stream.concat(runs.best().stream(), runs.lowestFailure().stream()).toList()) {
       RunAnswer.warnings(run.report(), Deliveries.NONE).stream()
-          .filter(seen::add)
+          .filter(text -> seen.add(text) && !cause().contains(Line.sentence(text)))
           .forEach(text -> lines.add(at(run.trial(), text)));
     }
     return lines;
@@ -186,12 +185,11 @@ public final class CapacityAnswer {
 
   private String trust() {
     List<String> doubts = doubts();
-    if (isUsable() && doubts.isEmpty()) {
-      return "Reliable. Repeated trials agreed, and Orca kept up with the load.";
-    }
-    return doubts.stream()
-        .map(each -> Line.sentence(each).text())
-        .collect(Collectors.joining(" ", isUsable() ? "Rough. " : "Unusable. ", ""));
+    boolean isReliable = isUsable() && doubts.isEmpty();
+    return Trust.text(
+        isReliable,
+        isUsable(),
+        isReliable ? List.of("repeated trials agreed, and Orca kept up with the load") : doubts);
   }
 
   private List<String> doubts() {
@@ -223,12 +221,13 @@ public final class CapacityAnswer {
   }
 
   private static List<String> doubts(TrialRun run, Predicate<Fault> matters) {
-    return new Trust(run.report())
-        .doubts().stream()
-            .filter(each -> each.faults().stream().anyMatch(matters))
-            .filter(each -> !run.trial().reasons().contains(each))
-            .map(each -> at(run.trial(), each.text()))
-            .toList();
+    return Texts.few(
+        new Trust(run.report())
+            .doubts().stream()
+                .filter(each -> each.faults().stream().anyMatch(matters))
+                .filter(each -> !run.trial().reasons().contains(each))
+                .map(each -> at(run.trial(), each.text()))
+                .toList());
   }
 
   private long count(double load, Outcome outcome) {

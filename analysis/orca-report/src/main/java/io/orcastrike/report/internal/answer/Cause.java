@@ -2,13 +2,17 @@ package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.FaultWording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,8 +32,20 @@ final class Cause {
   private final Failures failures;
   private final NextSteps steps;
 
+  /** Whether it is a trial that kept its limits, but not the pace of its load. */
+  private final boolean fellBehind;
+
   Cause(RunReport report) {
+    this(report, false);
+  }
+
+  Cause(TrialRun failure) {
+    this(failure.report(), failure.report().verdict() == Verdict.PASSED);
+  }
+
+  private Cause(RunReport report, boolean fellBehind) {
     this.report = report;
+    this.fellBehind = fellBehind;
     failed = Breach.all(report).stream().filter(Breach::hasFailed).toList();
     failures = new Failures(report);
     steps = new NextSteps(report.info());
@@ -43,6 +59,16 @@ final class Cause {
     return Stream.of(isSlowFirst ? slowness : errors, isSlowFirst ? errors : slowness)
         .flatMap(List::stream)
         .toList();
+  }
+
+  /** Like {@link #lines}, for the trial that failed at a load. */
+  List<Line> linesAt(Load load) {
+    if (ofErrors().isEmpty() && (!isSlow() || knownSlowness().isEmpty())) {
+      String reason = isSlow() ? ": " + whyUnknown() : "";
+      return List.of(Line.sentence("why %s failed is not known%s".formatted(load, reason)));
+    }
+    Line title = Line.text("Why %s failed:".formatted(load));
+    return Stream.concat(Stream.of(title), lines().stream()).toList();
   }
 
   /** Tells whether {@link #lines} has a warning in it. */
@@ -61,7 +87,7 @@ final class Cause {
   /** Timeouts are slow responses. A low throughput is one too, unless errors explain it. */
   private boolean isSlow() {
 
-    if (hasErrors() && failures.mostlyTimedOut() && !failures.neverSucceeded()) {
+    if (fellBehind || (hasErrors() && failures.mostlyTimedOut() && !failures.neverSucceeded())) {
       return true;
     }
     return failed.stream()
@@ -81,7 +107,7 @@ final class Cause {
                   .formatted(
                       step.isEmpty()
                           ? "The test's code" + at(error.key().place())
-                          : Breach.quote(step),
+                          : FaultWording.quote(step),
                       TextClipper.text(error.message(), MAX_QUOTE))));
       if (!error.response().isBlank()) {
         lines.add(Line.text("One response was:"));
@@ -129,13 +155,19 @@ final class Cause {
   }
 
   List<Line> ofSlowness() {
+    List<Line> known = knownSlowness();
+    String lead = hasErrors() ? "why it was slow is not known: " : "not known: ";
+    return known.isEmpty() ? List.of(Line.sentence(lead + whyUnknown())) : known;
+  }
+
+  private List<Line> knownSlowness() {
     List<Notice> pool = warnings(Fault.PoolWait.class::isInstance);
     if (!pool.isEmpty()) {
       return List.of(Line.sentence(pool.getFirst().text()));
     }
     List<Finding> findings = findings(report);
     if (findings.isEmpty()) {
-      return List.of(Line.sentence(whyUnknown()));
+      return List.of();
     }
     List<Line> lines = new ArrayList<>(evidence(findings.getFirst()));
     findings.stream()
@@ -165,13 +197,10 @@ final class Cause {
   }
 
   private String whyUnknown() {
-    String reason =
-        report.faults(Fault.CauseUnknown.class).stream()
-            .map(Fault.CauseUnknown::reason)
-            .findFirst()
-            .orElse(
-                wasProbed() ? "the probes found nothing" : "Orca did not look inside the service");
-    return (hasErrors() ? "why it was slow is not known: " : "not known: ") + reason;
+    return report.faults(Fault.CauseUnknown.class).stream()
+        .map(Fault.CauseUnknown::reason)
+        .findFirst()
+        .orElse(wasProbed() ? "the probes found nothing" : "Orca did not look inside the service");
   }
 
   private boolean wasProbed() {

@@ -39,7 +39,7 @@ public record ComparedFigure(
         };
     DoubleFunction<String> format =
         switch (change.kind()) {
-          case LATENCY -> ComparedFigure::time;
+          case LATENCY -> Formats::timeOfMillis;
           case THROUGHPUT -> rate -> Formats.threeDigits(rate) + "/s";
           case ERRORS, CHECK -> share -> Formats.number(100 * share) + "%";
           case GROWTH -> factor -> Formats.threeDigits(factor) + " times";
@@ -89,9 +89,5 @@ public record ComparedFigure(
       case WORSE -> "worse";
       case NOISE, NOT_COMPARABLE -> Double.isNaN(allowed) ? "not judged" : "no clear change";
     };
-  }
-
-  private static String time(double millis) {
-    return millis < 1_000 ? Formats.number(millis) + " ms" : Formats.number(millis / 1_000) + " s";
   }
 }

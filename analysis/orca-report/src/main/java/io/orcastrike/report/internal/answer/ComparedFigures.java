@@ -10,6 +10,7 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -74,7 +75,12 @@ public final class ComparedFigures {
 
   /** Returns what differs in the setup of the runs. */
   public Table<Difference> setUp(int max) {
-    return Table.of(comparison.setUp().stream().limit(max).toList())
+    List<Difference> all = comparison.setUp();
+    List<Difference> rows = new ArrayList<>(all.stream().limit(max).toList());
+    if (all.size() > max) {
+      rows.add(new Difference("and %s more".formatted(Formats.count(all.size() - max)), "", ""));
+    }
+    return Table.of(rows)
         .name("what", Difference::what)
         .text("before", each -> each.before().isEmpty() ? Formats.NONE : each.before())
         .text("after", each -> each.after().isEmpty() ? Formats.NONE : each.after());

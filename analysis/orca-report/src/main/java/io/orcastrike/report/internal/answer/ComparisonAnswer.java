@@ -4,20 +4,18 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.format.Texts;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /** Chooses the {@link Answer} of a comparison. Whatever names no run is about the later one. */
 public final class ComparisonAnswer {
-  private static final int MAX_CLAUSE = 90;
-  private static final int MAX_UNJUDGED = 4;
 
   /** With fewer earlier runs, a time may rise by a third or more and not count as worse. */
   private static final int ENOUGH_RUNS = 3;
@@ -44,25 +42,32 @@ public final class ComparisonAnswer {
 
   public Answer answer() {
     Answer run = RunAnswer.of(after, deliveries);
-    String headline = headline();
-    boolean warns = outcome.exitCode() == 0 && !warnings().isEmpty();
+
     boolean isComparable = outcome != Outcome.NOT_COMPARABLE;
-    Stream<String> why = isComparable ? run.why().stream() : comparison.doubts().stream();
     return AnswerBuilder.builder(run)
-        .style(style(warns))
-        .outcome(outcome() + (warns ? ", with a warning" : ""))
-        .headline(headline)
+        .baseStyle(style())
+        .baseOutcome(outcome())
+        .isPass(comparison.exitCode() == 0)
+        .headline(headline())
         .tested(tested(run))
         .figures(
             isComparable
                 ? List.of(figures.brief(isDecidedByAllowance()), LimitFigures.of(after))
                 : List.of(LimitFigures.of(after)))
-        .why(why.filter(text -> !headline.endsWith(text)).toList())
-        .cause(outcome == Outcome.WORSE ? new Regression(after, comparison).cause() : List.of())
-        .warnings(warnings())
+        .allReasons(isComparable ? why(run) : comparison.doubts())
+        .cause(outcome == Outcome.WORSE ? new Regression(after, comparison).cause() : run.cause())
+        .allWarnings(warnings())
         .trust(trust())
         .next(next().orElse(run.next()))
         .build();
+  }
+
+  private List<String> why(Answer run) {
+    List<String> reasons = new ArrayList<>(run.allReasons());
+    if (outcome == Outcome.WORSE && decidingClause().isEmpty() && brokenLimit().isPresent()) {
+      reasons.add("a limit that now fails counts as worse, however small the change");
+    }
+    return reasons;
   }
 
   public ComparedFigures figures() {
@@ -81,14 +86,14 @@ public final class ComparisonAnswer {
   }
 
   /** It is good only if nothing is wrong, and nothing that is unknown could be. */
-  private StatusStyle style(boolean warns) {
+  private StatusStyle style() {
     if (comparison.accepted()) {
       return StatusStyle.GOOD;
     }
     if (outcome == Outcome.WORSE) {
       return StatusStyle.BAD;
     }
-    boolean isOpen = warns || outcome == Outcome.NOT_COMPARABLE || mayHaveMissedSomething();
+    boolean isOpen = outcome == Outcome.NOT_COMPARABLE || mayHaveMissedSomething();
     return isOpen && after.verdict() == Verdict.PASSED
         ? StatusStyle.DOUBTFUL
         : StatusStyle.of(after.verdict());
@@ -131,23 +136,22 @@ public final class ComparisonAnswer {
   }
 
   private String change() {
+    return decidingClause().or(this::brokenLimit).orElse("no figure clearly changed");
+  }
+
+  private Optional<String> decidingClause() {
     return deciding()
         .filter(figure -> outcome != Outcome.WORSE || figure.outcome() == Outcome.WORSE)
-        .map(ComparedFigure::clause)
-        .or(this::brokenLimit)
-        .orElse("no figure clearly changed");
+        .map(ComparedFigure::clause);
   }
 
   /** A limit can fail by a change that is too small to count by itself. */
   private Optional<String> brokenLimit() {
     return after.thresholds().stream()
-        .filter(is -> is.state() == State.FAILED || is.state() == State.NO_DATA)
         .sorted(Breach.WORST_FIRST)
         .flatMap(
             is ->
-                before.thresholds().stream()
-                    .filter(was -> was.state() == State.PASSED)
-                    .filter(was -> was.expression().equals(is.expression()))
+                Limits.formerPass(before, is).stream()
                     .map(
                         was ->
                             "%s (before: %s)"
@@ -162,10 +166,7 @@ public final class ComparisonAnswer {
               hasVerdict(after) ? "earlier" : "later",
               Formats.words((hasVerdict(after) ? before : after).verdict()));
     }
-    return comparison.doubts().stream()
-        .findFirst()
-        .filter(text -> text.length() <= MAX_CLAUSE)
-        .orElse("these runs may hide a regression");
+    return RunAnswer.shortFirst(comparison.doubts()).orElse("these runs may hide a regression");
   }
 
   private static boolean hasVerdict(RunReport run) {
@@ -175,9 +176,7 @@ public final class ComparisonAnswer {
   private List<String> tested(Answer run) {
     List<String> lines = new ArrayList<>(run.tested());
     if (!before.info().load().equals(after.info().load())) {
-      Answer.Part.of("", before.info().load())
-          .lines()
-          .forEach(line -> lines.add("before: " + line.text()));
+      Texts.few(before.info().load()).forEach(load -> lines.add("before: " + load));
     }
     return lines;
   }
@@ -219,8 +218,7 @@ public final class ComparisonAnswer {
     boolean isReliable =
         earlier.isReliable() && later.isReliable() && comparison.doubts().isEmpty() && !isCoarse;
     boolean isUsable = earlier.isUsable() && later.isUsable();
-    StringJoiner text = new StringJoiner(" ");
-    text.add(isReliable ? "Reliable." : isUsable ? "Rough." : "Unusable.");
+    List<String> text = new ArrayList<>();
     text.add(
         "%s compared with %s%s."
             .formatted(
@@ -230,17 +228,14 @@ public final class ComparisonAnswer {
     if (earlier.details().equals(later.details())) {
       text.add(later.details());
     } else {
-      text.add("Earlier run: " + earlier.details()).add("Later run: " + later.details());
+      text.add("Earlier run: " + earlier.details());
+      text.add("Later run: " + later.details());
     }
     List<String> unjudged = comparison.unjudged();
     if (!unjudged.isEmpty()) {
-      text.add(
-          "The result leaves out %s%s."
-              .formatted(
-                  String.join(", ", unjudged.stream().limit(MAX_UNJUDGED).toList()),
-                  unjudged.size() > MAX_UNJUDGED ? " and more" : ""));
+      text.add("the result leaves out " + String.join(", ", Texts.few(unjudged)));
     }
-    return text.toString();
+    return Trust.text(isReliable, isUsable, text);
   }
 
   /** Returns the step that the comparison calls for; empty if the later run's own step applies. */
@@ -262,6 +257,11 @@ public final class ComparisonAnswer {
     return passes && !figures.possibly(Outcome.WORSE).isEmpty()
         ? Optional.of(NextSteps.say("compare more runs, to tell such a change from chance"))
         : Optional.empty();
+  }
+
+  /** Tells whether the next step is against a cause of the regression that was measured. */
+  boolean hasRemedy() {
+    return outcome == Outcome.WORSE && new Regression(after, comparison).remedy().isPresent();
   }
 
   /** Returns the small print: which runs were compared, and what may have been missed. */

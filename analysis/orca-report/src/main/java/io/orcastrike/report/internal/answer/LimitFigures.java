@@ -3,16 +3,15 @@ package io.orcastrike.report.internal.answer;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Comparator;
 import java.util.List;
@@ -31,8 +30,8 @@ public record LimitFigures(RunReport report) {
     LimitFigures limits = new LimitFigures(report);
     Stream<ThresholdResult> shown =
         report.thresholds().stream()
-            .filter(each -> each.origin() == Origin.PLAN || limits.isBreach(each))
-            .filter(any -> report.measured().count() > 0 || limits.isBreach(any));
+            .filter(each -> each.origin() == Origin.PLAN || Limits.isBreach(report, each))
+            .filter(any -> report.measured().count() > 0 || Limits.isBreach(report, any));
     return limits.figures(shown, MAX_ROWS, limits::wasJudged);
   }
 
@@ -41,26 +40,25 @@ public record LimitFigures(RunReport report) {
     Stream<ThresholdResult> all =
         report.thresholds().stream()
             .filter(each -> each.origin() == Origin.PLAN || each.state() != State.PASSED)
-            .flatMap(
-                each -> each.requests().isEmpty() ? Stream.of(each) : each.requests().stream());
+            .flatMap(Limits::byRequest);
     return figures(all, max, any -> true);
   }
 
   /** Returns some limits as they are, even of a run that is still in progress. */
   public static Figures<?> plain(List<ThresholdResult> limits, int max) {
-    return figures(limits.stream(), max, any -> true, each -> new ThresholdRow(each).breachText());
+    return figures(limits.stream(), max, any -> true, LimitFigures::soFar);
   }
 
-  private boolean isBreach(ThresholdResult limit) {
-    return report.faults(Fault.ThresholdNotPassed.class).stream()
-        .anyMatch(each -> each.threshold().expression().equals(limit.expression()));
+  private static String soFar(ThresholdResult limit) {
+    return limit.state() == State.UNDECIDED
+        ? new ThresholdWords(limit).bestCase()
+        : limit.period().map(Period::soFar).orElse("");
   }
 
   /** Without the planned load, a limit that held proves nothing, and neither does a slow time. */
-  private boolean wasJudged(ThresholdResult limit) {
-    return isBreach(limit)
-        || (report.verdict() != Verdict.USAGE
-            && report.faults(Fault.LoadNotGenerated.class).isEmpty());
+  public boolean wasJudged(ThresholdResult limit) {
+    return Limits.isBreach(report, limit)
+        || (new Trust(report).isUsable() && report.faults(Fault.LoadNotGenerated.class).isEmpty());
   }
 
   private Figures<ThresholdResult> figures(

@@ -175,7 +175,7 @@ public record NextSteps(RunInfo info) {
     return command(launch().run(), scale + options);
   }
 
-  private static Optional<Line> command(String start, String options) {
+  static Optional<Line> command(String start, String options) {
     return start.isEmpty() ? Optional.empty() : Optional.of(Line.command(start + options));
   }
 
@@ -198,7 +198,7 @@ public record NextSteps(RunInfo info) {
     };
   }
 
-  private static List<Line> step(String advice, Optional<Line> code) {
+  static List<Line> step(String advice, Optional<Line> code) {
     return code.map(line -> List.of(Line.text(Line.capitalized(advice) + ":"), line))
         .orElse(say(advice));
   }

@@ -87,21 +87,33 @@ public record Period(
 
   /** Returns it for a table, such as {@code from 00:14 to the end}. */
   public String text() {
-    return isWholeRun() ? "all through the run" : text("");
+    return text("", "the end");
   }
 
   /**
    * Returns it for a sentence, such as {@code from 00:10 (20 users) to 00:14, and then recovered}.
    */
   String textWithLoad() {
-    return text(load.equals(Load.NONE) ? "" : " (" + load + ")")
+    return textWithLoad("the end");
+  }
+
+  private String textWithLoad(String openEnd) {
+    return text(load.equals(Load.NONE) ? "" : " (" + load + ")", openEnd)
         + (recovered ? ", and then recovered" : "");
   }
 
-  private String text(String atStart) {
-    String end = until.map(Period::clock).orElse("the end");
+  /** Words a period of a run that is still in progress. */
+  static String soFar(FailurePeriod failed) {
+    Load load = Load.NONE.with(failed.arrivalRate(), failed.users());
+    return new Period(
+            Optional.of(failed.from()), failed.until(), failed.recovered(), load, Optional.empty())
+        .textWithLoad("now");
+  }
+
+  private String text(String atStart, String openEnd) {
+    String end = until.map(Period::clock).orElse(openEnd);
     return from.map(it -> "from %s%s to %s".formatted(clock(it), atStart, end))
-        .orElse("until " + end);
+        .orElse(isWholeRun() ? "all through the run" : "until " + end);
   }
 
   static String clock(Duration sinceStart) {

@@ -9,6 +9,7 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.Comparison.StatementChange;
 import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.FaultWording;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,7 +64,7 @@ public record Regression(RunReport after, Comparison comparison) {
   }
 
   static String clause(StatementChange change) {
-    String text = Breach.quote(TextClipper.statement(change.text(), MAX_QUOTE));
+    String text = FaultWording.quote(TextClipper.statement(change.text(), MAX_QUOTE));
     String was = Formats.number(change.before());
     String is = Formats.number(change.after());
     return switch (change.kind()) {

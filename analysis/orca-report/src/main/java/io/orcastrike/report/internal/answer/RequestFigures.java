@@ -2,8 +2,9 @@ package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.chart.ChartedLimit;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.limit.ChartedLimit;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -79,19 +80,7 @@ final class RequestFigures {
   /** Returns the requests of each name, and those of each scenario that have none. */
   private Stream<Row> rows() {
     Stream<Row> unnamed =
-        report.measured().children().stream()
-            .flatMap(
-                scenario ->
-                    scenario.children().stream()
-                        .filter(each -> each.kind() == Stats.Kind.UNNAMED)
-                        .map(
-                            each ->
-                                new Row(
-                                    scenario.name()
-                                        + (scenario.requests().isEmpty()
-                                            ? ""
-                                            : " (between requests)"),
-                                    each)));
+        report.measured().children().stream().flatMap(RequestFigures::unnamedRows);
     return Stream.concat(
             report.measured().requests().stream().map(each -> new Row(each.name(), each)), unnamed)
         .filter(row -> row.stats.count() > 0);
@@ -124,7 +113,9 @@ final class RequestFigures {
 
   private List<ThresholdResult> windows() {
     return tightest
-        .filter(each -> each.coversAllRequests() && each.result().windowEnd().isPresent())
+        .filter(
+            each ->
+                each.coversAllRequests() && Limits.worst(each.threshold()).windowEnd().isPresent())
         .map(each -> each.threshold().requests())
         .orElse(List.of());
   }
@@ -147,7 +138,7 @@ final class RequestFigures {
     if (rows > 1) {
       String failed =
           all.failed() == 0 ? "" : ", of which %s failed".formatted(Formats.count(all.failed()));
-      note.add(Formats.plural(all.count(), "request") + " in all" + failed);
+      note.add(total() + " in all" + failed);
     }
     if (all.interrupted() > 0) {
       note.add(Formats.count(all.interrupted()) + " could not be sent");
@@ -156,5 +147,32 @@ final class RequestFigures {
       note.add("the times leave out failures");
     }
     return note.toString();
+  }
+
+  /** A limit on failed requests also counts what failed between the requests of a scenario. */
+  private String total() {
+    long all = report.measured().count();
+    long between =
+        report.measured().children().stream()
+            .filter(scenario -> !scenario.requests().isEmpty())
+            .flatMap(RequestFigures::unnamed)
+            .mapToLong(Stats::failed)
+            .sum();
+    return between == 0
+        ? Formats.plural(all, "request")
+        : "%s and %s between them count as %s"
+            .formatted(
+                Formats.plural(all - between, "request"),
+                Formats.plural(between, "failure"),
+                Formats.count(all));
+  }
+
+  private static Stream<Stats> unnamed(Stats scenario) {
+    return scenario.children().stream().filter(each -> each.kind() == Stats.Kind.UNNAMED);
+  }
+
+  private static Stream<Row> unnamedRows(Stats scenario) {
+    String name = scenario.name() + (scenario.requests().isEmpty() ? "" : " (between requests)");
+    return unnamed(scenario).map(each -> new Row(name, each));
   }
 }

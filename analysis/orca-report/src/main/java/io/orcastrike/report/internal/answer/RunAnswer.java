@@ -4,6 +4,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.format.Texts;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Fault;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Chooses the {@link Answer} of a run. Each fault goes into one of its parts, or into none. */
@@ -68,11 +68,7 @@ public final class RunAnswer {
 
   private Answer answer() {
     Verdict outcome = deliveries.outcome(report);
-    String headline = headline();
-    List<String> warned = warningTexts();
-    boolean warns = outcome == Verdict.PASSED && !warned.isEmpty();
-    String withWarnings = warned.size() == 1 ? ", with a warning" : ", with warnings";
-    Predicate<String> isUntold = text -> !text.isEmpty() && !headline.endsWith(text);
+
     Stream<String> why =
         Stream.of(
                 deliveries.failures().stream(),
@@ -80,18 +76,20 @@ public final class RunAnswer {
                 breaches.stream().map(Breach::explanation))
             .flatMap(texts -> texts);
     return new Answer(
-        warns ? StatusStyle.DOUBTFUL : StatusStyle.of(outcome),
-        Formats.words(outcome) + (warns ? withWarnings : ""),
-        headline,
+        StatusStyle.of(outcome),
+        Formats.words(outcome),
+        outcome == Verdict.PASSED,
+        headline(),
         tested(),
         List.of(
             new RequestFigures(report, breaches, trust.hasTimes()).figures(),
             LimitFigures.of(report)),
-        why.filter(isUntold).distinct().toList(),
+        why.toList(),
         cause.lines(),
-        warned.stream().filter(isUntold).toList(),
+        warningTexts(),
         trust.text(),
-        outcome == report.verdict() ? next() : NextSteps.SOLVE_IT);
+        outcome == report.verdict() ? next() : NextSteps.SOLVE_IT,
+        "");
   }
 
   private String headline() {
@@ -131,7 +129,8 @@ public final class RunAnswer {
     return served + shortFirst(warningTexts()).map(", but "::concat).orElse("");
   }
 
-  private static Optional<String> shortFirst(List<String> clauses) {
+  /** Returns the first clause, if it fits into a headline. */
+  static Optional<String> shortFirst(List<String> clauses) {
     return clauses.stream().findFirst().filter(text -> text.length() <= MAX_CLAUSE);
   }
 
@@ -156,7 +155,7 @@ public final class RunAnswer {
       return List.of();
     }
     List<String> lines = subject(report.info());
-    Answer.Part.of("", report.info().load()).lines().forEach(line -> lines.add(line.text()));
+    lines.addAll(Texts.few(report.info().load()));
     boolean endedEarly =
         report.iterationTotals().notReached() > 0
             || (report.validity() == Validity.PARTIAL

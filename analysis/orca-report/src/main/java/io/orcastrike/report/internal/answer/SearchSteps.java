@@ -35,7 +35,9 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
       };
     }
     double planned = new LoadScale(result.planned()).amount();
-    double headroom = result.capacity().low().orElse(0) / planned - 1;
+    // In whole percent, rounded down, so that it promises no more than was measured.
+    double headroom =
+        Math.floor(100 * (result.capacity().low().orElse(0) / planned - 1) + 1e-9) / 100;
     return switch (result.outcome()) {
       case UNFINISHED -> finish();
       case MIXED -> holdLonger();
@@ -57,11 +59,11 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
         };
     return NextSteps.say(
         "the plan's load has %s of headroom. To notice when a change uses it up, %s"
-            .formatted(Formats.percent(Math.floor(100 * headroom + 1e-9) / 100), how));
+            .formatted(Formats.percent(headroom), how));
   }
 
   private static List<Line> remedy(TrialRun failure) {
-    return new Cause(failure.report())
+    return new Cause(failure)
         .remedyInSearch()
         .orElse(NextSteps.say("profile the service at " + failure.trial().offered()));
   }
@@ -80,10 +82,10 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
   private List<Line> finish() {
     int max = result.search().maxTrials();
     if (result.capacity().trials().size() < max) {
-      String advice = "run the search to its end";
-      return launch().run().isEmpty()
-          ? NextSteps.say(advice)
-          : step(advice, Line.command(launch().run()));
+      return NextSteps.step("run the search to its end", NextSteps.command(launch().run(), ""));
+    }
+    if (max >= CapacitySearch.MAX_TRIALS) {
+      return NextSteps.say("search again, and start nearer to the highest load that passed");
     }
     int more = Math.clamp(2L * max, CapacitySearch.DEFAULT_TRIALS, CapacitySearch.MAX_TRIALS);
     return again(
@@ -112,24 +114,17 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
 
   /** Returns a search with other settings, which the launch's search command leaves out. */
   private List<Line> again(String advice, double max, Duration hold, int trials, String call) {
-    if (launch().search().isEmpty()) {
-      String java =
-          launch().tool() == Launch.Tool.JUNIT
-              ? "orca.findCapacity(…, search -> search.%s)"
-              : "CapacityFinder.of(…).%s";
-      return step(advice, Line.quote(java.formatted(call)));
-    }
-    return step(
+    String options =
+        (max == CapacitySearch.DEFAULT_MAX ? "" : " --to " + Formats.exact(max))
+            + " --hold %s --trials %s".formatted(Formats.argument(hold), trials);
+    String java =
+        launch().tool() == Launch.Tool.JUNIT
+            ? "orca.findCapacity(…, search -> search.%s)"
+            : "CapacityFinder.of(…).%s";
+    return NextSteps.step(
         advice,
-        Line.command(
-            launch().search()
-                + (max == CapacitySearch.DEFAULT_MAX ? "" : " --to " + Formats.exact(max))
-                + (" --hold " + Formats.argument(hold))
-                + (" --trials " + trials)));
-  }
-
-  private static List<Line> step(String advice, Line code) {
-    return List.of(Line.text(Line.capitalized(advice) + ":"), code);
+        NextSteps.command(launch().search(), options)
+            .or(() -> Optional.of(Line.quote(java.formatted(call)))));
   }
 
   private Launch launch() {

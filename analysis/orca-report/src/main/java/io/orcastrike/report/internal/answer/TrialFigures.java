@@ -7,6 +7,7 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
@@ -39,7 +40,7 @@ public final class TrialFigures {
   /** Trials with the same load and outcome. The one with the worst figure stands for all. */
   private record Row(Trial trial, int count, Optional<ThresholdResult> limit) {
     String words(Function<ThresholdWords, String> part) {
-      return limit.map(it -> part.apply(new ThresholdWords(Breach.worst(it)))).orElse("");
+      return limit.map(it -> part.apply(new ThresholdWords(Limits.worst(it)))).orElse("");
     }
   }
 
@@ -66,7 +67,7 @@ public final class TrialFigures {
           case INVALID -> "could not be judged";
         };
     String why =
-        tightest(trial).map(it -> Breach.figure(Breach.worst(it))).orElse(otherReasons(trial));
+        tightest(trial).map(it -> Breach.figure(Limits.worst(it))).orElse(otherReasons(trial));
     return "Trial %s %s at %s%s"
         .formatted(
             number,

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.Texts;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
@@ -66,13 +67,17 @@ record Trust(RunReport report) {
   }
 
   String text() {
-    String level = isReliable() ? "Reliable. " : isUsable() ? "Rough. " : "Unusable. ";
-    return level + details();
+    return text(isReliable(), isUsable(), List.of(details()));
+  }
+
+  /** Returns the level of trust in one word, and then some clauses as sentences. */
+  static String text(boolean isReliable, boolean isUsable, List<String> clauses) {
+    return (isReliable ? "Reliable. " : isUsable ? "Rough. " : "Unusable. ") + sentences(clauses);
   }
 
   /** Returns the sentences that follow the first word. */
   String details() {
-    List<String> clauses = new ArrayList<>(doubts().stream().map(Notice::text).toList());
+    List<String> clauses = new ArrayList<>(Texts.few(doubts().stream().map(Notice::text).toList()));
     report.thresholds().stream()
         .filter(each -> hasTimes() && !new ThresholdWords(each).bestCase().isEmpty())
         .limit(1)
@@ -81,11 +86,15 @@ record Trust(RunReport report) {
     if (clauses.isEmpty()) {
       clauses.add(general());
     } else if (!hasTimes()) {
-      clauses.add("the times may be mostly Orca's own delay, so they are not shown");
+      clauses.add("the times may be mostly Orca's own delay, so do not rely on them");
     } else if (report.validity() != Validity.PARTIAL
         && report.faults().stream().anyMatch(Trust::addsTime)) {
       clauses.add(consequence());
     }
+    return sentences(clauses);
+  }
+
+  private static String sentences(List<String> clauses) {
     return clauses.stream()
         .filter(each -> !each.isEmpty())
         .map(each -> Line.sentence(each).text())
@@ -142,9 +151,10 @@ record Trust(RunReport report) {
                 : "Orca's own delays may be why a limit failed");
   }
 
+  /** Leaves out the drops at maxInFlight, which a slow service causes. */
   private double sent() {
     IterationTotals totals = report.iterationTotals();
-    long due = totals.started() + totals.dropped().total();
+    long due = totals.started() + totals.dropped().total() - totals.dropped().limit();
     return due == 0 ? 1 : (double) totals.started() / due;
   }
 

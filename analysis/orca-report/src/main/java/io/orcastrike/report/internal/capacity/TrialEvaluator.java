@@ -15,6 +15,7 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.format.LoadScale;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Load;
@@ -221,14 +222,10 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   }
 
   private static List<ThresholdResult> judged(RunReport report) {
-    List<String> broken =
-        report.faults(Fault.ThresholdNotPassed.class).stream()
-            .map(each -> each.threshold().expression())
-            .toList();
+
     return report.thresholds().stream()
         .filter(
-            each ->
-                each.origin() == ThresholdResult.Origin.PLAN || broken.contains(each.expression()))
+            each -> each.origin() == ThresholdResult.Origin.PLAN || Limits.isBreach(report, each))
         .toList();
   }
 

@@ -34,16 +34,16 @@ public final class StaticCharts {
   }
 
   /** Returns a small chart of a figure with its limit, and with dots where a line would not do. */
-  public HtmlWriter figure(Course course) {
-    Course.Values measured = course.measured();
-    double bound = course.limit().map(Course.Limit::bound).orElse(Double.NaN);
+  public HtmlWriter figure(FigureOverTime drawn) {
+    FigureOverTime.Values measured = drawn.measured();
+    double bound = drawn.limit().map(FigureOverTime.Limit::bound).orElse(Double.NaN);
     double top = Axis.upTo(max(measured.values(), new double[] {bound})).max();
-    Axis y = new Axis(0, top, Axis.Scale.LINEAR, course.label());
+    Axis y = new Axis(0, top, Axis.Scale.LINEAR, drawn.label());
     SvgChart plot =
-        new SvgChart(course.title() + " over the run", time, y, SvgChart.NARROW, TALL)
-            .line("", ChartColor.GREY, false, course.warmUp().seconds(), course.warmUp().values())
-            .line(course.name(), ChartColor.BLUE, false, measured.seconds(), measured.values());
-    course
+        new SvgChart(drawn.title() + " over the run", time, y, SvgChart.NARROW, TALL)
+            .line("", ChartColor.GREY, false, drawn.warmUp().seconds(), drawn.warmUp().values())
+            .line(drawn.name(), ChartColor.BLUE, false, measured.seconds(), measured.values());
+    drawn
         .limit()
         .ifPresent(
             limit ->

@@ -6,11 +6,6 @@ import io.orcastrike.core.internal.bundle.Platform;
 public final class Commands {
   private Commands() {}
 
-  /** Returns the command that repeats one iteration. The arguments are already quoted. */
-  public static String repeat(String test, String folder, String iteration) {
-    return "orca check %s --from %s --iteration %s".formatted(test, folder, iteration);
-  }
-
   /** Quotes text as one word for this system's shells. */
   public static String quote(String text) {
     return quote(text, Platform.IS_WINDOWS);

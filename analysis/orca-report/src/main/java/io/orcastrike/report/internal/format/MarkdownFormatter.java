@@ -50,9 +50,14 @@ public final class MarkdownFormatter {
     return safe.toString();
   }
 
-  /** Returns a name as inline code, for use outside of tables. */
-  public static String inlineCode(String name) {
-    return "`" + withoutControls(name).replace('`', '\'') + "`";
+  /** Returns text as inline code, for use outside of tables. Its backticks stay as they are. */
+  public static String inlineCode(String text) {
+    String fence = "`";
+    while (text.contains(fence)) {
+      fence += "`";
+    }
+    String gap = fence.length() > 1 ? " " : "";
+    return fence + gap + withoutControls(text) + gap + fence;
   }
 
   /** Returns text that is safe between backticks. */

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.core.internal.bundle.Platform;
+import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.Figures;
 import io.orcastrike.report.internal.answer.Line;
@@ -23,7 +24,8 @@ public record AnswerText(TerminalCapabilities capabilities) {
 
   /** Returns an answer as a log or a failed test shows it. */
   public static String plain(Answer answer) {
-    return String.join("\n", new AnswerText(TerminalCapabilities.PLAIN).lines(answer));
+    return ForeignText.inert(
+        String.join("\n", new AnswerText(TerminalCapabilities.PLAIN).lines(answer)));
   }
 
   /** Returns the lines of an answer. Only a terminal gets its first line wrapped. */

@@ -10,14 +10,9 @@ import io.orcastrike.report.internal.answer.TrialFigures;
 import io.orcastrike.report.internal.table.TrialTable;
 import java.util.List;
 
-/** The result of a capacity search as text. */
-public record CapacityText(CapacitySearchResult search, DecidingRuns runs) implements Summary {
-  @Override
-  public Answer answer() {
-    return CapacityAnswer.of(search, runs);
-  }
+/** The tables of a capacity search as text. */
+public record CapacityText(CapacitySearchResult search, DecidingRuns runs) {
 
-  @Override
   public void addDetails(TextPage page) {
     page.section("trials", page.indented(TrialFigures.lines(search.capacity()), TextStyle.PLAIN));
     page.section(
@@ -27,7 +22,8 @@ public record CapacityText(CapacitySearchResult search, DecidingRuns runs) imple
             page.capabilities(),
             TextTable.MIN_TEXT,
             any -> TextStyle.PLAIN));
-    page.section("warnings", page.indented(answer().warnings(), TextStyle.PLAIN));
+    page.section(
+        "warnings", page.indented(CapacityAnswer.of(search, runs).warnings(), TextStyle.PLAIN));
     runs.best()
         .map(run -> run.report().info().launch().run())
         .filter(command -> !command.isEmpty())

@@ -1,19 +1,12 @@
 package io.orcastrike.report.internal.text;
 
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 
-/** A comparison's answer, and its tables as text. */
-public record ComparisonText(ComparisonAnswer comparison) implements Summary {
+/** A comparison's tables as text. */
+public record ComparisonText(ComparisonAnswer comparison) {
   private static final int MAX_TEXT = 40;
   private static final int MAX_ROWS = 100;
 
-  @Override
-  public Answer answer() {
-    return comparison.answer();
-  }
-
-  @Override
   public void addDetails(TextPage page) {
     TerminalCapabilities capabilities = page.capabilities();
     page.section(

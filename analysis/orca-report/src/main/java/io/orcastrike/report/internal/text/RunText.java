@@ -5,7 +5,7 @@ import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.answer.Line;
 import io.orcastrike.report.internal.answer.NextSteps;
-import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.format.Texts;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.RunTables;
@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A run's answer, and its tables as text. */
-public record RunText(RunReport report, Deliveries deliveries) implements Summary {
+/** A run's tables as text. */
+public record RunText(RunReport report, Deliveries deliveries) {
   private static final int MAX_NAME = 60;
 
   private static final int MAX_STATEMENTS = 5;
@@ -31,12 +31,6 @@ public record RunText(RunReport report, Deliveries deliveries) implements Summar
   private static final int MAX_THRESHOLDS = 30;
   private static final int MAX_NOTICES = 20;
 
-  @Override
-  public Answer answer() {
-    return RunAnswer.of(report, deliveries);
-  }
-
-  @Override
   public void addDetails(TextPage page) {
     TerminalCapabilities capabilities = page.capabilities();
     SummaryTables tables = new SummaryTables(report, capabilities);
@@ -80,7 +74,7 @@ public record RunText(RunReport report, Deliveries deliveries) implements Summar
     page.section(
         "all warnings",
         page.indented(
-            report.warnings().stream().limit(MAX_NOTICES).map(Notice::toString).toList(),
+            Texts.ofResult(report.warnings().stream().map(Notice::toString).toList(), MAX_NOTICES),
             TextStyle.PLAIN));
   }
 

@@ -20,6 +20,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetMetric;
@@ -259,6 +260,87 @@ class RunAnswerTest {
                 assertThat(text)
                     .doesNotContain("\u001b")
                     .doesNotContainPattern("(?m)^ {0,3}## PASSED"));
+  }
+
+  @Test
+  void ticksNoLimitOfARunThatIsUnusable() throws IOException {
+    for (Verdict verdict : List.of(Verdict.INVALID, Verdict.INTERNAL_ERROR, Verdict.UNKNOWN)) {
+      Map<String, String> outputs = outputs(passed().verdict(verdict).build());
+
+      assertThat(outputs.values()).allMatch(text -> text.contains("not judged"));
+      assertThat(outputs.get("junit.xml")).contains("errors=\"1\" skipped=\"1\"", "<skipped ");
+    }
+  }
+
+  @Test
+  void countsOnlyTheRequestsThatALimitCovers() {
+    Fault.StepFailed pay = (Fault.StepFailed) payFailed();
+    Fault refund =
+        new Fault.StepFailed(
+            new Fault.Place("buy", "refund", false), 15, 15, pay.cause(), Optional.empty());
+    ThresholdResult limit =
+        ThresholdResultData.toBuilder(threshold("errorRate(scenario buy) < 1%", State.FAILED))
+            .faults(List.of(pay, refund))
+            .build();
+    Stats refunds = StatsData.builder(Stats.Kind.REQUEST, "refund").failed(15).build();
+    Stats all =
+        run(scenario("browse", request("home", 1), pay(404)), scenario("buy", pay(500), refunds));
+
+    assertThat(answer(failed(limit).measured(all)).headline())
+        .endsWith("30 of 30 requests failed with status 500");
+  }
+
+  @Test
+  void explainsALimitOnErrorsThatHasNoData() {
+    ThresholdResult limit =
+        ThresholdResultData.builder(
+                Threshold.parse("errorRate(step pya) < 1%"), Origin.PLAN, State.NO_DATA)
+            .remark(new Remark.Quoted("no such step"))
+            .build();
+
+    assertThat(answer(failed(limit)).why()).containsExactly("no such step");
+  }
+
+  @Test
+  void qualifiesAPassWithWarningsThatComeLater() {
+    Answer answer = answer(passed()).withWarnings(List.of("first")).withWarnings(List.of("second"));
+
+    assertThat(answer.outcome()).isEqualTo("PASSED, with warnings");
+    assertThat(answer.style()).isEqualTo(StatusStyle.DOUBTFUL);
+    assertThat(answer.warnings()).containsExactly("first", "second");
+  }
+
+  @Test
+  void doesNotBlameOrcaForDropsAtTheLimit() {
+    IterationTotals totals =
+        IterationTotalsBuilder.builder()
+            .planned(100)
+            .started(40)
+            .succeeded(40)
+            .dropped(new IterationTotals.Dropped(50, 10, 0))
+            .build();
+
+    assertThat(answer(passed().verdict(Verdict.INVALID).iterationTotals(totals)).headline())
+        .endsWith("only 80% of the load");
+  }
+
+  @Test
+  void keepsTheBackticksOfACommandInMarkdown() {
+    Launch launch = new Launch(Launch.Tool.COMMAND_LINE, "", "orca find 'a`b.java'", "", "");
+
+    assertThat(SummaryMarkdown.text(by(launch, passed()).build()))
+        .contains("`` orca find 'a`b.java' ``");
+  }
+
+  @Test
+  void givesNoCommandToABuildServer() {
+    String words = "::error::x ##vso[y] ".repeat(20);
+    RunReport report = passed().faults(List.of(new Fault.NoSteps(words))).build();
+
+    assertThat(List.of(TextSummary.of(report).text(), AnswerText.plain(RunAnswer.of(report))))
+        .allSatisfy(
+            text ->
+                assertThat(text).contains("error::x").doesNotContainPattern("(?m)^ *::|##vso\\["));
   }
 
   @Test

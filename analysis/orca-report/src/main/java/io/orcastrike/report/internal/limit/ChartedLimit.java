@@ -1,7 +1,6 @@
-package io.orcastrike.report.internal.chart;
+package io.orcastrike.report.internal.limit;
 
 import io.orcastrike.api.Statistic;
-import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultData.SuccessTimes;
@@ -12,11 +11,6 @@ public record ChartedLimit(ThresholdResult threshold, SuccessTimes times) {
   /** Returns the limit of a threshold, if it is such a limit. */
   public static Optional<ChartedLimit> of(ThresholdResult result) {
     return ((ThresholdResultData) result).successTimes().map(it -> new ChartedLimit(result, it));
-  }
-
-  /** Returns the threshold's result; for each request, that of the worst. */
-  public ThresholdResult result() {
-    return threshold.requests().stream().findFirst().orElse(threshold);
   }
 
   /** Returns the limited figure. */
@@ -30,20 +24,8 @@ public record ChartedLimit(ThresholdResult threshold, SuccessTimes times) {
 
   /** Tells whether it applies to all requests, together or name by name. */
   public boolean coversAllRequests() {
-    return !isOfIterations(threshold)
+    return !Limits.isOfIterations(threshold)
         && threshold.scenario().isEmpty()
         && (threshold.step().isEmpty() || !threshold.requests().isEmpty());
-  }
-
-  /** Returns the figures of a run that a limit applies to. */
-  static Stats select(ThresholdResult limit, Stats run) {
-    Stats within = limit.scenario().map(run::scenario).orElse(run);
-    return isOfIterations(limit)
-        ? within.iterations()
-        : limit.step().map(within::step).orElse(within);
-  }
-
-  private static boolean isOfIterations(ThresholdResult limit) {
-    return ((ThresholdResultData) limit).ofIterations();
   }
 }

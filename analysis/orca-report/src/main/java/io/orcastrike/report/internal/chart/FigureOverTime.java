@@ -3,6 +3,8 @@ package io.orcastrike.report.internal.chart;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.limit.ChartedLimit;
+import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
  * @param name the line's name in the legend
  * @param label formats a value
  */
-public record Course(
+public record FigureOverTime(
     String title,
     String name,
     DoubleFunction<String> label,
@@ -53,10 +55,10 @@ public record Course(
   }
 
   /** Returns the figure that a limit judges, unless a result does not keep it over time. */
-  public static Optional<Course> of(RunReport report, ThresholdResult judged) {
-    ThresholdResult limit = judged.requests().stream().findFirst().orElse(judged);
-    UnaryOperator<Stats> part = run -> ChartedLimit.select(limit, run);
-    Optional<Course> course =
+  public static Optional<FigureOverTime> of(RunReport report, ThresholdResult judged) {
+    ThresholdResult limit = Limits.worst(judged);
+    UnaryOperator<Stats> part = run -> Limits.select(limit, run);
+    Optional<FigureOverTime> drawn =
         switch (limit.kind()) {
           case LATENCY -> ChartedLimit.of(judged).map(it -> times(report, part, it.statistic()));
           // Nothing ends while a service hangs, so only its throughput shows that.
@@ -67,33 +69,34 @@ public record Course(
           case TARGET -> ofTarget(report, limit);
           default -> Optional.empty();
         };
-    return course.map(it -> it.judgedBy(limit)).filter(Course::isVisible);
+    return drawn.map(it -> it.judgedBy(limit)).filter(FigureOverTime::isVisible);
   }
 
   /**
    * Returns a figure of all requests that shows what a limit of some kind is about, for a limit
    * whose own figure cannot be drawn.
    */
-  public static Optional<Course> related(RunReport report, Threshold.Kind kind) {
-    Course times = times(report, run -> run, new Statistic.Percentile(95));
-    Course successes = successes(report, run -> run);
-    Course failures = failures(report, run -> run);
-    Course first =
+  public static Optional<FigureOverTime> related(RunReport report, Threshold.Kind kind) {
+    FigureOverTime times = times(report, run -> run, new Statistic.Percentile(95));
+    FigureOverTime successes = successes(report, run -> run);
+    FigureOverTime failures = failures(report, run -> run);
+    FigureOverTime first =
         switch (kind) {
           case LATENCY, SLOWDOWN, DROPPED, INTERRUPTED, COST -> times;
           case FAILED_TIME, LOST_CONNECTIONS -> failures;
           default -> successes;
         };
-    return Stream.of(first, successes, failures).filter(Course::isVisible).findFirst();
+    return Stream.of(first, successes, failures).filter(FigureOverTime::isVisible).findFirst();
   }
 
-  private static Course times(RunReport report, UnaryOperator<Stats> part, Statistic figure) {
+  private static FigureOverTime times(
+      RunReport report, UnaryOperator<Stats> part, Statistic figure) {
     return of(
         report,
         part,
         figure + " of all requests",
         figure.toString(),
-        millis -> Formats.number(millis / (millis < 1e3 ? 1 : 1e3)) + (millis < 1e3 ? " ms" : " s"),
+        Formats::timeOfMillis,
         point ->
             switch (figure) {
               case Statistic.Percentile(double percent) ->
@@ -103,7 +106,7 @@ public record Course(
             });
   }
 
-  private static Course failures(RunReport report, UnaryOperator<Stats> part) {
+  private static FigureOverTime failures(RunReport report, UnaryOperator<Stats> part) {
     return of(
         report,
         part,
@@ -113,7 +116,7 @@ public record Course(
         point -> (double) point.failed() / (point.failed() + point.succeeded()));
   }
 
-  private static Course successes(RunReport report, UnaryOperator<Stats> part) {
+  private static FigureOverTime successes(RunReport report, UnaryOperator<Stats> part) {
     return of(
         report,
         part,
@@ -123,7 +126,7 @@ public record Course(
         point -> (double) point.succeeded() / (point.toSecond() - point.fromSecond()));
   }
 
-  private static Optional<Course> ofTarget(RunReport report, ThresholdResult limit) {
+  private static Optional<FigureOverTime> ofTarget(RunReport report, ThresholdResult limit) {
     Lanes lanes = Lanes.of(report);
     return lanes.all().stream()
         .filter(lane -> lane.isIn(limit))
@@ -132,7 +135,7 @@ public record Course(
             lane -> {
               double[] values =
                   Arrays.stream(lanes.values(lane)).map(it -> it / lane.scale()).toArray();
-              return new Course(
+              return new FigureOverTime(
                   lane.title(),
                   lane.title(),
                   value -> Formats.number(value * lane.scale()) + lane.unit(),
@@ -142,14 +145,14 @@ public record Course(
             });
   }
 
-  private static Course of(
+  private static FigureOverTime of(
       RunReport report,
       UnaryOperator<Stats> part,
       String title,
       String name,
       DoubleFunction<String> label,
       ToDoubleFunction<Stats.Point> value) {
-    return new Course(
+    return new FigureOverTime(
         title,
         name,
         label,
@@ -173,7 +176,7 @@ public record Course(
         points.stream().mapToDouble(value).toArray());
   }
 
-  private Course judgedBy(ThresholdResult result) {
+  private FigureOverTime judgedBy(ThresholdResult result) {
     String span =
         result
             .windowEnd()
@@ -186,7 +189,7 @@ public record Course(
     Optional<Limit> line =
         Optional.of(new Limit(result.bound(), words.limit() + span))
             .filter(any -> !words.mustSucceedOnce());
-    return new Course(result.description(), name, label, measured, warmUp, line);
+    return new FigureOverTime(result.description(), name, label, measured, warmUp, line);
   }
 
   /** A line that never leaves zero is an empty chart. */

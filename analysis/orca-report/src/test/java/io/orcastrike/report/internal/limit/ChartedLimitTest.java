@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.chart;
+package io.orcastrike.report.internal.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

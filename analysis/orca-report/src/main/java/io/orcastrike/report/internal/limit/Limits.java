@@ -1,0 +1,56 @@
+package io.orcastrike.report.internal.limit;
+
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Questions about the result of a limit. */
+public final class Limits {
+  private Limits() {}
+
+  /** Returns the result that decided a limit: for one on each request, that of the worst. */
+  public static ThresholdResult worst(ThresholdResult limit) {
+    return byRequest(limit).findFirst().orElseThrow();
+  }
+
+  /** Returns the results of a limit on each request, the worst first, or else its only result. */
+  public static Stream<ThresholdResult> byRequest(ThresholdResult limit) {
+    return limit.requests().isEmpty() ? Stream.of(limit) : limit.requests().stream();
+  }
+
+  /** Tells whether a limit is a reason why a run did not pass. */
+  public static boolean isBreach(RunReport run, ThresholdResult limit) {
+    return run.faults(Fault.ThresholdNotPassed.class).stream()
+        .anyMatch(each -> each.threshold().expression().equals(limit.expression()));
+  }
+
+  /** Returns the earlier result of a limit that passed then, and fails now. */
+  public static Optional<ThresholdResult> formerPass(RunReport before, ThresholdResult now) {
+    return before.thresholds().stream()
+        .filter(any -> now.state() == State.FAILED || now.state() == State.NO_DATA)
+        .filter(was -> was.state() == State.PASSED && was.expression().equals(now.expression()))
+        .findFirst();
+  }
+
+  /** Returns the figures of a run that a limit applies to. */
+  public static Stats select(ThresholdResult limit, Stats run) {
+    return isOfIterations(limit)
+        ? limit.scenario().map(run::scenario).orElse(run).iterations()
+        : requests(limit, run);
+  }
+
+  /** Returns the requests that a limit applies to, or that its iterations made. */
+  public static Stats requests(ThresholdResult limit, Stats run) {
+    Stats within = limit.scenario().map(run::scenario).orElse(run);
+    return limit.step().map(within::step).orElse(within);
+  }
+
+  static boolean isOfIterations(ThresholdResult limit) {
+    return ((ThresholdResultData) limit).ofIterations();
+  }
+}
