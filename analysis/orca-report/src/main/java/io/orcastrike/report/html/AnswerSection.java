@@ -59,7 +59,7 @@ final class AnswerSection {
               "class", figures.status().apply(row).map(StatusStyle::styled).orElse("")
             });
     if (!figures.note().isEmpty()) {
-      html.element("p", figures.note(), "class", "quiet");
+      html.note(figures.note());
     }
     html.end();
   }

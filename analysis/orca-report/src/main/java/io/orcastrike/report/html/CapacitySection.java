@@ -16,9 +16,7 @@ record CapacitySection(CapacitySearchResult search, DecidingRuns runs) {
 
   /** Writes the top of the page, and the heading of the trial whose details follow. */
   void write(HtmlWriter html) {
-    html.begin("header", "id", "capacity").begin("div", "class", "title");
-    html.element("h1", search.plan(), "dir", "auto");
-    html.element("p", "Capacity search", "class", "quiet").end();
+    HeaderSection.title(html.begin("header", "id", "capacity"), search.plan(), "Capacity search");
     html.begin("div", "class", "opening");
     AnswerSection.write(html, "verdict", answer());
     TrialChart.of(search, runs)
@@ -30,8 +28,7 @@ record CapacitySection(CapacitySearchResult search, DecidingRuns runs) {
     html.end();
     html.begin("details").element("summary", "All trials");
     TextList.write(html, TrialFigures.lines(search.capacity()));
-    html.element("h3", "All requests together");
-    HtmlTable.write(html, "trials-table", "All requests together", TrialTable.of(search));
+    HtmlTable.writeTitled(html, "trials-table", "All requests together", TrialTable.of(search));
     html.end().end();
     runs.best()
         .ifPresent(run -> html.element("h2", "In detail: the trial at " + run.trial().offered()));

@@ -92,7 +92,7 @@ final class ChartsSection {
   private void figure(Chart chart, String text, HtmlWriter drawn) {
     html.begin("figure", "data-chart", chart.word(), "id", "chart-" + chart.word());
     html.begin("figcaption").element("h3", chart.title());
-    html.element("p", text, "class", "quiet").end();
+    html.note(text).end();
     html.begin("div", "class", "drawn").add(drawn).end();
     html.end();
   }

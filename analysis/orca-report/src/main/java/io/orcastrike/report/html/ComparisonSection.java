@@ -1,11 +1,9 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.ComparedFigure;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.table.Table;
 import java.util.Locale;
 
 /** The top of a comparison's page: the answer, the figure that decided it, and all others. */
@@ -57,11 +55,8 @@ final class ComparisonSection {
     html.section("comparison", "Comparison");
     comparison.notes().forEach(note -> html.element("p", note, "class", "quiet", "dir", "auto"));
     AnswerSection.write(html, "all", comparison.figures().all(MAX_ROWS));
-    Table<Difference> setUp = comparison.figures().setUp(MAX_ROWS);
-    if (!setUp.rows().isEmpty()) {
-      html.element("h3", "Setup differences");
-      HtmlTable.write(html, "set-up-table", "Setup differences", setUp);
-    }
+    HtmlTable.writeTitled(
+        html, "set-up-table", "Setup differences", comparison.figures().setUp(MAX_ROWS));
     html.end();
   }
 }

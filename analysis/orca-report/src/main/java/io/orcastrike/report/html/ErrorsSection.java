@@ -17,7 +17,7 @@ final class ErrorsSection {
       return;
     }
     html.section("errors", "Errors");
-    html.element("p", "Counted over the whole run, including any warm-up.", "class", "quiet");
+    html.note("Counted over the whole run, including any warm-up.");
     HtmlTable.write(
         html,
         "errors-table",

@@ -53,6 +53,13 @@ final class HtmlTable {
     }
   }
 
+  /** Writes a table under a small heading, unless it is empty. */
+  static void writeTitled(HtmlWriter html, String id, String heading, Table<?> table) {
+    if (!table.rows().isEmpty()) {
+      write(html.element("h3", heading), id, heading, table);
+    }
+  }
+
   /** The percent sign is in the title, as in "errors %" and "% of opened", and not in the cells. */
   private static String title(Column<?> column) {
     if (column.kind() != Column.Kind.SHARE) {

@@ -112,7 +112,7 @@ final class LiveSections {
     AnswerSection.write(html, "verdict", LimitFigures.plain(limits, MAX_LIMITS));
     long waiting = thresholds(State.NO_DATA);
     if (waiting > 0) {
-      html.element("p", "No data yet for " + Formats.plural(waiting, "limit"), "class", "quiet");
+      html.note("No data yet for " + Formats.plural(waiting, "limit"));
     }
   }
 

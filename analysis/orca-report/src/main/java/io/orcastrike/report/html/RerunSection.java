@@ -12,11 +12,7 @@ final class RerunSection {
 
   static void write(HtmlWriter html, RunInfo info) {
     html.section("again", "Run it again");
-    html.element(
-        "p",
-        "The same test, parameters and seed produce the same iterations in the same order.",
-        "class",
-        "quiet");
+    html.note("The same test, parameters and seed produce the same iterations in the same order.");
     new NextSteps(info)
         .repeatCommand()
         .ifPresentOrElse(
@@ -25,15 +21,12 @@ final class RerunSection {
                 html.element(
                     "p",
                     "Start the run in the same way, with the seed %s.".formatted(info.seed())));
-    html.element(
-        "p",
+    html.note(
         "To repeat one iteration after the run, expand it under Slowest iterations or Errors."
             + " --from takes the run's folder."
             + (hasAddress(info) || !info.launch().check().isEmpty()
                 ? ""
-                : " Replace TEST with the test's file, folder or coordinates."),
-        "class",
-        "quiet");
+                : " Replace TEST with the test's file, folder or coordinates."));
     html.end();
   }
 

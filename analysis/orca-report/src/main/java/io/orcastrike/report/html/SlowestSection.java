@@ -16,7 +16,7 @@ final class SlowestSection {
       return;
     }
     html.section("slowest", "Slowest iterations");
-    html.element("p", Chart.LOAD.text(), "class", "quiet");
+    html.note(Chart.LOAD.text());
     HtmlTable.write(
         html,
         "slowest-table",

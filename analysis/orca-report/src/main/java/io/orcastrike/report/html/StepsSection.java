@@ -27,12 +27,9 @@ final class StepsSection {
       return;
     }
     html.section("steps", "Requests");
-    html.element(
-        "p",
+    html.note(
         "A scenario's row is the sum of its requests. ok/s is the successful requests per second,"
-            + " and 95% of those took no longer than p95.",
-        "class",
-        "quiet");
+            + " and 95% of those took no longer than p95.");
     html.element("p", "", "id", "covered");
     IdentityHashMap<StepRow, Integer> indexes = new IdentityHashMap<>();
     rows.forEach(row -> indexes.put(row, indexes.size()));

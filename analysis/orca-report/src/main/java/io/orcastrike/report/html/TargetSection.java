@@ -94,7 +94,7 @@ final class TargetSection {
     html.element(
         "h3", "Where the request threads of %s spent their time".formatted(profile.source()));
     if (profile.places().isEmpty()) { // or else the note is below their table
-      html.element("p", new PlaceTable(profile).note(), "class", "quiet");
+      html.note(new PlaceTable(profile).note());
     }
     html.begin("div", "class", "toolbar scripted", "hidden", "hidden");
     html.single("input", "type", "search", "placeholder", "Search", "aria-label", "Search frames");

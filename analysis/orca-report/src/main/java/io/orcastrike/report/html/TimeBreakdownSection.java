@@ -18,41 +18,17 @@ final class TimeBreakdownSection {
   private TimeBreakdownSection() {}
 
   static HtmlWriter svg(TimeBreakdown spent) {
-    HtmlWriter html = new HtmlWriter();
-    html.begin(
-        "svg",
-        "class",
-        "spent",
-        "xmlns",
-        "http://www.w3.org/2000/svg",
-        "viewBox",
-        "0 0 %s %s".formatted(WIDTH, HEIGHT),
-        "width",
-        "100%",
-        "role",
-        "img",
-        "aria-label",
-        description(spent),
-        "font-family",
-        "sans-serif",
-        "font-size",
-        "12");
+    HtmlWriter html = new HtmlWriter().beginSvg("spent", WIDTH, HEIGHT, description(spent), 12);
     double at = 0;
     for (TimeBreakdown.Part part : spent.parts()) {
       double width = part.share() * WIDTH;
       html.begin("g").element("title", describe(part));
-      html.begin(
-              "rect",
-              "x",
-              Formats.threeDigits(at),
-              "width",
-              Integer.toString((int) Math.max(1, width - 1)),
-              "height",
-              Integer.toString(HEIGHT),
-              "class",
-              part.ink().area(),
-              "fill",
-              part.ink().color())
+      html.begin("rect")
+          .with("x", Formats.threeDigits(at))
+          .with("width", Integer.toString((int) Math.max(1, width - 1)))
+          .with("height", Integer.toString(HEIGHT))
+          .with("class", part.ink().area())
+          .with("fill", part.ink().color())
           .end();
       int room = (int) (width - 10) / CHARACTER;
       if (room >= 3) {
@@ -95,7 +71,7 @@ final class TimeBreakdownSection {
     }
     if (scenarios.size() > MAX_SCENARIOS) {
       String more = Formats.plural(scenarios.size() - MAX_SCENARIOS, "more scenario");
-      html.element("p", more + " took less time", "class", "quiet");
+      html.note(more + " took less time");
     }
     html.end();
   }

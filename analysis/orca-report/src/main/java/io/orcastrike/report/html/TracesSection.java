@@ -18,21 +18,11 @@ final class TracesSection {
       return;
     }
     html.section("traces", "Traces");
-    html.element(
-        "p",
+    html.note(
         "Each drone traced up to two iterations of each scenario per second."
-            + (report.info().traceUrl().isEmpty() ? " --trace-url turns the ids into links." : ""),
-        "class",
-        "quiet");
-    write(html, "failed-traces-table", "Traced iterations with errors", failed);
-    write(html, "slowest-traces-table", "Slowest traced iterations", slowest);
+            + (report.info().traceUrl().isEmpty() ? " --trace-url turns the ids into links." : ""));
+    HtmlTable.writeTitled(html, "failed-traces-table", "Traced iterations with errors", failed);
+    HtmlTable.writeTitled(html, "slowest-traces-table", "Slowest traced iterations", slowest);
     html.end();
-  }
-
-  private static void write(HtmlWriter html, String id, String heading, Table<?> table) {
-    if (!table.rows().isEmpty()) {
-      html.element("h3", heading);
-      HtmlTable.write(html, id, heading, table);
-    }
   }
 }

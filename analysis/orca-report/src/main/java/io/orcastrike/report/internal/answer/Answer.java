@@ -96,7 +96,7 @@ public record Answer(
         Part.of("Why", why()),
         new Part("Cause", cause),
         Part.of("Warning", warnings()),
-        Part.of("Trust", trust.isEmpty() ? List.of() : List.of(trust)),
+        Part.of("Trust", List.of(trust)),
         Part.of("Baseline", baseline.isEmpty() ? List.of() : List.of(baseline)),
         new Part("Next", next));
   }

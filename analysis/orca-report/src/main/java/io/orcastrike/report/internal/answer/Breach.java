@@ -230,7 +230,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
       return Stream.empty();
     }
     Stream<String> judged =
-        Stream.concat(Stream.of(limit), limit.requests().stream())
+        Limits.byRequest(limit)
             .filter(each -> each.state() == State.FAILED)
             .flatMap(each -> each.step().stream());
     Stream<String> failed =

@@ -43,24 +43,7 @@ public final class SvgChart {
     this.bottom = height - 26;
     this.x = x;
     this.y = y;
-    html.begin(
-        "svg",
-        "class",
-        "static",
-        "xmlns",
-        "http://www.w3.org/2000/svg",
-        "viewBox",
-        "0 0 %s %s".formatted(width, height),
-        "width",
-        "100%",
-        "role",
-        "img",
-        "aria-label",
-        title,
-        "font-family",
-        "sans-serif",
-        "font-size",
-        "11");
+    html.beginSvg("static", width, height, title, 11);
     for (double tick : y.ticks()) {
       double at = down(tick);
       straight(LEFT, at, right, at, "grid", "#dddddd", "");
@@ -89,22 +72,14 @@ public final class SvgChart {
       }
       isDown = isPoint;
     }
-    html.begin(
-            "path",
-            "d",
-            path.toString(),
-            "class",
-            ink.line(),
-            "fill",
-            "none",
-            "stroke",
-            ink.color(),
-            "stroke-width",
-            "1.6",
-            "stroke-linejoin",
-            "round",
-            "stroke-dasharray",
-            isDashed ? "5 3" : "")
+    html.begin("path")
+        .with("d", path.toString())
+        .with("class", ink.line())
+        .with("fill", "none")
+        .with("stroke", ink.color())
+        .with("stroke-width", "1.6")
+        .with("stroke-linejoin", "round")
+        .with("stroke-dasharray", isDashed ? "5 3" : "")
         .end();
     return this;
   }
@@ -121,36 +96,24 @@ public final class SvgChart {
   /** Fills boxes. */
   SvgChart boxes(ChartColor ink, double opacity, String path) {
     if (!path.isEmpty()) {
-      html.begin(
-              "path",
-              "d",
-              path,
-              "class",
-              ink.area(),
-              "fill",
-              ink.color(),
-              "fill-opacity",
-              String.format(Locale.ROOT, "%.2f", opacity))
+      html.begin("path")
+          .with("d", path)
+          .with("class", ink.area())
+          .with("fill", ink.color())
+          .with("fill-opacity", String.format(Locale.ROOT, "%.2f", opacity))
           .end();
     }
     return this;
   }
 
   public SvgChart dot(ChartColor ink, double atX, double atY) {
-    html.begin(
-            "circle",
-            "cx",
-            figure(across(atX)),
-            "cy",
-            figure(down(atY)),
-            "r",
-            "2.4",
-            "class",
-            ink.area(),
-            "fill",
-            ink.color(),
-            "fill-opacity",
-            "0.6")
+    html.begin("circle")
+        .with("cx", figure(across(atX)))
+        .with("cy", figure(down(atY)))
+        .with("r", "2.4")
+        .with("class", ink.area())
+        .with("fill", ink.color())
+        .with("fill-opacity", "0.6")
         .end();
     return this;
   }
@@ -192,20 +155,14 @@ public final class SvgChart {
   private SvgChart key(String name, ChartColor ink, int width, double opacity, String dashes) {
     if (!name.isEmpty() && keys.size() < MAX_KEYS && keys.add(name)) {
       legend.begin("span").begin("svg", "width", "14", "height", "12", "aria-hidden", "true");
-      legend.begin(
-          "path",
-          "d",
-          "M0 6h14",
-          "class",
-          ink.line(),
-          "stroke",
-          ink.color(),
-          "stroke-width",
-          Integer.toString(width),
-          "opacity",
-          figure(opacity),
-          "stroke-dasharray",
-          dashes);
+      legend
+          .begin("path")
+          .with("d", "M0 6h14")
+          .with("class", ink.line())
+          .with("stroke", ink.color())
+          .with("stroke-width", Integer.toString(width))
+          .with("opacity", figure(opacity))
+          .with("stroke-dasharray", dashes);
       legend.end().end().text(" ").element("bdi", name).end().text(" ");
     }
     return this;
@@ -219,22 +176,14 @@ public final class SvgChart {
 
   private void straight(
       double x1, double y1, double x2, double y2, String styled, String color, String dashes) {
-    html.begin(
-            "line",
-            "x1",
-            figure(x1),
-            "y1",
-            figure(y1),
-            "x2",
-            figure(x2),
-            "y2",
-            figure(y2),
-            "class",
-            styled,
-            "stroke",
-            color,
-            "stroke-dasharray",
-            dashes)
+    html.begin("line")
+        .with("x1", figure(x1))
+        .with("y1", figure(y1))
+        .with("x2", figure(x2))
+        .with("y2", figure(y2))
+        .with("class", styled)
+        .with("stroke", color)
+        .with("stroke-dasharray", dashes)
         .end();
   }
 

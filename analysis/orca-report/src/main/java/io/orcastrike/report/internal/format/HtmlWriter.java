@@ -21,6 +21,7 @@ public final class HtmlWriter {
   private final Deque<String> endTags = new ArrayDeque<>();
   private final Map<String, String> sections = new LinkedHashMap<>();
   private final boolean foldsSections;
+  private int startTagEnd = -1;
 
   public HtmlWriter() {
     this(false);
@@ -41,17 +42,41 @@ public final class HtmlWriter {
    * @param attributes names and values in turn; one whose value is empty is left out
    */
   public HtmlWriter begin(String tag, String... attributes) {
-    written.append('<').append(tag);
-    for (int i = 0; i < attributes.length; i += 2) {
-      if (!attributes[i + 1].isEmpty()) {
-        written.append(' ').append(attributes[i]).append("=\"");
-        escape(attributes[i + 1]);
-        written.append('"');
-      }
-    }
-    written.append('>');
+    written.append('<').append(tag).append('>');
     endTags.push("</" + tag + ">");
+    startTagEnd = written.length();
+    for (int i = 0; i < attributes.length; i += 2) {
+      with(attributes[i], attributes[i + 1]);
+    }
     return this;
+  }
+
+  /**
+   * Adds an attribute to the element that was just opened, unless the value is empty.
+   *
+   * @throws IllegalStateException if anything was written since its start tag
+   */
+  public HtmlWriter with(String name, String value) {
+    if (startTagEnd != written.length()) {
+      throw new IllegalStateException("no start tag is open for " + name);
+    }
+    if (!value.isEmpty()) {
+      written.deleteCharAt(startTagEnd - 1).append(' ').append(name).append("=\"");
+      escape(value);
+      startTagEnd = written.append("\">").length();
+    }
+    return this;
+  }
+
+  /** Opens a picture that fills the width of its place, with a description for screen readers. */
+  public HtmlWriter beginSvg(String style, int width, int height, String label, int fontSize) {
+    return begin("svg", "class", style, "xmlns", "http://www.w3.org/2000/svg")
+        .with("viewBox", "0 0 %s %s".formatted(width, height))
+        .with("width", "100%")
+        .with("role", "img")
+        .with("aria-label", label)
+        .with("font-family", "sans-serif")
+        .with("font-size", Integer.toString(fontSize));
   }
 
   /** Opens a section with a heading, and remembers it in {@link #sections}. */
@@ -87,6 +112,11 @@ public final class HtmlWriter {
   /** Writes an element with a text in it. */
   public HtmlWriter element(String tag, String text, String... attributes) {
     return begin(tag, attributes).text(text).end();
+  }
+
+  /** Writes a paragraph of small print. */
+  public HtmlWriter note(String text) {
+    return element("p", text, "class", "quiet");
   }
 
   /** Writes a term of a {@code dl} with its descriptions, unless it has none. */

@@ -41,31 +41,19 @@ public enum StatusStyle {
   /** Writes the icon, which needs no style sheet. */
   public void write(HtmlWriter html, int size) {
     String side = Integer.toString(size);
-    html.begin(
-        "svg",
-        "class",
-        "sign",
-        "width",
-        side,
-        "height",
-        side,
-        "viewBox",
-        "0 0 20 20",
-        "aria-hidden",
-        "true");
+    html.begin("svg")
+        .with("class", "sign")
+        .with("width", side)
+        .with("height", side)
+        .with("viewBox", "0 0 20 20")
+        .with("aria-hidden", "true");
     html.begin("circle", "cx", "10", "cy", "10", "r", "10", "fill", color).end();
-    html.begin(
-            "path",
-            "d",
-            path,
-            "fill",
-            "none",
-            "stroke",
-            "#ffffff",
-            "stroke-width",
-            "2.6",
-            "stroke-linecap",
-            "round")
+    html.begin("path")
+        .with("d", path)
+        .with("fill", "none")
+        .with("stroke", "#ffffff")
+        .with("stroke-width", "2.6")
+        .with("stroke-linecap", "round")
         .end();
     html.end().text(" ");
   }

@@ -14,16 +14,11 @@ import java.util.List;
 public record CapacityText(CapacitySearchResult search, DecidingRuns runs) {
 
   public void addDetails(TextPage page) {
-    page.section("trials", page.indented(TrialFigures.lines(search.capacity()), TextStyle.PLAIN));
+    page.texts("trials", TrialFigures.lines(search.capacity()));
     page.section(
         "all requests together",
-        TextTable.layOut(
-            TrialTable.of(search).withoutDetails(),
-            page.capabilities(),
-            TextTable.MIN_TEXT,
-            any -> TextStyle.PLAIN));
-    page.section(
-        "warnings", page.indented(CapacityAnswer.of(search, runs).warnings(), TextStyle.PLAIN));
+        page.table(TrialTable.of(search).withoutDetails(), TextTable.MIN_TEXT));
+    page.texts("warnings", CapacityAnswer.of(search, runs).warnings());
     runs.best()
         .map(run -> run.report().info().launch().run())
         .filter(command -> !command.isEmpty())

@@ -39,14 +39,10 @@ public record RunText(RunReport report, Deliveries deliveries) {
     page.section("sinks", sinks(capabilities));
     page.section("validity", validity(tables, page));
     page.paragraph(
-        TextTable.layOut(
+        page.table(
             CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT),
-            capabilities,
-            MAX_STATEMENT,
-            row -> TextStyle.PLAIN));
-    page.paragraph(
-        TextTable.layOut(
-            CostTables.of(report.costs()), capabilities, MAX_NAME, row -> TextStyle.PLAIN));
+            MAX_STATEMENT));
+    page.paragraph(page.table(CostTables.of(report.costs()), MAX_NAME));
     page.section("custom metrics", tables.customMetrics());
     page.section("connections", tables.connections());
     page.section("why connections ended", tables.connectionEnds());
@@ -66,16 +62,12 @@ public record RunText(RunReport report, Deliveries deliveries) {
               TextTable.wrapping(places.table(), 1, capabilities, row -> TextStyle.PLAIN),
               page.indented(List.of(places.note()), TextStyle.DIM)));
     }
-    page.section(
+    page.texts(
         "all findings",
-        page.indented(
-            report.findings().stream().map(each -> each.text().replace("\n", "; ")).toList(),
-            TextStyle.PLAIN));
-    page.section(
+        report.findings().stream().map(each -> each.text().replace("\n", "; ")).toList());
+    page.texts(
         "all warnings",
-        page.indented(
-            Texts.ofResult(report.warnings().stream().map(Notice::toString).toList(), MAX_NOTICES),
-            TextStyle.PLAIN));
+        Texts.ofResult(report.warnings().stream().map(Notice::toString).toList(), MAX_NOTICES));
   }
 
   /** Returns the commands that repeat the run, and an iteration that failed or else the slowest. */
@@ -118,25 +110,17 @@ public record RunText(RunReport report, Deliveries deliveries) {
                   String.join(", ", unfinished)));
     }
     report.setup().forEach((name, value) -> texts.add(name + ": " + value));
-    List<String> lines = new ArrayList<>(page.indented(texts, TextStyle.PLAIN));
-    if (RunTables.showsDrones(report)) {
-      lines.addAll(tables.drones());
-    }
-    return List.copyOf(lines);
+    return concat(
+        page.indented(texts, TextStyle.PLAIN),
+        RunTables.showsDrones(report) ? tables.drones() : List.of());
   }
 
   private List<String> sinks(TerminalCapabilities capabilities) {
-    List<String> lines = new ArrayList<>();
-    for (Delivery delivery : deliveries.sinks()) {
+    return deliveries.sinks().stream().map(each -> "  " + sink(each, capabilities)).toList();
+  }
 
-      TextStyle paint = delivery.complete() ? TextStyle.PLAIN : TextStyle.DOUBTFUL;
-
-      lines.add(
-          "  "
-              + paint.on(
-                  "%s  %s".formatted(delivery.sink(), TerminalText.harmless(delivery.text())),
-                  capabilities));
-    }
-    return lines;
+  private static String sink(Delivery delivery, TerminalCapabilities capabilities) {
+    TextStyle paint = delivery.complete() ? TextStyle.PLAIN : TextStyle.DOUBTFUL;
+    return paint.on(delivery.sink() + "  " + TerminalText.harmless(delivery.text()), capabilities);
   }
 }

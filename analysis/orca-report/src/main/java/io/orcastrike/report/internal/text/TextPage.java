@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.report.internal.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,6 +38,16 @@ public final class TextPage {
       lines.add(TextStyle.BOLD.on(title, capabilities));
       paragraph(more);
     }
+  }
+
+  /** Adds texts under a title, unless there are none. */
+  void texts(String title, List<String> texts) {
+    section(title, indented(texts, TextStyle.PLAIN));
+  }
+
+  /** Lays out a table without colours. A terminal truncates its texts at {@code maxText}. */
+  List<String> table(Table<?> table, int maxText) {
+    return TextTable.layOut(table, capabilities, maxText, row -> TextStyle.PLAIN);
   }
 
   /** Sanitizes, wraps and indents texts. */
