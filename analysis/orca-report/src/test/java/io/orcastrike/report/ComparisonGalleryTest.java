@@ -96,6 +96,14 @@ class ComparisonGalleryTest {
   }
 
   @Test
+  void offersTheRemedyBeforeAccepting() throws Exception {
+    Baseline baseline = baseline();
+    baseline.check(costing(paying(100), 200, 9));
+
+    assertAnswer("worse-by-cost", 99, baseline.check(costing(paying(100), 307, 20)));
+  }
+
+  @Test
   void acceptsWorseRun() throws Exception {
     Baseline baseline = filled(1).accepting();
     assertAnswer("accepted-read-only", 0, baseline.readOnly().check(paying(300)));

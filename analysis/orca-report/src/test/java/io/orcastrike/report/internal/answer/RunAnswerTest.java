@@ -51,6 +51,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -308,6 +309,15 @@ class RunAnswerTest {
     assertThat(answer.outcome()).isEqualTo("PASSED, with warnings");
     assertThat(answer.style()).isEqualTo(StatusStyle.DOUBTFUL);
     assertThat(answer.warnings()).containsExactly("first", "second");
+  }
+
+  @Test
+  void countsTheWarningsThatTheDetailsLeaveOut() {
+    List<Fault> faults =
+        IntStream.range(0, 25).<Fault>mapToObj(i -> new Fault.NoSteps("s" + i)).toList();
+
+    assertThat(TextSummary.of(passed().faults(faults).build()).text())
+        .contains("and 5 more in result.json");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import org.junit.jupiter.api.Test;
 
@@ -31,5 +32,13 @@ class HtmlWriterTest {
   void omitsAttributesWithoutValue() {
     assertThat(new HtmlWriter().begin("td", "class", "", "dir", "auto").end().toString())
         .isEqualTo("<td dir=\"auto\"></td>");
+  }
+
+  @Test
+  void addsAttributesOnlyToAStartTag() {
+    HtmlWriter html = new HtmlWriter().begin("p").with("title", "\">").with("id", "").text("a");
+
+    assertThatIllegalStateException().isThrownBy(() -> html.with("id", "late"));
+    assertThat(html.end()).hasToString("<p title=\"&quot;&gt;\">a</p>");
   }
 }
