@@ -51,7 +51,7 @@ class BaselineYearTest {
     Comparison comparison = baseline.of(run(runs, slower), Job.MAIN).orElseThrow();
 
     assertThat(comparison.outcome()).isEqualTo(expected);
-    assertThat(comparison.warnings().isEmpty())
+    assertThat(comparison.possibleChanges().isEmpty())
         .as("no warning")
         .isEqualTo(expected == Outcome.WORSE);
   }

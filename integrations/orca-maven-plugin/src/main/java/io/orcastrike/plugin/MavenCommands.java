@@ -16,7 +16,7 @@ import org.apache.maven.execution.MavenSession;
 
 /**
  * The commands that the answer of a run offers: the goals of this plugin, with what the user gave
- * to this build. If any of that could hold a secret, there is no command.
+ * to this build. A value that could hold a secret is masked as a whole.
  *
  * @param program such as {@code mvn}
  * @param selection the options that select the project, its modules and its settings
@@ -81,12 +81,13 @@ record MavenCommands(String program, List<String> selection, Map<String, String>
 
   private String command(String goal, Predicate<String> isRepeated) {
     List<String> names = properties.keySet().stream().filter(isRepeated).toList();
-    if (names.stream().anyMatch(this::mayHoldSecret)) {
-      return "";
-    }
+
     return Stream.concat(
             selection.stream(),
-            names.stream().map(name -> "-D" + name + "=" + properties.get(name)))
+            names.stream()
+                .map(
+                    name ->
+                        "-D" + name + "=" + (mayHoldSecret(name) ? "***" : properties.get(name))))
         .map(word -> " " + quote(word))
         .collect(Collectors.joining("", program + " orca:" + goal, ""));
   }

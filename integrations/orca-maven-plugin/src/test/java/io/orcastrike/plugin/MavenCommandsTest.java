@@ -48,8 +48,8 @@ class MavenCommandsTest {
     "orca.on, jms:https://broker.example/s3cret",
     "orca.on, redis://:s3cret@redis"
   })
-  void hasNoCommandIfAnOptionCouldHoldASecret(String name, String value) {
-    assertThat(run(Map.of(name, value))).isEmpty();
+  void masksAnOptionThatCouldHoldASecret(String name, String value) {
+    assertThat(run(Map.of(name, value))).isEqualTo("mvn orca:run '-D" + name + "=***'");
   }
 
   @Test

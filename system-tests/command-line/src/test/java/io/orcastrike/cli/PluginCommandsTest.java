@@ -119,7 +119,7 @@ class PluginCommandsTest {
     Path note = out.resolve("note.txt");
     console.with("ORCA_NOTES_FILE", note.toString());
 
-    assertThat(ends(0, "run test.jar --max-lag 1h --plugins plugins --sink " + ADDRESS))
+    assertThat(ends(0, "run test.jar -v --max-lag 1h --plugins plugins --sink " + ADDRESS))
         .contains("'notes:https://notes.example/***'", "--plugins plugins");
     String written = Files.readString(note);
     assertThat(written).endsWith(", own library, plugins");

@@ -50,7 +50,8 @@ class OnlyTest {
         .contains("count(scenario buy) >= 10")
         .doesNotContainAnyElementsOf(omitted);
     assertThat(report.warnings().toString()).contains(omitted).contains("views");
-    assertThat(SummaryMarkdown.text(report)).contains("of the plan\n", "left out 4 thresholds");
+    assertThat(SummaryMarkdown.text(report))
+        .contains("only \"buy\" of the plan", "left out 4 thresholds");
   }
 
   @Test

@@ -41,7 +41,7 @@ class PauseScaleTest {
 
     assertThat(shortened.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(shortened.info().pauseScale()).isEqualTo(0.000_001);
-    assertThat(SummaryMarkdown.text(skipped)).contains("with all pauses multiplied by 0\n");
+    assertThat(SummaryMarkdown.text(skipped)).contains("all pauses were multiplied by 0,");
     assertThat(Baseline.in(folder).check(shortened).storage())
         .isEqualTo(BaselineResult.Storage.STORED);
     assertThat(Baseline.in(folder).check(skipped).reference()).isEmpty();

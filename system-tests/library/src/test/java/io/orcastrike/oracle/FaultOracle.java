@@ -91,9 +91,9 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
   /** The best case allows for a late start and two late wake-ups. */
   private List<String> inflated(Fault.TimesInflated it) {
     double p95 = it.p95().toNanos() / 1e6;
-    return List.of(
-        time(it.p95(), scenario(it.scenario()).percentile(95).orElseThrow()),
-        time(it.bestCase(), new Range(p95 - 3.0 * drawn.frozen, p95)));
+    time(it.p95(), scenario(it.scenario()).percentile(95).orElseThrow());
+    time(it.bestCase(), new Range(p95 - 3.0 * drawn.frozen, p95));
+    return List.of(Formats.time(it.p95().minus(it.bestCase())));
   }
 
   private List<String> failures(

@@ -45,8 +45,11 @@ public final class SummaryMarkdown implements OutcomeSink {
   private static final int MAX_FIGURES = 100;
   private static final int MAX_TEXTS = 10;
   private static final String ACCEPT_IN_CI =
-      "\nIn CI, accept it with the label `accept-baseline` from Orca's guide, or with\n"
-          + "`ORCA_BASELINE_ACCEPT=true` for one build.\n";
+      """
+
+      In CI, accept it with the label `accept-baseline` from Orca's guide, or with
+      `ORCA_BASELINE_ACCEPT=true` for one build.
+      """;
 
   private final Path folder;
 

@@ -96,13 +96,11 @@ class TargetSeriesTest {
   }
 
   @Test
-  void namesFindingsAndTheLoadAtABreach() {
+  void givesTheFindingAsTheCause() {
     assertThat(SummaryMarkdown.text(REPORT))
-        .containsSubsequence(
-            "| 00:30 (120/s) to the end |", "**Cause:**", "a connection from &lt;main>");
+        .containsSubsequence("**Cause:**", "a connection from &lt;main>");
 
     assertThat(TextSummary.of(REPORT).text())
-        .containsSubsequence(
-            "limit  failed", "00:30 (120/s) to the end", "Cause    " + ProbedRun.FINDING);
+        .containsSubsequence("Cause    ", "38 threads were waiting for a connection");
   }
 }

@@ -11,7 +11,6 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param percent of a percentile
  * @param isMax without a percentile, whether it is a maximum rather than a mean
- * @param rateUnit in which a throughput is shown; its bound is always per second
+ * @param rate the bound of a throughput, with its unit
  */
 @RecordBuilder
 public record EncodedThreshold(
@@ -35,7 +34,7 @@ public record EncodedThreshold(
     boolean includesFailures,
     Threshold.Comparison comparison,
     double bound,
-    TimeUnit rateUnit,
+    @JsonSetter(nulls = Nulls.SET) @Nullable Rate rate,
     Duration from,
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration until,
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration over,
@@ -55,7 +54,7 @@ public record EncodedThreshold(
         .includesFailures(metric instanceof Metric.Latency time && time.includesFailures())
         .comparison(threshold.comparison())
         .bound(threshold.bound())
-        .rateUnit(threshold.boundRate().map(Rate::unit).orElse(TimeUnit.SECONDS))
+        .rate(threshold.boundRate().orElse(null))
         .from(threshold.from())
         .until(threshold.until().orElse(null))
         .over(threshold.over().orElse(null))
@@ -72,7 +71,7 @@ public record EncodedThreshold(
     Metric metric = metric();
     Threshold threshold =
         metric instanceof Metric.Throughput throughput
-            ? throughput.compare(comparison, new Rate(bound, rateUnit))
+            ? throughput.compare(comparison, rate == null ? Rate.perSecond(bound) : rate)
             : metric.compare(comparison, bound);
     threshold = threshold.from(from);
     threshold = until == null ? threshold : threshold.until(until);

@@ -30,7 +30,7 @@ class ProtocolVersionTest {
           entry(15, "8fe3cc73351fc86b"),
           entry(16, "1e048fcfe1d3fdf4"),
           entry(17, "bc311aa913b7f465"),
-          entry(18, "3f7f495e5e3f929d"));
+          entry(18, "ca9896cb551086b8"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -106,7 +106,7 @@ public final class CompareCommand implements Callable<Integer> {
       console.print(ComparisonJson.text(first, second, comparison));
     } else {
       TextSummary summary =
-          TextSummary.of(first, second, comparison).files(Stream.ofNullable(out).toList());
+          TextSummary.of(first, second, comparison).files(out == null ? List.of() : List.of(out));
       console.printAnswer(summary, common.verbose);
     }
     return comparison.outcome().exitCode();

@@ -42,7 +42,7 @@ public final class LaunchOptions {
   /**
    * Returns the launch of a run.
    *
-   * @param command {@code run} or {@code lead}
+   * @param command the word after "orca"
    * @param team the flags that choose its drones
    */
   public Launch of(

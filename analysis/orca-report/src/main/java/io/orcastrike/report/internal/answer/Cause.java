@@ -175,7 +175,7 @@ final class Cause {
         .forEach(
             each ->
                 lines.add(Line.sentence("also, " + each.text().lines().findFirst().orElse(""))));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Returns the findings, but not that the machine was shared, which is for Trust to say. */

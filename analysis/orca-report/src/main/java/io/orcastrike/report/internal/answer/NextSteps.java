@@ -29,6 +29,8 @@ public record NextSteps(RunInfo info) {
   /** The port that the guide to diagnosis opens for JMX. */
   private static final int JMX_PORT = 9010;
 
+  private static final String MASK = "***";
+
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "0:0:0:0:0:0:0:1");
 
   static List<Line> say(String advice) {
@@ -65,16 +67,18 @@ public record NextSteps(RunInfo info) {
     String value = Formats.exact(scale);
     return step(
         advice,
-        command(launch().run(), option("scale", value))
+        sameCommand(option("scale", value))
             .or(() -> java("scale = " + value, ".scale(" + value + ")")));
   }
 
   /** Returns the step that lets a probe watch the service's JVM. */
   List<Line> probe() {
-    Optional<Target> service = info.targets().stream().findFirst().flatMap(NextSteps::target);
+    // Of several, Orca cannot tell which was slow, and a hostile drone could have added one.
+    Optional<Target> service =
+        info.targets().size() == 1 ? target(info.targets().getFirst()) : Optional.empty();
     if (service.isEmpty()) {
       return say(
-          "run the test again with a probe that watches the service; see the guide to diagnosis");
+          "run the test again with a JVM probe on the slow service; see the guide to diagnosis");
     }
     boolean isLocal = LOOPBACK.contains(service.get().host());
     String origin = info.targets().getFirst();
@@ -116,9 +120,9 @@ public record NextSteps(RunInfo info) {
       case JUNIT, JUNIT_ANNOTATION -> say(advice + ", with OrcaRunner.findCapacity");
       case LIBRARY -> say(advice + ", with a CapacityFinder");
       case COMMAND_LINE, MAVEN, GRADLE ->
-          launch().search().isEmpty()
-              ? scaled(otherwise, factor * info.scale())
-              : step(advice, command(launch().search(), ""));
+          command(launch().search(), "")
+              .map(it -> step(advice, Optional.of(it)))
+              .orElseGet(() -> scaled(otherwise, factor * info.scale()));
     };
   }
 
@@ -165,18 +169,35 @@ public record NextSteps(RunInfo info) {
         .map(Line::text);
   }
 
-  /** Returns the command that repeats the run with the same random choices, if the tool has one. */
+  /**
+   * Returns the command that repeats the run with the same random choices. Its secrets are masked.
+   */
   public Optional<String> repeatCommand() {
-    return runCommand(option("seed", Long.toString(info.seed()))).map(Line::text);
+    return Optional.of(launch().run())
+        .filter(run -> !run.isEmpty())
+        .map(run -> run + scale() + option("seed", Long.toString(info.seed())));
   }
 
   private Optional<Line> runCommand(String options) {
-    String scale = info.scale() == 1 ? "" : option("scale", Formats.exact(info.scale()));
-    return command(launch().run(), scale + options);
+    return sameCommand(scale() + options);
   }
 
+  private String scale() {
+    return info.scale() == 1 ? "" : option("scale", Formats.exact(info.scale()));
+  }
+
+  /** If the run's command held a secret, only the options to add to it can be shown. */
+  private Optional<Line> sameCommand(String options) {
+    return launch().run().contains(MASK)
+        ? Optional.of(Line.quote("(your command)" + options))
+        : command(launch().run(), options);
+  }
+
+  /** Returns a command with more options, unless there is none that would work when pasted. */
   static Optional<Line> command(String start, String options) {
-    return start.isEmpty() ? Optional.empty() : Optional.of(Line.command(start + options));
+    return start.isEmpty() || start.contains(MASK)
+        ? Optional.empty()
+        : Optional.of(Line.command(start + options));
   }
 
   private String option(String name, String value) {

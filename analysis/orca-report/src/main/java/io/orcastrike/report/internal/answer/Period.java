@@ -50,9 +50,10 @@ public record Period(
     if (from.compareTo(end) >= 0) {
       return Optional.empty();
     }
+    Duration slack = Collections.min(List.of(SLACK, failed.until().orElse(end).minus(from)));
     return Optional.of(
         new Period(
-            Optional.of(from).filter(it -> it.compareTo(earliest.plus(SLACK)) > 0),
+            Optional.of(from).filter(it -> it.compareTo(earliest.plus(slack)) > 0),
             failed.until().filter(it -> !isNear(it, end)),
             failed.recovered(),
             report.info().peak().with(failed.arrivalRate(), failed.users()),

@@ -252,7 +252,7 @@ public final class RunAnswer {
         .min(Duration::compareTo)
         .map(steps::readLog)
         .or(() -> NextSteps.firstAdvice(warnings))
-        .or(trust::remedy)
+        .or(() -> trust.remedy().filter(any -> !report.faults(Fault.Disturbance.class).isEmpty()))
         .orElseGet(() -> hasOwnLimits() ? steps.search() : NextSteps.ADD_LIMITS);
   }
 }

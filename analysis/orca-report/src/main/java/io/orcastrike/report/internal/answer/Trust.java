@@ -129,9 +129,13 @@ record Trust(RunReport report) {
   /** Notices with the same advice describe the same trouble, so the first stands for all. */
   List<Notice> doubts() {
     Set<String> seen = new HashSet<>();
+    boolean isShared =
+        !report.faults(Fault.SharedMachineBusy.class).isEmpty(); // a probe sees that too
+
     return Stream.concat(report.reasons().stream(), report.warnings().stream())
         .filter(Trust::isDoubt)
         .filter(each -> hasTimes() || !(each.faults().getFirst() instanceof Fault.Lag))
+        .filter(each -> !isShared || !(each.faults().getFirst() instanceof Fault.TargetMachineBusy))
         .filter(each -> seen.add(each.advice().orElse(each.text())))
         .toList();
   }
@@ -151,10 +155,9 @@ record Trust(RunReport report) {
                 : "Orca's own delays may be why a limit failed");
   }
 
-  /** Leaves out the drops at maxInFlight, which a slow service causes. */
   private double sent() {
     IterationTotals totals = report.iterationTotals();
-    long due = totals.started() + totals.dropped().total() - totals.dropped().limit();
+    long due = totals.started() + totals.dropped().total();
     return due == 0 ? 1 : (double) totals.started() / due;
   }
 

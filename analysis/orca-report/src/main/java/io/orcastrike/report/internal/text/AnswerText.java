@@ -89,7 +89,7 @@ public record AnswerText(TerminalCapabilities capabilities) {
       }
     }
     lines.add(line);
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Returns the lines of a table. Its names are wrapped if it would be too wide. */

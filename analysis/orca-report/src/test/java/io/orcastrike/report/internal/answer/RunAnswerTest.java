@@ -212,6 +212,28 @@ class RunAnswerTest {
   }
 
   @Test
+  void offersNoCommandWithAMaskedSecret() {
+    RunReportDataBuilder slow = failed("p95 < 1 ms");
+    Launch launch =
+        slow.build().info().launch().map(command -> command + " --param 'db=x://***@db'");
+    slow.info(RunInfoData.toBuilder(slow.build().info()).launch(launch).build());
+
+    assertThat(answer(slow).next())
+        .endsWith(Line.quote("(your command) --jvm http://localhost:8080"));
+  }
+
+  @Test
+  void namesNoJvmIfTheTestCalledSeveralServices() {
+    RunReportDataBuilder slow = failed("p95 < 1 ms");
+    slow.info(
+        RunInfoData.toBuilder(slow.build().info())
+            .targets(List.of("http://login", "http://shop"))
+            .build());
+
+    assertThat(next(slow)).singleElement().asString().contains("JVM probe").doesNotContain("login");
+  }
+
+  @Test
   void saysThatTheLoadEndedEarly() {
     Fault aborted = new Fault.EndedByThreshold("errorRate < 1%");
     IterationTotals unreached =
