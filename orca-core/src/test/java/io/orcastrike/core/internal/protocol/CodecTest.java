@@ -39,6 +39,7 @@ class CodecTest {
           "/message/overrides/thresholds/0/percent",
           "/message/overrides/thresholds/0/scenario",
           "/message/overrides/thresholds/0/until",
+          "/message/overrides/thresholds/0/rate",
           "/message/overrides/thresholds/0/over");
 
   private final Codec codec = new Codec();

@@ -343,7 +343,7 @@ class RunAnswerTest {
   }
 
   @Test
-  void doesNotBlameOrcaForDropsAtTheLimit() {
+  void countsEveryDropInTheLoadThatWasNotSent() {
     IterationTotals totals =
         IterationTotalsBuilder.builder()
             .planned(100)
@@ -353,7 +353,7 @@ class RunAnswerTest {
             .build();
 
     assertThat(answer(passed().verdict(Verdict.INVALID).iterationTotals(totals)).headline())
-        .endsWith("only 80% of the load");
+        .endsWith("only 40% of the load");
   }
 
   @Test
