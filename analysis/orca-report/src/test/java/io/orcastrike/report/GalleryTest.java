@@ -246,6 +246,14 @@ class GalleryTest {
   }
 
   @Test
+  void isSuspended() throws Exception {
+    run.throttle(ofSeconds(7), ofSeconds(10), ofSeconds(15));
+    buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
+
+    assertAnswer("invalid-suspended", report());
+  }
+
+  @Test
   void isInvalidWithABrokenLimit() throws Exception {
     run.throttle(ofMillis(900), ofMillis(2_150), ofSeconds(30));
     buyers()

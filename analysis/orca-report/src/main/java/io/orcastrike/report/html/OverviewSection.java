@@ -1,6 +1,7 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.answer.Breach;
 import io.orcastrike.report.internal.answer.Period;
 import io.orcastrike.report.internal.chart.ChartColor;
@@ -9,6 +10,7 @@ import io.orcastrike.report.internal.chart.ChartTimeline.Mark;
 import io.orcastrike.report.internal.chart.FigureOverTime;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The picture beside the answer: the figure that decided the verdict, and the load. For a pass that
@@ -36,6 +39,18 @@ final class OverviewSection {
         .filter(it -> it.limit().kind() != Threshold.Kind.LEDGER) // its writes have marks
         .flatMap(Breach::period)
         .ifPresent(period -> marks.add(band(report, period)));
+    if (breach.isEmpty() && !isInvalid) {
+      for (Fault.Stall stall : report.faults(Fault.Stall.class)) {
+        long from = stall.since().toSeconds();
+        marks.add(
+            new Mark(
+                from,
+                from + stall.length().toSeconds(),
+                ChartColor.ORANGE,
+                "no answers",
+                "no answers"));
+      }
+    }
     StaticCharts charts = new StaticCharts(new ChartTimeline(report.timeline(), marks));
     Optional<FigureOverTime> drawn =
         isInvalid
@@ -49,8 +64,10 @@ final class OverviewSection {
             .anyMatch(each -> each.plannedArrivalRate().isPresent());
     if (hasArrivals || isInvalid) {
       boolean hasOnlyArrivals = hasArrivals && report.info().peak().users() == 0;
-      String title = "load, in %s a second".formatted(hasOnlyArrivals ? "arrivals" : "iterations");
-      chart(html, title, charts.smallArrivals(drawn.isEmpty()));
+      TimeUnit unit = report.info().peak().arrivals().unit();
+      String title =
+          "load, in %s%s".formatted(hasOnlyArrivals ? "arrivals" : "iterations", Formats.per(unit));
+      chart(html, title, charts.smallArrivals(drawn.isEmpty(), unit));
     }
     if (!hasArrivals) {
       chart(html, "load, in users", charts.smallUsers());

@@ -12,6 +12,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Comparator;
@@ -59,10 +60,16 @@ public record Breach(RunReport report, ThresholdResult limit) {
                       ? each.margin().orElse(Double.NEGATIVE_INFINITY)
                       : 0);
 
-  /** Returns the breaches of a run. The first is the one that its first line names. */
+  /**
+   * Returns the breaches of a run. The first is the one that its first line names. In an invalid
+   * run, errors do not count if most were timeouts, which Orca's own delay can cause.
+   */
   public static List<Breach> all(RunReport report) {
+    boolean areErrorsOwn =
+        report.verdict() == Verdict.INVALID && new Failures(report).mostlyTimedOut();
     return report.faults(Fault.ThresholdNotPassed.class).stream()
         .map(Fault.ThresholdNotPassed::threshold)
+        .filter(each -> !areErrorsOwn || Topic.of(each.kind()) != Topic.ERRORS)
         .sorted(WORST_FIRST)
         .map(each -> new Breach(report, each))
         .toList();
@@ -103,7 +110,15 @@ public record Breach(RunReport report, ThresholdResult limit) {
     return period
         .flatMap(Period::stall)
         .map(stall -> silence(report, stall))
-        .or(() -> period.map(it -> plan + " " + topic().sometimes + " " + it.textWithLoad()))
+        .or(
+            () ->
+                period.map(
+                    it ->
+                        plan
+                            + " "
+                            + topic().sometimes
+                            + " "
+                            + it.textWithLoad(report.info().peak())))
         .orElse(plan + " " + topic().always + " " + report.info().peak());
   }
 
@@ -133,13 +148,13 @@ public record Breach(RunReport report, ThresholdResult limit) {
         switch (fault) {
           case Fault.StepFailed it
               when worst().faults().size() > 1 || it.place().step().isEmpty() ->
-              of(all.failed(), all.count()) + " requests failed" + commonStatus(it, all.failed());
+              of(all.failed(), all.count()) + " requests " + howFailed(it, all.failed());
           case Fault.StepFailed it ->
-              "%s %s requests failed%s"
+              "%s %s requests %s"
                   .formatted(
                       of(it.failed(), it.total()),
                       quote(it.place().step()),
-                      commonStatus(it, it.failed()));
+                      howFailed(it, it.failed()));
           case Fault.IterationsFailed it ->
               "%s iterations%s failed"
                   .formatted(
@@ -157,11 +172,15 @@ public record Breach(RunReport report, ThresholdResult limit) {
         });
   }
 
-  /** Names the status of the most frequent failures, if most or all failures had it. */
-  private String commonStatus(Fault.StepFailed first, long failed) {
+  /** Says that they failed, and how if most or all failed in the same way. */
+  private String howFailed(Fault.StepFailed first, long failed) {
+    Stats all = Limits.requests(worst(), report.measured());
+    if (all.timeouts() == all.failed()) {
+      return "timed out";
+    }
     OptionalInt status = first.cause().map(Fault.Cause::status).orElse(OptionalInt.empty());
     if (status.isEmpty()) {
-      return "";
+      return "failed";
     }
     long alike =
         worst().faults().stream()
@@ -172,13 +191,15 @@ public record Breach(RunReport report, ThresholdResult limit) {
             .sum();
 
     String with = " with status " + status.getAsInt();
-    return alike == failed ? with : 2 * alike > failed ? ", most" + with : "";
+    return "failed" + (alike == failed ? with : 2 * alike > failed ? ", most" + with : "");
   }
 
   static String figure(ThresholdResult worst) {
     return switch (worst.kind()) {
       case FINAL_CHECK -> "the " + worst.description() + " failed";
       case LEDGER -> "the number of %s was %s".formatted(worst.description(), worst.observedText());
+      case ERROR_RATE, LOST_CONNECTIONS, DROPPED ->
+          "the share of " + new ThresholdWords(worst).breach();
       default -> new ThresholdWords(worst).breach();
     };
   }
@@ -186,7 +207,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
   /** Says all about it without the rest of the answer: its figure, its period and the details. */
   public String inFull() {
     return (worst().observed().isPresent() ? figure(worst()) : clause())
-        + period().map(it -> ", " + it.textWithLoad()).orElse("")
+        + period().map(it -> ", " + it.textWithLoad(report.info().peak())).orElse("")
         + (limit.explanation().isEmpty() ? "" : ": " + limit.explanation());
   }
 

@@ -10,11 +10,13 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.FaultWording;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +56,7 @@ final class Cause {
   /** Returns the causes of the errors and of the slow responses, those of the worse first. */
   List<Line> lines() {
     List<Line> errors = ofErrors();
-    List<Line> slowness = isSlow() ? ofSlowness() : List.of();
+    List<Line> slowness = isSlow() && new Trust(report).isUsable() ? ofSlowness() : List.of();
     boolean isSlowFirst = !failed.isEmpty() && failed.getFirst().topic() == Breach.Topic.SPEED;
     return Stream.of(isSlowFirst ? slowness : errors, isSlowFirst ? errors : slowness)
         .flatMap(List::stream)
@@ -111,14 +113,18 @@ final class Cause {
                       TextClipper.text(error.message(), MAX_QUOTE))));
       if (!error.response().isBlank()) {
         lines.add(Line.text("One response was:"));
-        lines.add(
-            Line.quote(
-                TextClipper.text(error.response().strip().replaceAll("\\s+", " "), MAX_QUOTE)));
+        lines.add(Line.quote(TextClipper.text(body(error.response()), MAX_QUOTE)));
       }
     }
     warnings(it -> hasErrors() && isOfErrors(it))
         .forEach(each -> lines.add(Line.sentence(each.text())));
     return lines;
+  }
+
+  /** Leaves out the status line, which the message repeats, unless there is nothing else. */
+  private static String body(String response) {
+    String[] parts = response.strip().split("\\R", 2);
+    return parts[parts.length - 1].strip().replaceAll("\\s+", " ");
   }
 
   private static String at(String place) {
@@ -156,8 +162,28 @@ final class Cause {
 
   List<Line> ofSlowness() {
     List<Line> known = knownSlowness();
-    String lead = hasErrors() ? "why it was slow is not known: " : "not known: ";
-    return known.isEmpty() ? List.of(Line.sentence(lead + whyUnknown())) : known;
+    boolean isAboutMore =
+        failed.stream()
+            .anyMatch(
+                each -> each.topic() == Breach.Topic.ERRORS || each.topic() == Breach.Topic.DATA);
+    String lead = isAboutMore ? "why it was slow is not known: " : "not known: ";
+    return known.isEmpty()
+        ? Stream.concat(Stream.of(Line.sentence(lead + whyUnknown())), busiestPlace().stream())
+            .toList()
+        : known;
+  }
+
+  /** Returns where the most threads were, which is worth a look even if it is no finding. */
+  private Optional<Line> busiestPlace() {
+    return report.profiles().stream()
+        .flatMap(each -> each.places().stream())
+        .max(Comparator.comparingDouble(Profile.Place::slowThreads))
+        .filter(it -> it.slowThreads() >= 1)
+        .map(
+            it ->
+                Line.sentence(
+                    "the most threads (%s) were %s in %s"
+                        .formatted(Math.round(it.slowThreads()), it.activity(), it.label())));
   }
 
   private List<Line> knownSlowness() {
@@ -188,11 +214,11 @@ final class Cause {
   /** The first line of a finding names the culprit, and the others are its evidence. */
   private static List<Line> evidence(Finding finding) {
     List<String> lines = finding.text().lines().toList();
-    Line culprit = Line.sentence(lines.getFirst());
-    return lines.size() == 1
-        ? List.of(culprit)
+
+    return lines.size() <= 2
+        ? List.of(Line.sentence(String.join(", ", lines)))
         : List.of(
-            culprit,
+            Line.sentence(lines.getFirst()),
             Line.sentence("Evidence: " + String.join("; ", lines.subList(1, lines.size()))));
   }
 
@@ -200,7 +226,11 @@ final class Cause {
     return report.faults(Fault.CauseUnknown.class).stream()
         .map(Fault.CauseUnknown::reason)
         .findFirst()
-        .orElse(wasProbed() ? "the probes found nothing" : "Orca did not look inside the service");
+        .orElse(
+            wasProbed()
+                ? "the probes found nothing"
+                : "Orca %s not look inside the service"
+                    .formatted(report.probes().isEmpty() ? "did" : "could"));
   }
 
   private boolean wasProbed() {
@@ -221,7 +251,11 @@ final class Cause {
                 switch (worst.limit().kind()) {
                   case LEDGER ->
                       Optional.of(NextSteps.say("look for those ids in the service's log"));
-                  case CHECK_RATE -> Optional.of(steps.checkOnce());
+                  case CHECK_RATE ->
+                      Optional.of(
+                          steps.once(
+                              "see whether the check fails without load too, or only for some"
+                                  + " data"));
                   case LOST_CONNECTIONS ->
                       Optional.of(
                           NextSteps.say(
@@ -254,9 +288,11 @@ final class Cause {
   }
 
   private List<Line> againstErrors(Breach worst) {
-    // A firewall that drops packets looks like a service that hangs.
-    if (failures.wasUnreachable() || (failures.neverSucceeded() && failures.mostlyTimedOut())) {
+    if (failures.wasUnreachable()) {
       return NextSteps.say("check the address in the test, and that the service is running");
+    }
+    if (failures.neverSucceeded() && failures.mostlyTimedOut()) { // as behind a firewall
+      return steps.once("see whether the service answers in time without load");
     }
     if (failures.mostlyTimedOut()) {
       return againstSlowness(worst);
@@ -296,15 +332,7 @@ final class Cause {
                     .filter(it -> it.stall().isPresent())
                     .flatMap(Period::from)
                     .map(steps::readLog))
-        .orElseGet(this::lookCloser);
-  }
-
-  /** A probe that measured nothing has left a warning, which says what to do. */
-  private List<Line> lookCloser() {
-    if (report.probes().isEmpty()) {
-      return steps.probe();
-    }
-    return wasProbed() ? steps.searchLower() : NextSteps.SOLVE_IT;
+        .orElseGet(() -> report.probes().isEmpty() ? steps.probe() : steps.searchLower());
   }
 
   /** Returns when a fault of the service began, if that is known. */

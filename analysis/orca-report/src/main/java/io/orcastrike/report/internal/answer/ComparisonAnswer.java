@@ -233,7 +233,7 @@ public final class ComparisonAnswer {
     }
     List<String> unjudged = comparison.unjudged();
     if (!unjudged.isEmpty()) {
-      text.add("the result leaves out " + String.join(", ", Texts.few(unjudged)));
+      text.add("Orca could not compare " + String.join(", ", Texts.few(unjudged)));
     }
     return Trust.text(isReliable, isUsable, text);
   }

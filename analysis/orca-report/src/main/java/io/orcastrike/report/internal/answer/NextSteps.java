@@ -130,7 +130,7 @@ public record NextSteps(RunInfo info) {
   List<Line> accept() {
     String property = "-Dorca.baselineAccept=true";
     return step(
-        "if the change is intended, accept it",
+        "undo the change or, if it is intended, accept it",
         switch (launch().tool()) {
           case COMMAND_LINE -> runCommand(" --baseline-accept");
           case MAVEN, GRADLE -> runCommand(" " + Commands.quote(property));
@@ -143,11 +143,8 @@ public record NextSteps(RunInfo info) {
     return launch().check().isEmpty() ? SOLVE_IT : once("correct this, and try one iteration");
   }
 
-  List<Line> checkOnce() {
-    return once("see whether the check also fails without load");
-  }
-
-  private List<Line> once(String advice) {
+  /** Returns a step that runs each scenario once. */
+  List<Line> once(String advice) {
     return step(
         advice, command(launch().check(), hasProperties() ? option("once", "true") : " --once"));
   }

@@ -93,14 +93,20 @@ public record Period(
 
   /**
    * Returns it for a sentence, such as {@code from 00:10 (20 users) to 00:14, and then recovered}.
+   * The run's highest load is named first, since it does not belong to the start alone.
    */
-  String textWithLoad() {
-    return textWithLoad("the end");
+  String textWithLoad(Load peak) {
+    return load.toString().equals(peak.toString())
+        ? "at %s %s%s".formatted(peak, text(), recovery())
+        : textWithLoad("the end");
+  }
+
+  private String recovery() {
+    return recovered ? ", and then recovered" : "";
   }
 
   private String textWithLoad(String openEnd) {
-    return text(load.equals(Load.NONE) ? "" : " (" + load + ")", openEnd)
-        + (recovered ? ", and then recovered" : "");
+    return text(load.equals(Load.NONE) ? "" : " (" + load + ")", openEnd) + recovery();
   }
 
   /** Words a period of a run that is still in progress. */

@@ -28,7 +28,8 @@ final class Remedies {
       case NETWORK_IO -> "make fewer or cheaper calls from the named line";
       case FILE_IO -> "cache what you read, and write in batches";
       case LOGGING -> "log less, or use an asynchronous appender";
-      case SLEEP -> "look for a retry or a polling loop at the named line";
+      case SLEEP ->
+          "see what the named code waits for. Often that is a retry, or a pool that is too small";
       case STATEMENT -> "read the statement's plan with explain analyze. Often an index is missing";
       case DATABASE_LOCK -> "commit the transaction that holds the lock sooner";
       case OTHER -> "compare that measurement's chart in the report with the response times";

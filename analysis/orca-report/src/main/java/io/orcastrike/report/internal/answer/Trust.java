@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.Texts;
 import io.orcastrike.result.Fault;
@@ -9,6 +10,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.ThresholdWords;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +23,11 @@ import java.util.stream.Stream;
 record Trust(RunReport report) {
   /** A run that started less than this share of its iterations has visibly less load. */
   private static final double ALL_SENT = 0.99;
+
+  /** A busy machine delays a thread again and again, but seldom for so long. */
+  private static final Duration SUSPENDED = Duration.ofSeconds(2);
+
+  private static final long PROMPT_MICROS = 10_000;
 
   /** Tells whether a notice is about the measurement, and not about the service or the test. */
   static boolean isDoubt(Notice notice) {
@@ -77,6 +84,12 @@ record Trust(RunReport report) {
 
   /** Returns the sentences that follow the first word. */
   String details() {
+    if (suspension().isPresent()) {
+      return sentences(
+          List.of(
+              "Orca stood still for %s without a break, as when a process is suspended or a laptop sleeps"
+                  .formatted(Formats.time(suspension().get()))));
+    }
     List<String> clauses = new ArrayList<>(Texts.few(doubts().stream().map(Notice::text).toList()));
     report.thresholds().stream()
         .filter(each -> hasTimes() && !new ThresholdWords(each).bestCase().isEmpty())
@@ -87,6 +100,9 @@ record Trust(RunReport report) {
       clauses.add(general());
     } else if (!hasTimes()) {
       clauses.add("the times may be mostly Orca's own delay, so do not rely on them");
+      if (!Breach.all(report).isEmpty()) {
+        clauses.add("the errors are real all the same");
+      }
     } else if (report.validity() != Validity.PARTIAL
         && report.faults().stream().anyMatch(Trust::addsTime)) {
       clauses.add(consequence());
@@ -140,6 +156,17 @@ record Trust(RunReport report) {
         .toList();
   }
 
+  /** Returns how long Orca stood still, if the load is missing although Orca was mostly on time. */
+  private Optional<Duration> suspension() {
+    boolean wasOnTime =
+        report.drones().stream()
+            .allMatch(each -> each.wakeUpLagMicros().percentile(50).orElse(0) < PROMPT_MICROS);
+    return report.drones().stream()
+        .flatMap(each -> Durations.ofMicros(each.wakeUpLagMicros().max()).stream())
+        .max(Duration::compareTo)
+        .filter(longest -> wasOnTime && !hasTimes() && longest.compareTo(SUSPENDED) >= 0);
+  }
+
   /** Says in a few words why an invalid run has no result. */
   String shortfall() {
     if (sent() < ALL_SENT) {
@@ -161,8 +188,19 @@ record Trust(RunReport report) {
     return due == 0 ? 1 : (double) totals.started() / due;
   }
 
+  /** Returns the share of the time in which Orca did not stand still, but at least a tenth. */
+  private double awake() {
+    double frozen =
+        report.faults(Fault.DroneFrozen.class).stream().mapToDouble(Fault.DroneFrozen::share).sum();
+    return Math.max(1 - frozen, 0.1);
+  }
+
   /** Returns the step that would remove the main doubt. */
   Optional<List<Line>> remedy() {
+    NextSteps steps = new NextSteps(report.info());
+    if (suspension().isPresent()) {
+      return Optional.of(steps.runAgain("run the test again, without suspending Orca"));
+    }
     List<Notice> doubts = doubts();
     List<Notice> limited =
         doubts.stream()
@@ -171,7 +209,7 @@ record Trust(RunReport report) {
     boolean wasTooLate = !isUsable() && report.faults().stream().anyMatch(Trust::wasLate);
     if (wasTooLate && limited.isEmpty()) {
       // Half of what Orca could send leaves it some headroom.
-      return Optional.of(new NextSteps(report.info()).lowerLoad(Math.max(sent(), 0.01) / 2));
+      return Optional.of(steps.lowerLoad(Math.max(Math.min(sent(), awake()), 0.01) / 2));
     }
     return NextSteps.firstAdvice(limited.isEmpty() ? doubts : limited);
   }

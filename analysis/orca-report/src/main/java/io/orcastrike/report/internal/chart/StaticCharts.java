@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.Interval;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 
 /** A run's charts as static SVG. The scripts replace them with their own. */
 public final class StaticCharts {
@@ -64,9 +65,9 @@ public final class StaticCharts {
    *
    * @param isFirst whether no chart stands above it, so that it is tall and explains the marks
    */
-  public HtmlWriter smallArrivals(boolean isFirst) {
-    double[] due = timeline.perSecond(Interval::dueIterations);
-    double[] started = timeline.perSecond(Interval::startedIterations);
+  public HtmlWriter smallArrivals(boolean isFirst, TimeUnit unit) {
+    double[] due = timeline.perSecond(each -> unit.toSeconds(1) * each.dueIterations());
+    double[] started = timeline.perSecond(each -> unit.toSeconds(1) * each.startedIterations());
     Axis y = Axis.upTo(1.05 * max(due, started));
     SvgChart plot =
         new SvgChart("Load over the run", time, y, SvgChart.NARROW, isFirst ? TALL : LOW)

@@ -10,12 +10,14 @@ import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Lays out an {@link Answer} as text, in 80 columns. */
 public record AnswerText(TerminalCapabilities capabilities) {
   private static final int COLUMNS = 80;
+  private static final int MAX_WRAPPED = 8;
   private static final int LABEL_COLUMNS = 9;
   private static final int ROOM = COLUMNS - 2 - LABEL_COLUMNS;
 
@@ -92,17 +94,21 @@ public record AnswerText(TerminalCapabilities capabilities) {
     return List.copyOf(lines);
   }
 
-  /** Returns the lines of a table. Its names are wrapped if it would be too wide. */
+  /**
+   * Returns the lines of a table. Names that do not fit are wrapped, but those of many requests are
+   * shortened.
+   */
   public <R> List<String> lines(Figures<R> figures) {
     Table<R> table = figures.marked(status -> mark(status, capabilities));
     int names = 1 + (int) figures.table().columns().stream().takeWhile(Column::isNumeric).count();
+    boolean areRequests = table.columns().get(1).kind() == Column.Kind.TEXT;
+    Function<R, TextStyle> style =
+        row -> figures.status().apply(row).map(TextStyle::of).orElse(TextStyle.PLAIN);
     List<String> lines =
         new ArrayList<>(
-            TextTable.wrapping(
-                table,
-                names,
-                capabilities.narrow(),
-                row -> figures.status().apply(row).map(TextStyle::of).orElse(TextStyle.PLAIN)));
+            areRequests && table.rows().size() > MAX_WRAPPED
+                ? TextTable.layOut(table, capabilities.narrow(), COLUMNS, style)
+                : TextTable.wrapping(table, names, capabilities.narrow(), style));
     if (!lines.isEmpty() && !figures.note().isEmpty()) {
       TerminalText.hanging("(" + figures.note() + ")", COLUMNS - 5)
           .forEach(line -> lines.add("     " + TextStyle.DIM.on(line, capabilities)));

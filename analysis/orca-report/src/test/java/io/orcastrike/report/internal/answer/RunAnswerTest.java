@@ -149,13 +149,11 @@ class RunAnswerTest {
   }
 
   @Test
-  void suspectsTheAddressIfEveryRequestTimedOut() {
+  void triesOneIterationIfEveryRequestTimedOut() {
     Stats hanging = StatsData.builder(Stats.Kind.REQUEST, "pay").failed(15).timeouts(15).build();
 
     assertThat(next(failed("errorRate < 1%").measured(run(scenario("buy", hanging)))))
-        .singleElement()
-        .asString()
-        .startsWith("Check the address");
+        .endsWith("orca check Shop.java --once");
   }
 
   @Test
