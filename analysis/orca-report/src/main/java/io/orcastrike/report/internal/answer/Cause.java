@@ -166,24 +166,23 @@ final class Cause {
         failed.stream()
             .anyMatch(
                 each -> each.topic() == Breach.Topic.ERRORS || each.topic() == Breach.Topic.DATA);
-    String lead = isAboutMore ? "why it was slow is not known: " : "not known: ";
+    String lead = isAboutMore ? "why it was slow is not known" : "not known";
     return known.isEmpty()
-        ? Stream.concat(Stream.of(Line.sentence(lead + whyUnknown())), busiestPlace().stream())
-            .toList()
+        ? List.of(
+            Line.sentence(lead + busiestPlace().map(", but "::concat).orElse(": " + whyUnknown())))
         : known;
   }
 
   /** Returns where the most threads were, which is worth a look even if it is no finding. */
-  private Optional<Line> busiestPlace() {
+  private Optional<String> busiestPlace() {
     return report.profiles().stream()
         .flatMap(each -> each.places().stream())
         .max(Comparator.comparingDouble(Profile.Place::slowThreads))
         .filter(it -> it.slowThreads() >= 1)
         .map(
             it ->
-                Line.sentence(
-                    "the most threads (%s) were %s in %s"
-                        .formatted(Math.round(it.slowThreads()), it.activity(), it.label())));
+                "the most threads (%s) were %s in %s"
+                    .formatted(Math.round(it.slowThreads()), it.activity(), it.label()));
   }
 
   private List<Line> knownSlowness() {

@@ -20,6 +20,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.Profile;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -32,6 +33,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
+import io.orcastrike.result.internal.ProfileData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
@@ -229,6 +231,16 @@ class RunAnswerTest {
             .build());
 
     assertThat(next(slow)).singleElement().asString().contains("JVM probe").doesNotContain("login");
+  }
+
+  @Test
+  void saysWhereTheThreadsWereIfThereIsNoFinding() {
+    Optional<String> none = Optional.empty();
+    Profile.Place place = new Profile.Place("Mail.send", none, "sleeping", none, none, 6.7, 0);
+    Profile profile = new ProfileData("shop", 2, 1, 0, Duration.ZERO, List.of(place), List.of());
+
+    assertThat(part(failed("p95 < 1 ms").profiles(List.of(profile)), "Cause"))
+        .containsExactly("Not known, but the most threads (7) were sleeping in Mail.send.");
   }
 
   @Test
