@@ -209,19 +209,26 @@ class GalleryTest {
         .scenario("buy", it -> call(it, "article", 19_000))
         .threshold(p95().eachRequest().below(ofSeconds(1)));
 
-    assertAnswer("failed-slow-on-busy-machine", onBusyMachine(report()));
+    assertAnswer("failed-slow-on-busy-machine", with(new Fault.SharedMachineBusy(0.98), report()));
+  }
+
+  @Test
+  void waitsForItsOwnConnections() throws Exception {
+    buyers().scenario("buy", it -> call(it, "catalog", 17_000)).threshold(QUICK);
+
+    assertAnswer("failed-small-pool", with(new Fault.PoolWait(0.97, ofMillis(130)), report()));
   }
 
   @Test
   void passesOnABusyMachine() throws Exception {
     buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
 
-    assertAnswer("passed-on-busy-machine", onBusyMachine(report()));
+    assertAnswer("passed-on-busy-machine", with(new Fault.SharedMachineBusy(0.98), report()));
   }
 
-  private static RunReportDataBuilder onBusyMachine(RunReportDataBuilder report) {
+  private static RunReportDataBuilder with(Fault fault, RunReportDataBuilder report) {
     List<Fault> faults = new ArrayList<>(report.build().faults());
-    faults.add(new Fault.SharedMachineBusy(0.98));
+    faults.add(fault);
     return report.faults(faults);
   }
 

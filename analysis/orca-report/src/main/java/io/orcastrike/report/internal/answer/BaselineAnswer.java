@@ -94,7 +94,7 @@ public record BaselineAnswer(BaselineResult result) {
     }
     return "This run was not stored"
         + switch (result.storage()) {
-          case STORED, REJECTED -> ".";
+          case STORED, REJECTED -> ", because the change was not accepted.";
           case INELIGIBLE ->
               result.deliveries().failed()
                   ? " or compared, because its results were not delivered."

@@ -106,6 +106,15 @@ public record Breach(RunReport report, ThresholdResult limit) {
     if (fault().orElse(null) instanceof Fault.Hang) {
       return plan + " hung at " + report.info().peak();
     }
+    if (topic() == Topic.SPEED && !report.faults(Fault.PoolWait.class).isEmpty()) {
+      return "the test of %s has too few connections for %s".formatted(plan, report.info().peak());
+    }
+    boolean wasBusy =
+        topic() == Topic.SPEED && !report.faults(Fault.SharedMachineBusy.class).isEmpty();
+    return when(wasBusy ? plan + ", on a busy machine," : plan);
+  }
+
+  private String when(String plan) {
     Optional<Period> period = period().filter(it -> !it.isWholeRun());
     return period
         .flatMap(Period::stall)

@@ -166,7 +166,14 @@ final class Cause {
         failed.stream()
             .anyMatch(
                 each -> each.topic() == Breach.Topic.ERRORS || each.topic() == Breach.Topic.DATA);
-    String lead = isAboutMore ? "why it was slow is not known" : "not known";
+    String slow =
+        failed.stream()
+            .filter(each -> each.topic() == Breach.Topic.SPEED)
+            .flatMap(Breach::requests)
+            .findFirst()
+            .map(FaultWording::quote)
+            .orElse("the service");
+    String lead = isAboutMore ? "why " + slow + " was slow is not known" : "not known";
     return known.isEmpty()
         ? List.of(
             Line.sentence(lead + busiestPlace().map(", but "::concat).orElse(": " + whyUnknown())))

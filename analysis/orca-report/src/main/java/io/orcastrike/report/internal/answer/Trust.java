@@ -65,7 +65,14 @@ record Trust(RunReport report) {
   }
 
   boolean isReliable() {
-    return isUsable() && report.validity() == Validity.AS_PLANNED && doubts().isEmpty();
+    return isUsable()
+        && report.validity() == Validity.AS_PLANNED
+        && doubts().isEmpty()
+        && !waitedForPool();
+  }
+
+  private boolean waitedForPool() {
+    return !report.faults(Fault.PoolWait.class).isEmpty();
   }
 
   /** Tells whether the times say something about the service. */
@@ -96,7 +103,9 @@ record Trust(RunReport report) {
         .limit(1)
         .forEach(
             each -> clauses.add(each.description() + " " + new ThresholdWords(each).bestCase()));
-    if (clauses.isEmpty()) {
+    if (waitedForPool()) {
+      clauses.add("the times are mostly the wait for the test's own connections");
+    } else if (clauses.isEmpty()) {
       clauses.add(general());
     } else if (!hasTimes()) {
       clauses.add("the times may be mostly Orca's own delay, so do not rely on them");
