@@ -29,10 +29,15 @@ public record BaselineAnswer(BaselineResult result) {
   }
 
   private List<Line> fixOrAccept(Answer answer) {
-    List<Line> accept = new NextSteps(result.report().info()).accept();
-    return comparison().filter(ComparisonAnswer::hasRemedy).isPresent()
-        ? Stream.concat(answer.next().stream(), accept.stream()).toList()
-        : accept;
+    boolean hasRemedy = comparison().filter(ComparisonAnswer::hasRemedy).isPresent();
+    boolean isOnlyStep = !hasRemedy && result.comparison().orElseThrow().outcome() == Outcome.WORSE;
+    List<Line> accept =
+        new NextSteps(result.report().info())
+            .accept(
+                isOnlyStep
+                    ? "undo the change or, if it is intended, accept it"
+                    : "if the change is intended, accept it");
+    return hasRemedy ? Stream.concat(answer.next().stream(), accept.stream()).toList() : accept;
   }
 
   /** Returns the comparison with the stored runs, if there was one. */

@@ -12,7 +12,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Comparator;
@@ -60,16 +59,9 @@ public record Breach(RunReport report, ThresholdResult limit) {
                       ? each.margin().orElse(Double.NEGATIVE_INFINITY)
                       : 0);
 
-  /**
-   * Returns the breaches of a run. The first is the one that its first line names. In an invalid
-   * run, errors do not count if most were timeouts, which Orca's own delay can cause.
-   */
+  /** Returns the breaches of a run. The first is the one that its first line names. */
   public static List<Breach> all(RunReport report) {
-    boolean areErrorsOwn =
-        report.verdict() == Verdict.INVALID && new Failures(report).mostlyTimedOut();
-    return report.faults(Fault.ThresholdNotPassed.class).stream()
-        .map(Fault.ThresholdNotPassed::threshold)
-        .filter(each -> !areErrorsOwn || Topic.of(each.kind()) != Topic.ERRORS)
+    return Limits.breaches(report)
         .sorted(WORST_FIRST)
         .map(each -> new Breach(report, each))
         .toList();
@@ -93,6 +85,17 @@ public record Breach(RunReport report, ThresholdResult limit) {
     return first.lead() + ": " + first.clause() + second.orElse("");
   }
 
+  /** Only the time of requests is examined for a wait for the test's own connections. */
+  private boolean waitedForPool() {
+    Stats.Kind judged = Limits.select(worst(), report.measured()).kind();
+    return fault()
+            .filter(it -> it instanceof Fault.TooSlow || it instanceof Fault.Slowdown)
+            .isPresent()
+        && judged != Stats.Kind.GROUP
+        && judged != Stats.Kind.ITERATIONS
+        && !report.faults(Fault.PoolWait.class).isEmpty();
+  }
+
   private String lead() {
     String plan = report.info().plan();
     if (!hasFailed()) {
@@ -106,8 +109,12 @@ public record Breach(RunReport report, ThresholdResult limit) {
     if (fault().orElse(null) instanceof Fault.Hang) {
       return plan + " hung at " + report.info().peak();
     }
-    if (topic() == Topic.SPEED && !report.faults(Fault.PoolWait.class).isEmpty()) {
-      return "the test of %s has too few connections for %s".formatted(plan, report.info().peak());
+    if (waitedForPool()) {
+      return "the test of %s has too few connections for %s%s"
+          .formatted(
+              plan,
+              report.info().peak(),
+              period().filter(it -> !it.isWholeRun()).map(it -> " " + it.text()).orElse(""));
     }
     boolean wasBusy =
         topic() == Topic.SPEED && !report.faults(Fault.SharedMachineBusy.class).isEmpty();

@@ -113,7 +113,7 @@ final class Cause {
                       TextClipper.text(error.message(), MAX_QUOTE))));
       if (!error.response().isBlank()) {
         lines.add(Line.text("One response was:"));
-        lines.add(Line.quote(TextClipper.text(body(error.response()), MAX_QUOTE)));
+        lines.add(Line.quote(TextClipper.text(body(error), MAX_QUOTE)));
       }
     }
     warnings(it -> hasErrors() && isOfErrors(it))
@@ -122,8 +122,8 @@ final class Cause {
   }
 
   /** Leaves out the status line, which the message repeats, unless there is nothing else. */
-  private static String body(String response) {
-    String[] parts = response.strip().split("\\R", 2);
+  private static String body(ErrorGroup error) {
+    String[] parts = error.response().strip().split("\\R", error.key().status() == 0 ? 1 : 2);
     return parts[parts.length - 1].strip().replaceAll("\\s+", " ");
   }
 
@@ -185,7 +185,7 @@ final class Cause {
     return report.profiles().stream()
         .flatMap(each -> each.places().stream())
         .max(Comparator.comparingDouble(Profile.Place::slowThreads))
-        .filter(it -> it.slowThreads() >= 1)
+        .filter(it -> it.slowThreads() >= Math.max(1, 2 * it.fastThreads()))
         .map(
             it ->
                 "the most threads (%s) were %s in %s"

@@ -30,8 +30,8 @@ public record LimitFigures(RunReport report) {
     LimitFigures limits = new LimitFigures(report);
     Stream<ThresholdResult> shown =
         report.thresholds().stream()
-            .filter(each -> each.origin() == Origin.PLAN || limits.isBreach(each))
-            .filter(any -> report.measured().count() > 0 || limits.isBreach(any));
+            .filter(each -> each.origin() == Origin.PLAN || Limits.isBreach(report, each))
+            .filter(any -> report.measured().count() > 0 || Limits.isBreach(report, any));
     return limits.figures(shown, MAX_ROWS, limits::wasJudged);
   }
 
@@ -57,13 +57,8 @@ public record LimitFigures(RunReport report) {
 
   /** Without the planned load, a limit that held proves nothing, and neither does a slow time. */
   public boolean wasJudged(ThresholdResult limit) {
-    return isBreach(limit)
+    return Limits.isBreach(report, limit)
         || (new Trust(report).isUsable() && report.faults(Fault.LoadNotGenerated.class).isEmpty());
-  }
-
-  private boolean isBreach(ThresholdResult limit) {
-    return Breach.all(report).stream()
-        .anyMatch(each -> each.limit().expression().equals(limit.expression()));
   }
 
   private Figures<ThresholdResult> figures(

@@ -127,10 +127,10 @@ public record NextSteps(RunInfo info) {
   }
 
   /** Returns the step that makes a baseline accept the run. */
-  List<Line> accept() {
+  List<Line> accept(String advice) {
     String property = "-Dorca.baselineAccept=true";
     return step(
-        "undo the change or, if it is intended, accept it",
+        advice,
         switch (launch().tool()) {
           case COMMAND_LINE -> runCommand(" --baseline-accept");
           case MAVEN, GRADLE -> runCommand(" " + Commands.quote(property));
@@ -152,6 +152,7 @@ public record NextSteps(RunInfo info) {
   /** Returns the step that repeats an iteration, if the tool can do that. */
   Optional<List<Line>> repeat(String iteration) {
     return iterationCommand(iteration)
+        .filter(command -> !command.contains(MASK))
         .map(
             command ->
                 step(
@@ -162,8 +163,9 @@ public record NextSteps(RunInfo info) {
   /** Returns the command that repeats an iteration, if the tool has one. */
   public Optional<String> iterationCommand(String iteration) {
     String folder = launch().folder().isEmpty() ? "orca-out/" + info.runId() : launch().folder();
-    return command(launch().check(), option("from", folder) + option("iteration", iteration))
-        .map(Line::text);
+    return Optional.of(launch().check())
+        .filter(check -> !check.isEmpty())
+        .map(check -> check + option("from", folder) + option("iteration", iteration));
   }
 
   /**
@@ -176,7 +178,7 @@ public record NextSteps(RunInfo info) {
   }
 
   private Optional<Line> runCommand(String options) {
-    return sameCommand(scale() + options);
+    return sameCommand(launch().run().contains(MASK) ? options : scale() + options);
   }
 
   private String scale() {
@@ -186,7 +188,9 @@ public record NextSteps(RunInfo info) {
   /** If the run's command held a secret, only the options to add to it can be shown. */
   private Optional<Line> sameCommand(String options) {
     return launch().run().contains(MASK)
-        ? Optional.of(Line.quote("(your command)" + options))
+        ? Optional.of(options)
+            .filter(it -> !it.isEmpty())
+            .map(it -> Line.quote("(your command, with" + it + ")"))
         : command(launch().run(), options);
   }
 

@@ -117,14 +117,15 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
     String options =
         (max == CapacitySearch.DEFAULT_MAX ? "" : " --to " + Formats.exact(max))
             + " --hold %s --trials %s".formatted(Formats.argument(hold), trials);
-    String java =
-        launch().tool() == Launch.Tool.JUNIT
-            ? "orca.findCapacity(…, search -> search.%s)"
-            : "CapacityFinder.of(…).%s";
+    String otherwise =
+        switch (launch().tool()) {
+          case COMMAND_LINE -> "(your command, with" + options + ")";
+          case JUNIT -> "orca.findCapacity(…, search -> search.%s)".formatted(call);
+          default -> "CapacityFinder.of(…)." + call;
+        };
     return NextSteps.step(
         advice,
-        NextSteps.command(launch().search(), options)
-            .or(() -> Optional.of(Line.quote(java.formatted(call)))));
+        NextSteps.command(launch().search(), options).or(() -> Optional.of(Line.quote(otherwise))));
   }
 
   private Launch launch() {

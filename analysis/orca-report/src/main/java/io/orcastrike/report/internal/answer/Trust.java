@@ -109,7 +109,7 @@ record Trust(RunReport report) {
       clauses.add(general());
     } else if (!hasTimes()) {
       clauses.add("the times may be mostly Orca's own delay, so do not rely on them");
-      if (!Breach.all(report).isEmpty()) {
+      if (Breach.all(report).stream().anyMatch(each -> each.hasFailed(Breach.Topic.ERRORS))) {
         clauses.add("the errors are real all the same");
       }
     } else if (report.validity() != Validity.PARTIAL
@@ -165,15 +165,20 @@ record Trust(RunReport report) {
         .toList();
   }
 
-  /** Returns how long Orca stood still, if the load is missing although Orca was mostly on time. */
+  /**
+   * Returns how long Orca stood still, if it was otherwise on time and that explains most of the
+   * missing load.
+   */
   private Optional<Duration> suspension() {
+    double missingSeconds = (1 - Math.min(sent(), awake())) * Durations.seconds(report.elapsed());
     boolean wasOnTime =
         report.drones().stream()
             .allMatch(each -> each.wakeUpLagMicros().percentile(50).orElse(0) < PROMPT_MICROS);
     return report.drones().stream()
         .flatMap(each -> Durations.ofMicros(each.wakeUpLagMicros().max()).stream())
         .max(Duration::compareTo)
-        .filter(longest -> wasOnTime && !hasTimes() && longest.compareTo(SUSPENDED) >= 0);
+        .filter(longest -> wasOnTime && !hasTimes() && longest.compareTo(SUSPENDED) >= 0)
+        .filter(longest -> 2 * Durations.seconds(longest) >= missingSeconds);
   }
 
   /** Says in a few words why an invalid run has no result. */

@@ -1,10 +1,12 @@
 package io.orcastrike.report.internal.limit;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,10 +25,24 @@ public final class Limits {
     return limit.requests().isEmpty() ? Stream.of(limit) : limit.requests().stream();
   }
 
-  /** Tells whether a limit is a reason why a run did not pass. */
-  public static boolean isBreach(RunReport run, ThresholdResult limit) {
+  /**
+   * Returns the limits that are reasons why a run did not pass. In an invalid run, a limit on
+   * errors is none if most of them were timeouts, which Orca's own delay can cause.
+   */
+  public static Stream<ThresholdResult> breaches(RunReport run) {
     return run.faults(Fault.ThresholdNotPassed.class).stream()
-        .anyMatch(each -> each.threshold().expression().equals(limit.expression()));
+        .map(Fault.ThresholdNotPassed::threshold)
+        .filter(each -> run.verdict() != Verdict.INVALID || !isOfTimeouts(each, run.measured()));
+  }
+
+  /** Tells whether a limit is among the {@link #breaches} of a run. */
+  public static boolean isBreach(RunReport run, ThresholdResult limit) {
+    return breaches(run).anyMatch(each -> each.expression().equals(limit.expression()));
+  }
+
+  private static boolean isOfTimeouts(ThresholdResult limit, Stats run) {
+    Stats judged = requests(limit, run);
+    return limit.kind() == Threshold.Kind.ERROR_RATE && 2 * judged.timeouts() > judged.failed();
   }
 
   /** Returns the earlier result of a limit that passed then, and fails now. */

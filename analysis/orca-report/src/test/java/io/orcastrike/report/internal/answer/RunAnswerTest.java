@@ -219,7 +219,7 @@ class RunAnswerTest {
     slow.info(RunInfoData.toBuilder(slow.build().info()).launch(launch).build());
 
     assertThat(answer(slow).next())
-        .endsWith(Line.quote("(your command) --jvm http://localhost:8080"));
+        .endsWith(Line.quote("(your command, with --jvm http://localhost:8080)"));
   }
 
   @Test
@@ -241,6 +241,20 @@ class RunAnswerTest {
 
     assertThat(part(failed("p95 < 1 ms").profiles(List.of(profile)), "Cause"))
         .containsExactly("Not known, but the most threads (7) were sleeping in Mail.send.");
+  }
+
+  @Test
+  void judgesErrorsOfAnInvalidRunUnlessMostWereTimeouts() {
+    Stats late = StatsData.builder(Stats.Kind.REQUEST, "search").failed(60).timeouts(60).build();
+    ThresholdResult all = threshold("errorRate < 1%", State.FAILED);
+    ThresholdResult pay = threshold("errorRate(step pay) < 1%", State.FAILED);
+    RunReport invalid =
+        failed(all, pay)
+            .verdict(Verdict.INVALID)
+            .measured(run(scenario("buy", late, pay(500))))
+            .build();
+
+    assertThat(Breach.all(invalid)).map(Breach::limit).containsExactly(pay);
   }
 
   @Test
