@@ -1,6 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import static io.orcastrike.result.internal.wording.FaultWording.of;
 import static io.orcastrike.result.internal.wording.FaultWording.quote;
 
 import io.orcastrike.api.Threshold;
@@ -164,25 +163,28 @@ public record Breach(RunReport report, ThresholdResult limit) {
         switch (fault) {
           case Fault.StepFailed it
               when worst().faults().size() > 1 || it.place().step().isEmpty() ->
-              of(all.failed(), all.count()) + " requests " + howFailed(it, all.failed());
+              FaultWording.of(all.failed(), all.count())
+                  + " requests "
+                  + howFailed(it, all.failed());
           case Fault.StepFailed it ->
               "%s %s requests %s"
                   .formatted(
-                      of(it.failed(), it.total()),
+                      FaultWording.of(it.failed(), it.total()),
                       quote(it.place().step()),
                       howFailed(it, it.failed()));
           case Fault.IterationsFailed it ->
               "%s iterations%s failed"
                   .formatted(
-                      of(it.failed(), it.total()),
+                      FaultWording.of(it.failed(), it.total()),
                       it.place().scenario().isEmpty() ? "" : " of " + quote(it.place().scenario()));
           case Fault.ArrivalsDropped it ->
-              of(it.dropped(), it.planned()) + " arrivals could not start";
+              FaultWording.of(it.dropped(), it.planned()) + " arrivals could not start";
 
           case Fault.Hang it ->
               "no request of %s succeeded after %s"
                   .formatted(quote(it.workload()), Period.clock(it.since()));
-          case Fault.ConnectionsLost it -> of(it.lost(), it.total()) + " connections were lost";
+          case Fault.ConnectionsLost it ->
+              FaultWording.of(it.lost(), it.total()) + " connections were lost";
           case Fault.TooSlow it -> null;
           default -> FaultWording.ALONE.notice(fault).text();
         });
