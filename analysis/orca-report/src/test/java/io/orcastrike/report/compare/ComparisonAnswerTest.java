@@ -66,7 +66,7 @@ class ComparisonAnswerTest {
   @Test
   void suggestsAProbeIfTheTargetIsSlower() {
     assertThat(outputs(run(new SimulatedRun(1), LOAD), run(new SimulatedRun(2).slower(2), LOAD)))
-        .allMatch(output -> output.contains("with a probe"));
+        .allMatch(output -> output.contains("with a JVM probe"));
   }
 
   @Test

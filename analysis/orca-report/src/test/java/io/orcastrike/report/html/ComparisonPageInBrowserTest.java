@@ -41,13 +41,12 @@ class ComparisonPageInBrowserTest {
     browser.open(page);
     browser.await("document.querySelector('#chart-curve canvas')");
     assertThat(browser.text("#chart-curve .u-legend")).contains("earlier run");
-    assertThat(browser.text("#change"))
-        .containsSubsequence("before", "20.0 ms", "after", "10.0 ms");
+    assertThat(browser.text("#change")).containsSubsequence("before", "20 ms", "after", "10 ms");
     assertThat(browser.complaints()).isEmpty();
     assertThat(browser.text("#verdict"))
-        .contains("BETTER", "p95 of \"browse\" fell from 20.0 ms to 10.0 ms");
+        .contains("BETTER", "p95 of \"browse\" fell from 20 ms to 10 ms");
     browser.run("document.querySelectorAll('details').forEach((d) => d.open = true)");
-    assertThat(browser.text("#all-changes")).contains("20.0 ms", "10.0 ms", "better");
+    assertThat(browser.text("#all-changes")).contains("20 ms", "10 ms", "better");
     assertThat(browser.text("#set-up-table")).contains("parameter rate");
   }
 }

@@ -16,6 +16,7 @@ import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
@@ -52,11 +53,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
       Comparator.comparing((ThresholdResult each) -> each.state() == State.PASSED)
           .thenComparing(ThresholdResult::state)
           .thenComparing(each -> Topic.of(each.kind()) == Topic.OTHER)
-          .thenComparingDouble(
-              each ->
-                  each.state() == State.FAILED
-                      ? each.margin().orElse(Double.NEGATIVE_INFINITY)
-                      : 0);
+          .thenComparingDouble(Breach::margin);
 
   /** Returns the breaches of a run. The first is the one that its first line names. */
   public static List<Breach> all(RunReport report) {
@@ -93,6 +90,13 @@ public record Breach(RunReport report, ThresholdResult limit) {
         && judged != Stats.Kind.GROUP
         && judged != Stats.Kind.ITERATIONS
         && !report.faults(Fault.PoolWait.class).isEmpty();
+  }
+
+  /** A bound of 0 has no margin: any excess is the worst, and merely reaching it is the least. */
+  private static double margin(ThresholdResult limit) {
+    boolean isBeyond =
+        limit.state() == State.FAILED && !limit.observed().equals(OptionalDouble.of(limit.bound()));
+    return isBeyond ? limit.margin().orElse(Double.NEGATIVE_INFINITY) : 0;
   }
 
   private String lead() {
@@ -213,6 +217,10 @@ public record Breach(RunReport report, ThresholdResult limit) {
   }
 
   static String figure(ThresholdResult worst) {
+    if (new ThresholdWords(worst).mustSucceedOnce()) {
+      return "%s was %s, but it must succeed once"
+          .formatted(worst.description(), worst.observedText());
+    }
     return switch (worst.kind()) {
       case FINAL_CHECK -> "the " + worst.description() + " failed";
       case LEDGER -> "the number of %s was %s".formatted(worst.description(), worst.observedText());
