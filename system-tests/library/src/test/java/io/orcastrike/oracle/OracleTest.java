@@ -292,10 +292,15 @@ class OracleTest {
     Map<String, Optional<Range>> figures = new HashMap<>();
     figures.put("count", Optional.of(log.count()));
     figures.put("ok/s", Optional.of(log.throughput()));
-    figures.put("errors", log.errorRate().map(rate -> rate.dividedBy(0.01)));
+
     figures.put("mean", log.mean());
     PERCENTS.forEach(percent -> figures.put(title(percent), log.percentile(percent)));
-    assertThat(line.cells()).containsKeys("count", "ok/s", "errors", "p50", "p95", "p99", "max");
+    boolean isPage = output.equals("HTML");
+    String failed = isPage ? "failed" : "errors";
+    String median = isPage ? "median" : "p50";
+    figures.put(failed, log.errorRate().map(rate -> rate.dividedBy(0.01)));
+    figures.put(median, log.percentile(50));
+    assertThat(line.cells()).containsKeys("count", "ok/s", failed, median, "p95", "p99", "max");
     figures.keySet().retainAll(line.cells().keySet()); // only the report has all columns
     figures.forEach(
         (column, expected) -> {

@@ -185,7 +185,7 @@ class BaselineTest {
 
     assertThat(check(run(1))).isZero();
 
-    assertThat(out()).contains("nothing was compared", "no run of this plan");
+    assertThat(out()).contains("nothing was compared", "No stored run has this plan");
     assertThat(folder.resolve("files/report.html"))
         .content(UTF_8)
         .containsSubsequence("nothing was compared", "</header>");
