@@ -22,4 +22,8 @@ module io.orcastrike.api {
       io.orcastrike.grpc,
       io.orcastrike.http,
       io.orcastrike.http.websocket;
+
+  // Messages and results contain a Rate, whose record is read by reflection.
+  opens io.orcastrike.api to
+      com.fasterxml.jackson.databind;
 }

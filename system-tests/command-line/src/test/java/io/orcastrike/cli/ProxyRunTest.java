@@ -63,7 +63,7 @@ class ProxyRunTest {
       String param = " --param proxy=" + proxy;
       String repeat = "check Proxied.java --from out --iteration load:1";
 
-      String printed = run("run Proxied.java --drones 2 --max-lag 1m --out out" + param);
+      String printed = run("run Proxied.java -v --drones 2 --max-lag 1m --out out" + param);
 
       Map<String, String> outputs = Markers.files(folder);
       outputs.put("run", printed);
