@@ -334,7 +334,7 @@ class ArchitectureTest {
         "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
-        "report api.Selector api.Threshold$Kind api.internal api.client result spi"
+        "report api.Rate api.Selector api.Threshold$Kind api.internal api.client result spi"
             + " core.internal.text",
         "com.sun.net.httpserver",
         "com.fasterxml.jackson.core");
