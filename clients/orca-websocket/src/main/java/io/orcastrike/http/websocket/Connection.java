@@ -7,6 +7,7 @@ import static io.orcastrike.http2.internal.WebSocketChannel.TOO_BIG;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.MessageBuffer;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
@@ -17,9 +18,12 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,7 @@ final class Connection implements WebSocketChannel.Events {
   final Listeners listeners = new Listeners(this);
   private final Set<Connection> open;
   private final CountDownLatch finished = new CountDownLatch(1);
+  private final AtomicBoolean hasHeartbeat = new AtomicBoolean();
 
   /** The end on the wire. The conversation ends when the listeners have caught up with it. */
   private final AtomicReference<@Nullable End> end = new AtomicReference<>();
@@ -140,6 +145,40 @@ final class Connection implements WebSocketChannel.Events {
       throw error(CLOSED); // the user has yet to be told
     }
     throw awaitFinished(deadline()) ? state.failure() : error(CLOSED);
+  }
+
+  /**
+   * Sends a message at an interval, until the end. It is sent as a listener's reply is, so the
+   * test's code stays off the event loop, and closing says goodbye after it.
+   */
+  void sendEvery(Duration interval, boolean isText, Callable<byte[]> content) {
+    long nanos = WaitTimes.requireTime("interval", interval).toNanos();
+    if (hasHeartbeat.getAndSet(true)) {
+      throw new IllegalStateException(
+          state.name()
+              + " already sends a message at an interval; call sendEvery once, where the socket is"
+              + " opened");
+    }
+    Semaphore turn = new Semaphore(1); // so that messages do not pile up behind a slow one
+    Iteration.Action beat =
+        () -> {
+          if (!state.isClosing() && !isEnded()) {
+            send(isText, content.call());
+          }
+          turn.release();
+        };
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            while (!finished.await(nanos, TimeUnit.NANOSECONDS)) {
+              if (turn.tryAcquire()) {
+                listeners.first(beat);
+              }
+            }
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   @Override

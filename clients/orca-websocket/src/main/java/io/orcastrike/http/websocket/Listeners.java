@@ -101,6 +101,11 @@ final class Listeners {
     action.run();
   }
 
+  /** Runs an action as a listener, ahead of the backlog. */
+  void first(Action action) {
+    enqueue(new Task(0, () -> action), true);
+  }
+
   private synchronized void enqueue(Task task, boolean isFirst) {
     if (stopped) {
       return;

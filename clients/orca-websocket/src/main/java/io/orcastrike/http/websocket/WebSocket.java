@@ -16,6 +16,7 @@ import io.orcastrike.http.internal.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,39 @@ public final class WebSocket implements Conversation<String> {
       ClientIteration.of(iteration)
           .exchange(() -> "sent to " + connection.state.name() + "\n" + show(shown));
     }
+  }
+
+  /**
+   * Sends a text message in the background, such as a heartbeat: after each interval, until the
+   * socket ends. The messages are counted, but are no steps. One is skipped if the previous one is
+   * still waiting, and the socket is lost if the server does not read in time, as with {@link
+   * #send(String)}.
+   *
+   * <p>Call this in the opener of {@link WebSockets#keep}, so that a socket that replaces this one
+   * sends the message too.
+   *
+   * @throws IllegalArgumentException if the interval is not positive
+   * @throws IllegalStateException if this socket already sends a message at an interval
+   */
+  public void sendEvery(Duration interval, String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    connection.sendEvery(interval, true, () -> bytes);
+  }
+
+  /** Sends a binary message, as {@link #sendEvery(Duration, String)}. */
+  public void sendEvery(Duration interval, byte[] bytes) {
+    byte[] copy = bytes.clone();
+    connection.sendEvery(interval, false, () -> copy);
+  }
+
+  /**
+   * Sends a text that may change each time, as {@link #sendEvery(Duration, String)}.
+   *
+   * @param text runs as one of the socket's {@linkplain Listener listeners}, and never at the same
+   *     time as another. An exception fails the socket
+   */
+  public void sendEvery(Duration interval, Callable<String> text) {
+    connection.sendEvery(interval, true, () -> text.call().getBytes(UTF_8));
   }
 
   /** Sends an object {@linkplain #toJson as JSON}, in a text message. */

@@ -23,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.Inflater;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -147,6 +148,20 @@ class BrokenServerTest {
       assertThatThrownBy(() -> socket.send(new byte[32 << 20]))
           .hasMessageContaining("the server does not read")
           .hasCauseInstanceOf(TimeoutException.class);
+    }
+  }
+
+  @Test
+  void losesSocketInsteadOfPilingUpHeartbeats() throws Exception {
+    try (Client client = new Client(serve(""), WebSockets.builder().timeout(ofMillis(200)))) {
+      WebSocket socket = client.open("/");
+      String large = "x".repeat(32 << 20);
+      AtomicInteger made = new AtomicInteger();
+      socket.sendEvery(ofMillis(1), () -> large + made.incrementAndGet());
+      Client.awaitEnd(socket);
+
+      assertThatThrownBy(socket::close).hasMessageContaining("the server does not read");
+      assertThat(made).hasValue(1);
     }
   }
 

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.server.Handler;
@@ -24,6 +25,7 @@ import org.eclipse.jetty.websocket.server.WebSocketUpgradeHandler;
 public final class JettyChat {
   final AtomicLong received = new AtomicLong();
   final AtomicLong sent = new AtomicLong();
+  final List<String> beats = new CopyOnWriteArrayList<>();
   final Semaphore pongs = new Semaphore(0);
   final Semaphore closes = new Semaphore(0);
   private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
@@ -118,6 +120,7 @@ public final class JettyChat {
         case "headers" -> send(session, headers);
         case "three" -> List.of("a1", "b", "a2").forEach(each -> send(session, each));
         case "ping" -> session.sendPing(ByteBuffer.allocate(3), Callback.NOOP);
+        case "beat" -> beats.add(text);
         case "drop" -> session.disconnect();
         case "all" -> sessions.forEach(each -> send(each, text));
         case "fail" -> {
