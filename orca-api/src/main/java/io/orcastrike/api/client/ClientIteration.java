@@ -51,9 +51,15 @@ public interface ClientIteration {
 
   /**
    * Logs a request and its response for debugging. {@code orca check --once -v} shows the text, and
-   * {@code orca run --http-log} writes it to a file for the first iterations.
+   * {@code orca run --http-log} writes it to a file for the first iterations and the first requests
+   * that fail.
    *
-   * @param text called only if the text will be shown or logged
+   * <p>The text belongs to the request that is {@linkplain ClientRequest#run running} on the
+   * calling thread, which may have several. For a request that is {@linkplain ClientRequest#record
+   * recorded}, call this once, just before and on the same thread.
+   *
+   * @param text called only if the text will be shown or logged, which may be when the request
+   *     ends. It must not throw
    */
   void exchange(Supplier<String> text);
 

@@ -61,7 +61,7 @@ final class IterationClient implements ClientIteration {
 
   @Override
   public void exchange(Supplier<String> text) {
-    steps.recorder().exchange(state.number(), text);
+    steps.logExchange(text);
     listener.happened(new IterationEvent.Exchange(text));
   }
 

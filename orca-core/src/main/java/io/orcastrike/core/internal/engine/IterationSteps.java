@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,6 +156,15 @@ final class IterationSteps {
       }
     } else {
       recordRequest(mark, call);
+    }
+    if (recorder.logsExchanges()) {
+      recorder.logEnd(state.number(), mark, call);
+    }
+  }
+
+  void logExchange(Supplier<String> text) {
+    if (recorder.logsExchanges()) {
+      recorder.logExchange(state.number(), now(), trail.open() != null, text);
     }
   }
 

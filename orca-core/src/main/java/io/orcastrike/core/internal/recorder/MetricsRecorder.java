@@ -64,6 +64,7 @@ public final class MetricsRecorder {
   private final ConnectionAggregator connections = new ConnectionAggregator();
   private final ErrorReader reader;
   private final ErrorRecorder errors;
+  private final ExchangeLog exchanges;
   private final WriteRecorder writes;
   private final Map<Shortage, LongAdder> shortageCounts = new ConcurrentHashMap<>();
   private final Map<String, Long> stoppedMicros = new ConcurrentHashMap<>();
@@ -99,6 +100,7 @@ public final class MetricsRecorder {
     this.reader = errors;
     this.writes = writes;
     this.errors = new ErrorRecorder(errors);
+    this.exchanges = new ExchangeLog(errors);
     this.stepNames = new StepNameLimit(MetricLimits.MAX_NAMES, reserved);
     this.checkNames = new NameLimit(MetricLimits.MAX_NAMES, reserved);
     this.counterNames = new NameLimit(MetricLimits.MAX_NAMES, reserved);
@@ -292,6 +294,10 @@ public final class MetricsRecorder {
         Math.max(0, reported.sentBytes()),
         Math.max(0, reported.receivedBytes()),
         failure != null && ErrorReader.isTimeout(failure));
+  }
+
+  ExchangeLog exchanges() {
+    return exchanges;
   }
 
   StepNameLimit stepNames() {

@@ -24,8 +24,6 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records what happens in iterations of a scenario. Times are nanoseconds of the run's clock.
@@ -33,9 +31,6 @@ import org.slf4j.LoggerFactory;
  * <p>Safe for use by many threads.
  */
 public final class ScenarioRecorder {
-  private static final Logger EXCHANGES = LoggerFactory.getLogger("io.orcastrike.exchanges");
-  private static final int LOGGED_ITERATIONS = 10;
-
   /** The mean time between two traced iterations. */
   private static final long TRACE_GAP_MICROS = 500_000;
 
@@ -357,12 +352,30 @@ public final class ScenarioRecorder {
             .build());
   }
 
-  /** Logs what one of the first iterations sent and received, if trace logging is on. */
-  public void exchange(long number, Supplier<String> text) {
-    if (number < LOGGED_ITERATIONS && EXCHANGES.isTraceEnabled()) {
-      String masked = recorder.withoutSecrets(text.get());
-      EXCHANGES.trace("{} / {}, iteration {}\n{}", workload, scenario, number, masked);
-    }
+  /** Tells whether there is an {@link ExchangeLog}, which the next two methods need. */
+  public boolean logsExchanges() {
+    return ExchangeLog.isOn();
+  }
+
+  /** Gives the log what the calling thread has sent or received for an iteration. */
+  public void logExchange(long number, long now, boolean isInStep, Supplier<String> text) {
+    recorder
+        .exchanges()
+        .add(new ExchangeLog.Source(workload, scenario, number), now, isInStep, text);
+  }
+
+  /**
+   * Tells the log that a step has ended. A group is no further failure if a request in it failed.
+   */
+  public void logEnd(long number, StepRecorder.Mark mark, Call call) {
+    boolean hasFailed = call.outcome == IterationOutcome.FAILED && mark.innerFailure() == null;
+    recorder
+        .exchanges()
+        .ended(
+            new ExchangeLog.Source(workload, scenario, number),
+            mark.step().name(),
+            call.begin + mark.delay(),
+            hasFailed ? call.failure : null);
   }
 
   /**

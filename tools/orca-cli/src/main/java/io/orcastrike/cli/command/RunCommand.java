@@ -74,8 +74,8 @@ public final class RunCommand implements Callable<Integer> {
       names = "--http-log",
       paramLabel = "FILE",
       description =
-          "Write the requests and responses of each workload's first 10 iterations to a file, with"
-              + " secrets masked.")
+          "Write the requests and responses of each workload's first 10 iterations, and each"
+              + " drone's first 10 failed requests, to a file, with secrets masked.")
   private @Nullable Path httpLog;
 
   @Option(names = "--request-log", paramLabel = "DIR", description = REQUEST_LOG)

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
-/** Writes what the first iterations of a run send and receive to a file, until it is closed. */
+/** Writes the first iterations and failed requests of a run to a file, until it is closed. */
 public final class HttpLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
   private static final String EXCHANGES = "io.orcastrike.exchanges";
 

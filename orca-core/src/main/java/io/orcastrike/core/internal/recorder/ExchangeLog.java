@@ -1,0 +1,105 @@
+package io.orcastrike.core.internal.recorder;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs what one drone sends and receives, if trace logging is on: everything of the first
+ * iterations, and the first requests that fail.
+ *
+ * <p>Whether a request fails is known only at its end. So each thread holds its exchanges, not yet
+ * formatted, and a request that ends takes those that its thread has added since it began.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class ExchangeLog {
+  private static final Logger LOG = LoggerFactory.getLogger("io.orcastrike.exchanges");
+  private static final int LOGGED_ITERATIONS = 10;
+  private static final int LOGGED_FAILURES = 10;
+
+  /** Enough for a request that follows its redirects twice, as after a new login. */
+  private static final int MAX_HELD = 32;
+
+  private final ErrorReader reader;
+  private final AtomicLong failures = new AtomicLong();
+
+  @SuppressWarnings("ThreadLocalUsage") // drones in one process must not share it
+  private final ThreadLocal<Deque<Exchange>> held = ThreadLocal.withInitial(ArrayDeque::new);
+
+  private record Exchange(long at, Supplier<String> text) {}
+
+  /** The iteration that an entry belongs to. */
+  record Source(String workload, String scenario, long number) {
+    private boolean isAmongFirst() {
+      return number < LOGGED_ITERATIONS;
+    }
+
+    @Override
+    public String toString() {
+      return workload + " / " + scenario + ", iteration " + number;
+    }
+  }
+
+  ExchangeLog(ErrorReader reader) {
+    this.reader = reader;
+  }
+
+  /** Tells whether there is a log. Call the other methods only if there is. */
+  static boolean isOn() {
+    return LOG.isTraceEnabled();
+  }
+
+  /**
+   * Logs an exchange of the calling thread, or holds it in case its request fails.
+   *
+   * @param isInStep if not, only a request that is recorded next can take it, so it replaces what
+   *     the thread holds
+   */
+  void add(Source source, long nanos, boolean isInStep, Supplier<String> text) {
+    if (source.isAmongFirst()) {
+      LOG.trace("{}\n{}", source, reader.withoutSecrets(text.get()));
+    } else if (failures.get() < LOGGED_FAILURES) {
+      Deque<Exchange> own = held.get();
+      if (!isInStep) {
+        own.clear();
+      } else if (own.size() == MAX_HELD) {
+        own.removeFirst();
+      }
+      own.addLast(new Exchange(nanos, text));
+    } else {
+      held.remove();
+    }
+  }
+
+  /** Lets go of the exchanges of a step that has ended, and logs them if it is an early failure. */
+  void ended(Source source, String step, long beginNanos, @Nullable Throwable failure) {
+    List<Exchange> exchanges = takeSince(beginNanos);
+    if (failure == null
+        || (failures.incrementAndGet() > LOGGED_FAILURES && !source.isAmongFirst())) {
+      return;
+    }
+    StringBuilder text = new StringBuilder();
+    for (Exchange each : exchanges) {
+      text.append('\n')
+          .append(reader.withoutSecrets(each.text().get()).stripTrailing())
+          .append('\n');
+    }
+    LOG.trace("{}: \"{}\" FAILED: {}{}", source, step, reader.message(failure), text);
+  }
+
+  private List<Exchange> takeSince(long nanos) {
+    Deque<Exchange> own = held.get();
+    List<Exchange> taken = new ArrayList<>();
+    while (!own.isEmpty() && own.getLast().at() - nanos >= 0) {
+      taken.add(own.removeLast());
+    }
+    return taken.reversed();
+  }
+}
