@@ -298,8 +298,7 @@ public sealed interface Fault {
    * A threshold on time failed only because its requests spent a share of their time waiting for
    * one of the test's own connections.
    *
-   * @param serviceTime an estimate of the judged figure without that wait, which errs on the high
-   *     side and still meets the limit
+   * @param serviceTime an estimate of the judged figure without that wait, which meets the limit
    */
   @Experimental
   record PoolWait(double share, Duration serviceTime) implements Fault {}
@@ -428,7 +427,7 @@ public sealed interface Fault {
 
   /**
    * In the slow seconds, other processes used a share of the CPU of the service's machine. They
-   * include Orca, if it runs there. A run with {@link SharedMachineBusy} does not have this too.
+   * include Orca, if it runs there.
    *
    * @param source the probe's source
    */

@@ -170,11 +170,7 @@ public final class ProgressLog implements ResultSink {
 
   private static String rate(double perSecond, TimeUnit unit) {
     return Formats.ungrouped(Formats.number(perSecond * (double) unit.toSeconds(1)))
-        + switch (unit) {
-          case SECONDS -> "/s";
-          case MINUTES -> "/min";
-          default -> "/h";
-        };
+        + Formats.per(unit);
   }
 
   private static String millis(Optional<Duration> time) {

@@ -94,7 +94,7 @@ final class OverviewSection {
   }
 
   private static Mark band(RunReport report, Period period) {
-    Duration from = period.from().or(report.rates()::warmUpEnd).orElse(Duration.ZERO);
+    Duration from = period.from().orElse(Period.loadStart(report));
     long to =
         period
             .until()

@@ -32,15 +32,11 @@ final class RerunSection {
 
   /** Returns the command that repeats one iteration. */
   static String command(RunInfo info, String iteration) {
-    return new NextSteps(info)
+    NextSteps steps = new NextSteps(info);
+    String test = hasAddress(info) ? quote(info.test()) : "TEST";
+    return steps
         .iterationCommand(iteration)
-        .orElseGet(
-            () ->
-                "orca check %s --from %s --iteration %s"
-                    .formatted(
-                        hasAddress(info) ? quote(info.test()) : "TEST",
-                        quote("orca-out/" + info.runId()),
-                        quote(iteration)));
+        .orElse("orca check " + test + steps.iterationOptions(iteration));
   }
 
   /** Neither a test on the class path nor one that the leader sent has an address to type. */

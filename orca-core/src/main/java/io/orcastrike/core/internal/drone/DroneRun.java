@@ -157,7 +157,7 @@ final class DroneRun {
       return Optional.empty();
     }
     long start = t0 + cut * SECOND;
-    machine.sample(load.isMeasured(start) && load.hasStartsAfter(start), test.targetAddresses());
+    machine.sample(load.isMeasured(start) && load.hasStartsAfter(start), test::targetAddresses);
     cut = second;
 
     MetricsSnapshot snapshot =

@@ -52,15 +52,15 @@ final class SharedMachine {
    * Samples the second that has just ended.
    *
    * @param isMeasured whether it was part of the measured load
-   * @param called the few services that the clients have called so far
+   * @param called returns the few services that the clients have called so far
    */
-  void sample(boolean isMeasured, List<Target> called) {
+  void sample(boolean isMeasured, Supplier<List<Target>> called) {
     OptionalDouble share = cpu.get();
     if (isMeasured) {
       share.ifPresent(busy);
     }
     if (share.orElse(0) >= FULLY_BUSY) { // most runs need no lookup
-      called.stream()
+      called.get().stream()
           .map(Target::host)
           .filter(lookedUp::add)
           .forEach(host -> lookups.execute(() -> lookUp(host)));

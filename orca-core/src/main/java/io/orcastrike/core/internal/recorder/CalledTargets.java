@@ -41,7 +41,8 @@ public final class CalledTargets {
     return origins.stream().flatMap(CalledTargets::address).toList();
   }
 
-  private static Stream<Target> address(String origin) {
+  /** Returns the host and port of an origin, if it has them. */
+  public static Stream<Target> address(String origin) {
     try {
       return Stream.of(Target.of(origin));
     } catch (IllegalArgumentException e) {

@@ -6,6 +6,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 
@@ -20,11 +21,13 @@ public record ThresholdWords(ThresholdResult result) {
 
   /** Returns what follows the name of a figure that was judged in windows; otherwise empty. */
   public String window() {
+    return span().map(" (worst %s)"::formatted).orElse("");
+  }
+
+  /** Returns the length of the windows in which it was judged, such as {@code 10 s}, if any. */
+  public Optional<String> span() {
     Duration start = result.windowStart().orElse(Duration.ZERO);
-    return result
-        .windowEnd()
-        .map(end -> " (worst %s)".formatted(Formats.duration(end.minus(start))))
-        .orElse("");
+    return result.windowEnd().map(end -> Formats.duration(end.minus(start)));
   }
 
   /** Returns the rule, such as {@code p95: limit 1 s}. */

@@ -59,9 +59,9 @@ class SharedMachineTest {
   @Test
   void leavesOutSecondsWithoutFigures() throws IOException {
     second(true, 100);
-    machine.sample(true, List.of()); // the counters stand still
+    machine.sample(true, List::of); // the counters stand still
     Files.writeString(stat, "cpu  hidden\n");
-    machine.sample(true, List.of());
+    machine.sample(true, List::of);
 
     assertThat(machine.busyShare()).hasValue(1);
   }
@@ -70,7 +70,7 @@ class SharedMachineTest {
     user += 2 * busyPercent;
     idle += 100 - busyPercent;
     write();
-    machine.sample(isMeasured, List.of(Target.of(target)));
+    machine.sample(isMeasured, () -> List.of(Target.of(target)));
   }
 
   /** Half of the idle time is spent waiting for I/O, and all of the user time in a guest. */

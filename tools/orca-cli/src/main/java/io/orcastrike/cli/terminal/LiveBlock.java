@@ -2,6 +2,7 @@ package io.orcastrike.cli.terminal;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.answer.Period;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.text.AnswerText;
@@ -12,7 +13,6 @@ import io.orcastrike.report.internal.text.TerminalLine;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.ThresholdResult;
@@ -230,16 +230,10 @@ public final class LiveBlock {
     int room = Math.max(8, line.left() - figures.length() - more.length());
     line.add(TerminalText.brief(words.figure(), room)).add(figures);
     String when =
-        limit.state() == State.FAILED ? limit.period().map(LiveBlock::text).orElse("") : "";
+        limit.state() == State.FAILED
+            ? limit.period().map(it -> "  " + Period.soFar(it).text("now")).orElse("")
+            : "";
     return line.add(line.fits(when + more) ? when : "").add(more, TextStyle.DIM).toString();
-  }
-
-  private static String text(FailurePeriod period) {
-    String from = Formats.clock(period.from().toSeconds());
-    return period
-        .until()
-        .map(until -> "  from %s to %s".formatted(from, Formats.clock(until.toSeconds())))
-        .orElse("  since " + from);
   }
 
   private String slowest() {

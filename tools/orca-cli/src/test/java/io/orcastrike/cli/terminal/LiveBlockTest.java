@@ -108,7 +108,7 @@ class LiveBlockTest {
         ProgressData.toBuilder(failing).thresholds(failing.thresholds().subList(0, 1)).build();
 
     assertThat(LiveBlock.lines(Examples.INFO, failing, UNICODE, 80))
-        .contains("limits    ✗ p99.9 of all requests  212 ms  limit 200 ms  since 00:41")
+        .contains("limits    ✗ p99.9 of all requests  212 ms  limit 200 ms  from 00:41 to now")
         .noneMatch(line -> line.contains("✓"));
     assertThat(LiveBlock.lines(Examples.INFO, passing, UNICODE, 80))
         .contains("limits    ✓ p99 of all requests  96 ms  limit 250 ms");

@@ -57,6 +57,10 @@ public final class CapacityAnswer {
   }
 
   private Answer answer() {
+    List<Line> cause =
+        runs.lowestFailure()
+            .map(run -> new Cause(run).linesAt(run.trial().offered()))
+            .orElse(List.of());
     return new Answer(
         style(),
         isComplete() ? "CAPACITY" : Formats.words(search.outcome()),
@@ -65,8 +69,8 @@ public final class CapacityAnswer {
         tested(),
         List.of(new TrialFigures(capacity, runs).figures()),
         why(),
-        cause(),
-        warnings(),
+        cause,
+        warnings(cause),
         trust(),
         new SearchSteps(search, runs).next(),
         "");
@@ -163,21 +167,15 @@ public final class CapacityAnswer {
     return lines;
   }
 
-  private List<Line> cause() {
-    return runs.lowestFailure()
-        .map(run -> new Cause(run).linesAt(run.trial().offered()))
-        .orElse(List.of());
-  }
-
   /** A warning that both deciding trials have is given once. */
-  private List<String> warnings() {
+  private List<String> warnings(List<Line> cause) {
     Set<String> seen = new HashSet<>();
     List<String> lines = new ArrayList<>(search.warnings());
     runs.lowestFailure().ifPresent(run -> run.trial().reasons().forEach(it -> seen.add(it.text())));
     for (TrialRun run :
         Stream.concat(runs.best().stream(), runs.lowestFailure().stream()).toList()) {
       RunAnswer.warnings(run.report(), Deliveries.NONE).stream()
-          .filter(text -> seen.add(text) && !cause().contains(Line.sentence(text)))
+          .filter(text -> seen.add(text) && !cause.contains(Line.sentence(text)))
           .forEach(text -> lines.add(at(run.trial(), text)));
     }
     return lines;

@@ -285,12 +285,7 @@ final class Cause {
   /** Returns the step against what was measured to be the cause, if anything was. */
   Optional<List<Line>> knownRemedy() {
     return NextSteps.firstAdvice(warnings(this::includes))
-        .or(
-            () ->
-                findings(report).stream()
-                    .filter(any -> isSlow())
-                    .findFirst()
-                    .map(each -> NextSteps.say(Remedies.of(each.kind()))));
+        .or(() -> Remedies.of(findings(report)).filter(any -> isSlow()));
   }
 
   private List<Line> againstErrors(Breach worst) {

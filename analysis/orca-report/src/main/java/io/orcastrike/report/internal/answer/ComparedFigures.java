@@ -108,7 +108,7 @@ public final class ComparedFigures {
       note.add(Formats.plural(rows.size() - max, "more figure"));
     }
     table.text("result", ComparedFigure::result);
-    return new Figures<>("changes", table, ComparedFigures::status, note.toString());
+    return new Figures<>("changes", table, ComparedFigures::status, note.toString(), false);
   }
 
   private static void add(

@@ -210,7 +210,7 @@ public final class ComparisonAnswer {
 
   private String trust() {
     if (outcome == Outcome.NOT_COMPARABLE) {
-      return "Unusable. These runs cannot rule out a regression.";
+      return Trust.text(false, false, List.of("these runs cannot rule out a regression"));
     }
     Trust earlier = new Trust(before);
     Trust later = new Trust(after);

@@ -11,9 +11,14 @@ import java.util.function.Function;
  * @param title what it shows, in a word or two
  * @param status whether a row is good or bad; empty if it was not judged
  * @param note follows the table; may be empty
+ * @param shortens whether a long table cuts its names short, instead of wrapping them
  */
 public record Figures<R>(
-    String title, Table<R> table, Function<R, Optional<StatusStyle>> status, String note) {
+    String title,
+    Table<R> table,
+    Function<R, Optional<StatusStyle>> status,
+    String note,
+    boolean shortens) {
 
   /** Returns the table with an output's mark for each status in front. */
   public Table<R> marked(Function<StatusStyle, String> mark) {

@@ -52,7 +52,7 @@ public record LimitFigures(RunReport report) {
   private static String soFar(ThresholdResult limit) {
     return limit.state() == State.UNDECIDED
         ? new ThresholdWords(limit).bestCase()
-        : limit.period().map(Period::soFar).orElse("");
+        : limit.period().map(it -> Period.soFar(it).textWithLoad("now")).orElse("");
   }
 
   /** Without the planned load, a limit that held proves nothing, and neither does a slow time. */
@@ -105,7 +105,8 @@ public record LimitFigures(RunReport report) {
         "limits",
         table,
         each -> Optional.of(isJudged.test(each) ? status(each) : StatusStyle.DOUBTFUL),
-        rest(all.subList(shown.size(), all.size())));
+        rest(all.subList(shown.size(), all.size())),
+        false);
   }
 
   public static StatusStyle status(ThresholdResult limit) {

@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.recorder.CalledTargets;
 import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.Notice;
@@ -75,7 +76,9 @@ public record NextSteps(RunInfo info) {
   List<Line> probe() {
     // Of several, Orca cannot tell which was slow, and a hostile drone could have added one.
     Optional<Target> service =
-        info.targets().size() == 1 ? target(info.targets().getFirst()) : Optional.empty();
+        info.targets().size() == 1
+            ? CalledTargets.address(info.targets().getFirst()).findFirst()
+            : Optional.empty();
     if (service.isEmpty()) {
       return say(
           "run the test again with a JVM probe on the slow service; see the guide to diagnosis");
@@ -93,14 +96,6 @@ public record NextSteps(RunInfo info) {
                     java(
                         "jvm = \"%s\"".formatted(jvm),
                         ".probe(JvmProbe.of(\"%s\"))".formatted(jvm))));
-  }
-
-  private static Optional<Target> target(String text) {
-    try {
-      return Optional.of(Target.of(text));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty(); // masked, or not an address
-    }
   }
 
   /** Returns the step that looks for the capacity of a service that passed. */
@@ -162,10 +157,15 @@ public record NextSteps(RunInfo info) {
 
   /** Returns the command that repeats an iteration, if the tool has one. */
   public Optional<String> iterationCommand(String iteration) {
-    String folder = launch().folder().isEmpty() ? "orca-out/" + info.runId() : launch().folder();
     return Optional.of(launch().check())
         .filter(check -> !check.isEmpty())
-        .map(check -> check + option("from", folder) + option("iteration", iteration));
+        .map(check -> check + iterationOptions(iteration));
+  }
+
+  /** Returns the options that make a check repeat an iteration. */
+  public String iterationOptions(String iteration) {
+    String folder = launch().folder().isEmpty() ? "orca-out/" + info.runId() : launch().folder();
+    return option("from", folder) + option("iteration", iteration);
   }
 
   /**
@@ -188,10 +188,13 @@ public record NextSteps(RunInfo info) {
   /** If the run's command held a secret, only the options to add to it can be shown. */
   private Optional<Line> sameCommand(String options) {
     return launch().run().contains(MASK)
-        ? Optional.of(options)
-            .filter(it -> !it.isEmpty())
-            .map(it -> Line.quote("(your command, with" + it + ")"))
+        ? Optional.of(options).filter(it -> !it.isEmpty()).map(NextSteps::ownCommand)
         : command(launch().run(), options);
+  }
+
+  /** Stands for a command that cannot be shown. */
+  static Line ownCommand(String options) {
+    return Line.quote("(your command, with" + options + ")");
   }
 
   /** Returns a command with more options, unless there is none that would work when pasted. */

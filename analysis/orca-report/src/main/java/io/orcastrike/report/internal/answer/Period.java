@@ -66,7 +66,8 @@ public record Period(
     return loadStart(report).plus(requests.includingFailures().min().orElse(Duration.ZERO));
   }
 
-  static Duration loadStart(RunReport report) {
+  /** Returns when the measured load began. */
+  public static Duration loadStart(RunReport report) {
     return report.rates().warmUpEnd().orElse(Duration.ZERO);
   }
 
@@ -88,7 +89,12 @@ public record Period(
 
   /** Returns it for a table, such as {@code from 00:14 to the end}. */
   public String text() {
-    return text("", "the end");
+    return text("the end");
+  }
+
+  /** Like {@link #text()}, with other words for an end that has not come. */
+  public String text(String openEnd) {
+    return text("", openEnd);
   }
 
   /**
@@ -105,16 +111,15 @@ public record Period(
     return recovered ? ", and then recovered" : "";
   }
 
-  private String textWithLoad(String openEnd) {
+  String textWithLoad(String openEnd) {
     return text(load.equals(Load.NONE) ? "" : " (" + load + ")", openEnd) + recovery();
   }
 
-  /** Words a period of a run that is still in progress. */
-  static String soFar(FailurePeriod failed) {
+  /** Returns a period of a run that is still in progress. */
+  public static Period soFar(FailurePeriod failed) {
     Load load = Load.NONE.with(failed.arrivalRate(), failed.users());
     return new Period(
-            Optional.of(failed.from()), failed.until(), failed.recovered(), load, Optional.empty())
-        .textWithLoad("now");
+        Optional.of(failed.from()), failed.until(), failed.recovered(), load, Optional.empty());
   }
 
   private String text(String atStart, String openEnd) {

@@ -30,8 +30,9 @@ public record Regression(RunReport after, Comparison comparison) {
   /** A run within its limits names no cause by itself. */
   private List<Line> found() {
     Cause cause = new Cause(after);
-    if (!cause.lines().isEmpty()) {
-      return cause.lines();
+    List<Line> lines = cause.lines();
+    if (!lines.isEmpty()) {
+      return lines;
     }
     if (isWorse(Change.Kind.ERRORS) && !after.errors().isEmpty()) {
       String message = TextClipper.text(after.errors().getFirst().message(), MAX_QUOTE);
@@ -79,10 +80,7 @@ public record Regression(RunReport after, Comparison comparison) {
     if (!grown(comparison).isEmpty()) {
       return Optional.of(NextSteps.say("look at what changed in the code that the cause names"));
     }
-    return Cause.findings(after).stream()
-        .filter(any -> isSlower())
-        .findFirst()
-        .map(finding -> NextSteps.say(Remedies.of(finding.kind())));
+    return Remedies.of(Cause.findings(after)).filter(any -> isSlower());
   }
 
   /** Returns the step that finds the cause. */

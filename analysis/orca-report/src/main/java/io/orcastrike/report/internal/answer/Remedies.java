@@ -1,12 +1,19 @@
 package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.result.Finding;
+import java.util.List;
+import java.util.Optional;
 
 /** What to do about each kind of finding. The guide to diagnosis says more about each. */
 final class Remedies {
   private Remedies() {}
 
-  static String of(Finding.Kind kind) {
+  /** Returns the step against the first of some findings, if there is one. */
+  static Optional<List<Line>> of(List<Finding> findings) {
+    return findings.stream().findFirst().map(it -> NextSteps.say(of(it.kind())));
+  }
+
+  private static String of(Finding.Kind kind) {
     return switch (kind) {
       case CPU -> "make the named method cheaper, for example by caching its result";
       case CPU_CONTENTION -> "move Orca and other programs to another machine";

@@ -74,7 +74,8 @@ final class RequestFigures {
         "requests",
         table,
         row -> Optional.of(StatusStyle.BAD).filter(any -> isBlamed(row)),
-        note(all.size(), showsTimes));
+        note(all.size(), showsTimes),
+        true);
   }
 
   /** Returns the requests of each name, and those of each scenario that have none. */

@@ -117,15 +117,14 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
     String options =
         (max == CapacitySearch.DEFAULT_MAX ? "" : " --to " + Formats.exact(max))
             + " --hold %s --trials %s".formatted(Formats.argument(hold), trials);
-    String otherwise =
+    Line otherwise =
         switch (launch().tool()) {
-          case COMMAND_LINE -> "(your command, with" + options + ")";
-          case JUNIT -> "orca.findCapacity(…, search -> search.%s)".formatted(call);
-          default -> "CapacityFinder.of(…)." + call;
+          case COMMAND_LINE -> NextSteps.ownCommand(options);
+          case JUNIT -> Line.quote("orca.findCapacity(…, search -> search.%s)".formatted(call));
+          default -> Line.quote("CapacityFinder.of(…)." + call);
         };
     return NextSteps.step(
-        advice,
-        NextSteps.command(launch().search(), options).or(() -> Optional.of(Line.quote(otherwise))));
+        advice, NextSteps.command(launch().search(), options).or(() -> Optional.of(otherwise)));
   }
 
   private Launch launch() {

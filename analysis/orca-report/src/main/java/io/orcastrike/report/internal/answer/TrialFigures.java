@@ -131,7 +131,7 @@ public final class TrialFigures {
             .column(
                 "limit", Column.Kind.NUMBER, row -> figure(row.words(ThresholdWords::limitCell)));
     return new Figures<>(
-        "trials", table, row -> Optional.of(status(row.trial)), note(shown, all.size()));
+        "trials", table, row -> Optional.of(status(row.trial)), note(shown, all.size()), false);
   }
 
   private List<Row> rows() {

@@ -11,7 +11,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.wording.ThresholdWords;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -177,15 +176,8 @@ public record FigureOverTime(
   }
 
   private FigureOverTime judgedBy(ThresholdResult result) {
-    String span =
-        result
-            .windowEnd()
-            .map(
-                end ->
-                    " for any "
-                        + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
-            .orElse(" overall");
     ThresholdWords words = new ThresholdWords(result);
+    String span = words.span().map(" for any "::concat).orElse(" overall");
     Optional<Limit> line =
         Optional.of(new Limit(result.bound(), words.limit() + span))
             .filter(any -> !words.mustSucceedOnce());

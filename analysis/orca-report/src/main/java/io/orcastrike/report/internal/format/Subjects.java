@@ -4,6 +4,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.wording.FaultWording;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ public final class Subjects {
    * name its scenario only if that is needed to tell it from the others.
    */
   public static String words(Selector part, List<Selector> among) {
-    String scenario = '"' + part.scenario().orElse("") + '"';
+    String scenario = FaultWording.quote(part.scenario().orElse(""));
     boolean isAmbiguous =
         among.stream()
             .anyMatch(
@@ -55,7 +56,7 @@ public final class Subjects {
                     other.step().equals(part.step()) && !other.scenario().equals(part.scenario()));
     String suffix = isAmbiguous ? " in " + scenario : "";
     if (part.step().isPresent()) {
-      return '"' + part.step().get() + '"' + suffix;
+      return FaultWording.quote(part.step().get()) + suffix;
     }
     if (part.scope() == Scope.ITERATIONS) {
       return "iterations" + suffix;

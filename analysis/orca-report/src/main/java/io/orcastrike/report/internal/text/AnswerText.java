@@ -101,12 +101,12 @@ public record AnswerText(TerminalCapabilities capabilities) {
   public <R> List<String> lines(Figures<R> figures) {
     Table<R> table = figures.marked(status -> mark(status, capabilities));
     int names = 1 + (int) figures.table().columns().stream().takeWhile(Column::isNumeric).count();
-    boolean areRequests = table.columns().get(1).kind() == Column.Kind.TEXT;
+
     Function<R, TextStyle> style =
         row -> figures.status().apply(row).map(TextStyle::of).orElse(TextStyle.PLAIN);
     List<String> lines =
         new ArrayList<>(
-            areRequests && table.rows().size() > MAX_WRAPPED
+            figures.shortens() && table.rows().size() > MAX_WRAPPED
                 ? TextTable.layOut(table, capabilities.narrow(), COLUMNS, style)
                 : TextTable.wrapping(table, names, capabilities.narrow(), style));
     if (!lines.isEmpty() && !figures.note().isEmpty()) {
