@@ -51,9 +51,9 @@ final class ResultFile {
           "Orca exited with code %s and wrote no result. See its output above.%s"
               .formatted(exitCode, exitCode == USAGE ? USAGE_HINT : ""));
     }
-    String answer = read(ANSWER);
-    if (!answer.isEmpty()) {
-      return Optional.of(answer + "\n  Report   " + file.resolveSibling("report.html"));
+    Optional<String> headline = read(ANSWER).lines().findFirst(); // Orca has printed the rest
+    if (headline.isPresent()) {
+      return Optional.of(headline.get() + "\n  Report   " + file.resolveSibling("report.html"));
     }
     return exitCode == 0
         ? Optional.empty()

@@ -46,11 +46,11 @@ class ResultFileTest {
   }
 
   @Test
-  void failsWithTheAnswerAndTheReport() throws IOException {
+  void failsWithTheFirstLineOfTheAnswerAndTheReport() throws IOException {
     ResultFile result = new ResultFile(folder);
     write("new", "<testcase name='p95'><failure message='observed 2 s'/></testcase>" + FAILED);
     assertThat(result.failure(99))
-        .contains("FAILED  shop\n  Next\n  Report   " + folder.resolve("report.html"));
+        .contains("FAILED  shop\n  Report   " + folder.resolve("report.html"));
   }
 
   @Test

@@ -68,7 +68,8 @@ class SwarmJobTest {
       SwarmProcess leader =
           swarm.lead(
               "--quorum", "1", "--param", "length=1s", "--out", out + "", "--fetch-within", "60s");
-      leader.awaitText("waiting up to 60s for the results to be fetched");
+      leader.awaitText("the results will wait up to 60s to be fetched");
+      leader.awaitEndOr(() -> Files.exists(out.resolve(".unfetched")));
       assertThat(leader.isAlive()).isTrue();
       assertThat(List.of("result.json", "report.html"))
           .allMatch(name -> Files.exists(out.resolve(name)));

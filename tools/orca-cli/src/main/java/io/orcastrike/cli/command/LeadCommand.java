@@ -1,5 +1,6 @@
 package io.orcastrike.cli.command;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
@@ -155,12 +156,16 @@ public final class LeadCommand implements Callable<Integer> {
     led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));
     String drones = swarms.flags() + team.flags();
     builder.launch(launch.of("lead", test, drones, maven, load, probes, baseline, output));
+    if (fetchWithin != null) { // said now, so that the answer is the last output
+      String time = Formats.argument(fetchWithin);
+      console.screen().line("the results will wait up to %s to be fetched".formatted(time));
+    }
     int exitCode =
         new Runner(console, output, baseline)
             .verbose(common.verbose)
             .run(builder, test, (report, summary) -> summary.warnings(warnings));
     if (fetchWithin != null && output.out != null) {
-      ResultsPickup.await(console.directory().resolve(output.out), fetchWithin, console);
+      ResultsPickup.await(console.directory().resolve(output.out), fetchWithin);
     }
     return exitCode;
   }

@@ -1,8 +1,6 @@
 package io.orcastrike.cli.command;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.terminal.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +16,7 @@ final class ResultsPickup {
   private ResultsPickup() {}
 
   /** Waits until somebody has fetched the files of a folder, or the time is over. */
-  static void await(Path folder, Duration max, Console console)
-      throws CliException, InterruptedException {
+  static void await(Path folder, Duration max) throws CliException, InterruptedException {
     Path mark = folder.resolve(MARK);
     try {
       Files.deleteIfExists(mark);
@@ -27,9 +24,6 @@ final class ResultsPickup {
     } catch (IOException e) {
       throw new CliException("cannot wait for the results to be fetched: " + e);
     }
-    console
-        .screen()
-        .line("waiting up to %s for the results to be fetched".formatted(Formats.argument(max)));
     long end = System.nanoTime() + max.toNanos();
     while (Files.exists(mark) && System.nanoTime() < end) {
       Thread.sleep(BETWEEN_LOOKS);
