@@ -52,6 +52,10 @@ public interface RunInfo {
   /** Returns the factor by which every load was multiplied. */
   double scale();
 
+  /** Tells whether it is a trial of a capacity search, which chose its load. */
+  @Experimental
+  boolean isTrial();
+
   /** Returns the factor by which every pause was multiplied. */
   double pauseScale();
 

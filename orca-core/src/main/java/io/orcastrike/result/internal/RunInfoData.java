@@ -25,6 +25,7 @@ public record RunInfoData(
     Duration planned,
     long seed,
     double scale,
+    boolean isTrial,
     double pauseScale,
     List<String> only,
     Map<String, String> parameters,

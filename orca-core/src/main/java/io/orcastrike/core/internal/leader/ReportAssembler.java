@@ -161,6 +161,7 @@ final class ReportAssembler {
         .planned(test.plan().duration())
         .seed(settings.overrides().seed())
         .scale(settings.overrides().scale())
+        .isTrial(settings.overrides().steady().isPresent())
         .pauseScale(settings.overrides().pauseScale())
         .only(settings.overrides().only())
         .parameters(settings.masked().parameters())

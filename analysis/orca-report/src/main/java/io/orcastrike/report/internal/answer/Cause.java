@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Says why the limits of a run failed, and what to do about it. */
 final class Cause {
@@ -250,26 +251,22 @@ final class Cause {
           ? Optional.empty()
           : Optional.of(NextSteps.say("make sure that the test records what this limit names"));
     }
-    Breach worst = failed.getFirst();
-    return knownRemedy()
-        .or(
-            () ->
-                switch (worst.limit().kind()) {
-                  case LEDGER ->
-                      Optional.of(NextSteps.say("look for those ids in the service's log"));
-                  case CHECK_RATE ->
-                      Optional.of(
-                          steps.once(
-                              "see whether the check fails without load too, or only for some"
-                                  + " data"));
-                  case LOST_CONNECTIONS ->
-                      Optional.of(
-                          NextSteps.say(
-                              "look in the service's log for a restart, a timeout or a limit on"
-                                  + " connections"));
-                  case ERROR_RATE, FAILED_TIME -> Optional.of(againstErrors(worst));
-                  default -> Optional.of(worst).filter(any -> isSlow()).map(this::againstSlowness);
-                });
+    return knownRemedy().or(() -> Optional.ofNullable(against(failed.getFirst())));
+  }
+
+  private @Nullable List<Line> against(Breach worst) {
+    return switch (worst.limit().kind()) {
+      case LEDGER -> NextSteps.say("look for those ids in the service's log");
+      case CHECK_RATE ->
+          worst.limit().observed().orElse(0) == 0 // else one iteration could pass by chance
+              ? steps.once("see whether the check fails without load too")
+              : NextSteps.say("to get a failed iteration to repeat, change it.check to it.require");
+      case LOST_CONNECTIONS ->
+          NextSteps.say(
+              "look in the service's log for a restart, a timeout or a limit on connections");
+      case ERROR_RATE, FAILED_TIME -> againstErrors(worst);
+      default -> isSlow() ? againstSlowness(worst) : null;
+    };
   }
 
   /** Like {@link #remedy}, for a trial: it needs no search, and takes no warm-up from the plan. */

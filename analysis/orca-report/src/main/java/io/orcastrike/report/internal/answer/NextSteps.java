@@ -69,7 +69,8 @@ public record NextSteps(RunInfo info) {
     return step(
         advice,
         sameCommand(option("scale", value))
-            .or(() -> java("scale = " + value, ".scale(" + value + ")")));
+            .or(() -> java("scale = " + value, ".scale(" + value + ")"))
+            .filter(any -> !info.isTrial())); // a search takes no scale
   }
 
   /** Returns the step that lets a probe watch the service's JVM. */

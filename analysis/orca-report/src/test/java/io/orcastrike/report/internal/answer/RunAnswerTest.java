@@ -39,6 +39,7 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.io.InputStream;
@@ -209,6 +210,26 @@ class RunAnswerTest {
     invalid.info(RunInfoData.toBuilder(invalid.build().info()).scale(0.2).build());
 
     assertThat(next(invalid)).endsWith("orca run Shop.java --scale 0.1");
+  }
+
+  @Test
+  void offersNoScaleForATrialOfASearch() {
+    RunReportDataBuilder invalid =
+        passed().verdict(Verdict.INVALID).faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
+    invalid.info(RunInfoData.toBuilder(invalid.build().info()).isTrial(true).build());
+
+    assertThat(answer(invalid).next()).map(Line::kind).containsExactly(Line.Kind.TEXT);
+  }
+
+  @Test
+  void offersOneIterationOnlyForACheckThatNeverPassed() {
+    ThresholdResult check = threshold("checkRate(has a price) >= 99%", State.FAILED);
+    ThresholdResultDataBuilder limit = ThresholdResultData.toBuilder(check);
+
+    assertThat(next(failed(limit.observed(OptionalDouble.of(0)).build())))
+        .anyMatch(line -> line.endsWith("--once"));
+    assertThat(next(failed(limit.observed(OptionalDouble.of(0.8)).build())))
+        .noneMatch(line -> line.endsWith("--once"));
   }
 
   @Test
