@@ -1,0 +1,64 @@
+package io.orcastrike.api.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TokensTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"token\":\"X\",\"error\":\"too old\"}",
+        "{\"data\": {\"accessToken\" : \"Bearer X\"}}",
+        "{\"jwt\": \"X",
+        "{\"body\": \"{\\\"id_token\\\":\\\"X\\\"}\"}",
+        "var config = {apiKey: 'X', token: \"X\"};",
+        "<a:SessionToken type=\"b\">X</a:SessionToken>signed",
+        "<token>\n  <![CDATA[X]]>\n</token>",
+        "/a?api_key=X&b=1",
+        "/login?next=%2Fa%3Ftoken%3DX",
+        "Set-Cookie: token=X; Path=/\nDate: today",
+        "token=X has expired",
+        "<user token=\"X\"/>",
+        "Login{token=X}"
+      })
+  void masksOnlyTheToken(String text) {
+    assertThat(Tokens.mask(text.replace("X", "a1/b+c!="))).isEqualTo(text.replace("X", "***"));
+  }
+
+  @Test
+  void masksAJwtAnywhere() {
+    assertThat(Tokens.mask("bad eyJhbGc.eyJzdW.x-y_z, or Bearer%20eyJh.e30."))
+        .isEqualTo("bad ***, or Bearer%20***");
+  }
+
+  /** The rest of a secret could no longer be recognised. */
+  @Test
+  void doesNotMaskAPartOfAJsonString() {
+    assertThat(Tokens.mask("{\"token\": \"a\\\"b\\/c\"}")).isEqualTo("{\"token\": \"***\"}");
+    assertThat(Tokens.mask("{\"token\": \"a\\\"b c\"}")).isEqualTo("{\"token\": \"a\\\"b c\"}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"token\": \"is missing\", \"token_type\": \"bearer\", \"max_tokens\": 9}",
+        "{\"error\": \"invalid_token\", \"error_description\": \"Invalid token: it has expired\"}",
+        "<token>has expired</token><token/>text",
+        "cannot read keyJson",
+        "GET /items?pageToken={page}"
+      })
+  void keepsOtherText(String text) {
+    assertThat(Tokens.mask(text)).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"token", "token\":\"", "<token ", "<", "eyJ", "\\\\", "token=", " "})
+  @Timeout(30)
+  void copesWithAHostileText(String piece) {
+    assertThat(Tokens.mask("{\"token\":\"" + piece.repeat(100_000) + " x")).endsWith(" x");
+  }
+}
