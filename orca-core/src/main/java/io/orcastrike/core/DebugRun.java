@@ -7,6 +7,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
@@ -402,7 +403,7 @@ public record DebugRun(
   private static IterationEvent withoutSecrets(IterationEvent event, SecretMask mask) {
     return switch (event) {
       case IterationEvent.Exchange exchange ->
-          new IterationEvent.Exchange(() -> mask.apply(exchange.text().get()));
+          new IterationEvent.Exchange(() -> Tokens.mask(mask.apply(exchange.text().get())));
       case IterationEvent.Step step ->
           new IterationEvent.Step(
               mask.apply(step.name()),

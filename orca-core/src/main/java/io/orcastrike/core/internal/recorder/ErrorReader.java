@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.core.internal.bundle.AuthorCode;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.ErrorGroup;
@@ -201,8 +202,13 @@ public final class ErrorReader {
     return mask.apply(text);
   }
 
-  /** Returns the beginning of a text of any length, with its secrets masked. */
+  /** Returns what a server or an exception has said, with secrets and tokens masked. */
+  String quoted(String text) {
+    return Tokens.mask(withoutSecrets(text));
+  }
+
+  /** Returns the beginning of a text of any length, with its secrets and tokens masked. */
   public String clipped(String text) {
-    return TextClipper.text(withoutSecrets(TextClipper.text(text, MAX_SCANNED)), MAX_LENGTH);
+    return TextClipper.text(quoted(TextClipper.text(text, MAX_SCANNED)), MAX_LENGTH);
   }
 }

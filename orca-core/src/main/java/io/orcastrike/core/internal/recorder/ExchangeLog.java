@@ -64,7 +64,7 @@ final class ExchangeLog {
    */
   void add(Source source, long nanos, boolean isInStep, Supplier<String> text) {
     if (source.isAmongFirst()) {
-      LOG.trace("{}\n{}", source, reader.withoutSecrets(text.get()));
+      LOG.trace("{}\n{}", source, reader.quoted(text.get()));
     } else if (failures.get() < LOGGED_FAILURES) {
       Deque<Exchange> own = held.get();
       if (!isInStep) {
@@ -87,9 +87,7 @@ final class ExchangeLog {
     }
     StringBuilder text = new StringBuilder();
     for (Exchange each : exchanges) {
-      text.append('\n')
-          .append(reader.withoutSecrets(each.text().get()).stripTrailing())
-          .append('\n');
+      text.append('\n').append(reader.quoted(each.text().get()).stripTrailing()).append('\n');
     }
     LOG.trace("{}: \"{}\" FAILED: {}{}", source, step, reader.message(failure), text);
   }
