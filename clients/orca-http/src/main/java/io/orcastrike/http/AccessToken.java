@@ -1,8 +1,8 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.http.internal.session.TokenSource;
 import java.io.IOException;
-import java.time.Duration;
 
 /**
  * An access token that renews itself while it is used, after 70 to 80% of its lifetime, so that
@@ -20,32 +20,27 @@ import java.time.Duration;
  * <p>Safe for use by many threads.
  */
 public final class AccessToken {
-  private final Http http;
-  private final TokenState state;
-  private final Login login;
+  private final TokenSource source;
 
-  AccessToken(Http http, TokenState state, Login login) {
-    this.http = http;
-    this.state = state;
-    this.login = login;
+  AccessToken(TokenSource source) {
+    this.source = source;
   }
 
   /**
-   * Returns the current token for another client, such as gRPC's, without the prefix {@code
-   * Bearer}. Call this for each request, since that is what renews the token. A rejection by the
-   * other client's server causes no renewal.
+   * Returns the current token as text, without a prefix such as {@code Bearer}. Call this for each
+   * request, since that is what renews the token.
+   *
+   * <p>The user's calls with the token's own {@link Http} client recognise the text, from six
+   * characters on, and mask it. If a call of this iteration has it in a header or in its address, a
+   * 401 renews it there. Other clients, such as gRPC's, do neither.
    *
    * @throws IOException if the login gives none in time, and the last one has expired
    */
   public String value(Iteration iteration) throws IOException, InterruptedException {
-    return current(iteration, http.settings().wire().timeouts().longest()).token();
+    return source.issue(iteration);
   }
 
-  Grant current(Iteration iteration, Duration maxWait) throws IOException, InterruptedException {
-    return state.current(login, iteration, maxWait);
-  }
-
-  TokenState state() {
-    return state;
+  TokenSource source() {
+    return source;
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.internal.Tokens;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -65,15 +66,18 @@ record BuiltInCheck(
   /** Quotes a string without escaping it, so that a secret in it can be masked. */
   static String json(Response response, String pointer) {
     String quote = response.rawJson(pointer).orElse("").startsWith("\"") ? "\"" : "";
-    return was(response.json(pointer).map(value -> quote + value + quote));
+    return was(pointer, response.json(pointer).map(value -> quote + value + quote));
   }
 
   static String notFound(Response response) {
     return String.format(Locale.ROOT, "was not found in %,d bytes", response.body().length);
   }
 
-  static String was(Optional<String> value) {
-    return value.map(text -> "was " + shortened(text)).orElse("was missing");
+  /** Describes the value of a field, unless its name says that it is a token. */
+  static String was(String name, Optional<String> value) {
+    return value
+        .map(text -> "was " + (Tokens.isName(name) ? Tokens.MASK : shortened(text)))
+        .orElse("was missing");
   }
 
   static String shortened(String text) {

@@ -6,9 +6,13 @@ import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.ConversationState;
+import io.orcastrike.http.internal.call.Call;
+import io.orcastrike.http.internal.session.Session;
+import io.orcastrike.http.internal.sse.EventSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The server-sent events of a call, opened by {@link HttpCall#events}. They are read in the
@@ -33,7 +37,8 @@ import java.util.NoSuchElementException;
  * <p>Used by one thread at a time.
  */
 public final class EventStream implements Conversation<EventStream.Event> {
-  private final EventSource source;
+  private final EventSource<Event> source;
+  private final JsonCodec codec;
 
   /**
    * A server-sent event, whose data can be read as JSON.
@@ -96,8 +101,19 @@ public final class EventStream implements Conversation<EventStream.Event> {
     }
   }
 
-  EventStream(EventSource source) {
-    this.source = source;
+  EventStream(Call call, Session session, JsonCodec codec) {
+    this.source =
+        new EventSource<>(
+            call,
+            session,
+            (type, data, id, begin, arrival) -> new Event(type, data, id, begin, arrival, codec));
+    this.codec = codec;
+  }
+
+  /** Sends the call, and returns without a response after the given time, if there is one. */
+  EventStream open(@Nullable Duration lateHeaders) throws IOException, InterruptedException {
+    source.open(lateHeaders);
+    return this;
   }
 
   /**
@@ -163,7 +179,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
    * @throws IllegalStateException if {@linkplain HttpCall#lateHeaders the headers} are yet to come
    */
   public Response response() {
-    return source.response();
+    return new Response(source.response(), codec, null);
   }
 
   /**
@@ -228,6 +244,6 @@ public final class EventStream implements Conversation<EventStream.Event> {
   }
 
   ConversationState<Event> state() {
-    return source.state;
+    return source.state();
   }
 }

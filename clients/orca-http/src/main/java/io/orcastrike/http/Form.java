@@ -234,14 +234,13 @@ public final class Form {
     return pressed == null ? html.target() : pressed.target();
   }
 
-  /** Sets the body of a POST. */
-  void writeTo(HttpCall call) {
-    switch (target().encoding()) {
-      case "multipart/form-data" ->
-          call.multipart(fields.stream().map(this::part).toArray(Part[]::new));
-      case "text/plain" -> call.body(plainText(), "text/plain");
-      default -> call.body(urlEncoded().getBytes(ISO_8859_1), FormEncoding.TYPE);
-    }
+  /** Returns the content type of a POST, without parameters. */
+  String encoding() {
+    return target().encoding();
+  }
+
+  Part[] parts() {
+    return fields.stream().map(this::part).toArray(Part[]::new);
   }
 
   String urlEncoded() {
@@ -254,7 +253,7 @@ public final class Form {
     return URLEncoder.encode(new String(bytes(text), ISO_8859_1), ISO_8859_1);
   }
 
-  private byte[] plainText() {
+  byte[] plainText() {
     return WebCharsets.encode(
         fields.stream()
             .map(

@@ -1,7 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.internal.CheckReturnValue;
-import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.token.Token;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,17 +12,13 @@ import java.util.Optional;
  * <p>Immutable.
  */
 public final class Grant {
-  private static final Duration MAX_LIFETIME = Duration.ofDays(365);
+
   private static final String DEFAULT_SECONDS = "60";
 
-  private final String token;
-  private final Duration lifetime;
-  private final Optional<String> refreshToken;
+  private final Token token;
 
-  private Grant(String token, Duration lifetime, Optional<String> refreshToken) {
-    this.token = new HeaderField("Authorization", token).value(); // fails now, not in each call
-    this.lifetime = lifetime.compareTo(MAX_LIFETIME) < 0 ? lifetime : MAX_LIFETIME;
-    this.refreshToken = refreshToken;
+  private Grant(String text, Duration lifetime, Optional<String> refreshToken) {
+    this.token = new Token(text, lifetime, refreshToken);
   }
 
   /**
@@ -72,18 +68,10 @@ public final class Grant {
   /** Returns a copy with a refresh token, which the next login receives. */
   @CheckReturnValue
   public Grant refreshToken(String value) {
-    return new Grant(token, lifetime, Optional.of(value));
+    return new Grant(token.text(), token.lifetime(), Optional.of(value));
   }
 
-  String token() {
+  Token token() {
     return token;
-  }
-
-  Duration lifetime() {
-    return lifetime;
-  }
-
-  Optional<String> refreshToken() {
-    return refreshToken;
   }
 }

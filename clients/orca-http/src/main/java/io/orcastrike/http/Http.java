@@ -2,24 +2,13 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
-import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.conversation.UserConversations;
-import io.orcastrike.http.HttpSettings.Owner;
-import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.RequestAddress;
-import io.orcastrike.http.internal.sse.OpenStreams;
-import io.orcastrike.http.internal.tls.TlsOptions;
-import io.orcastrike.http.internal.wire.Connections;
-import io.orcastrike.http.internal.wire.Http2Engine;
+import io.orcastrike.http.internal.session.Client;
 import io.orcastrike.http.internal.wire.Origin;
-import io.orcastrike.http.internal.wire.WireClient;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 
 /**
  * The HTTP client of one drone. Open it in {@code prepare}; the drone closes it.
@@ -35,50 +24,14 @@ import java.util.function.ObjLongConsumer;
  * <p>Safe for use by many threads.
  */
 public final class Http implements AutoCloseable {
-  /** The longest path or step name that is cached. Links and forms come from the target. */
-  private static final int MAX_CACHED = 2_000;
+  private final Client client;
+  private final CallDefaults defaults;
+  private final Logins logins;
 
-  private final HttpSettings settings;
-  private final WireClient wire;
-  private final ObjLongConsumer<String> counters;
-  private final ClientTokens tokens;
-  private final OpenStreams streams = new OpenStreams();
-  private final BodyFiles files = new BodyFiles();
-
-  /** The pool for users that have no connections of their own. */
-  private final Connections shared;
-
-  private final BoundedCache<Route.Key, Route> routes;
-
-  /** Whether any user ever had cookies, headers or a cache: until then, no state is looked for. */
-  private volatile boolean hasUserState;
-
-  Http(HttpSettings settings) {
-    this(settings, origin -> {}, () -> {}, (counter, amount) -> {}, warning -> {});
-  }
-
-  /**
-   * Creates a client that connects only to permitted origins.
-   *
-   * @param onFallback called when an origin gets HTTP/1.1 instead of HTTP/2
-   * @param counters adds to a counter of the drone
-   */
-  Http(
-      HttpSettings settings,
-      Consumer<Origin> permission,
-      Runnable onFallback,
-      ObjLongConsumer<String> counters,
-      Consumer<String> warnings) {
-    WireClient.Http2 http2 =
-        settings.http2()
-            ? new WireClient.Http2(Http2Engine.create(), settings.origin(), onFallback)
-            : null;
-    this.settings = settings;
-    this.counters = counters;
-    this.tokens = new ClientTokens(this::user, warnings);
-    this.wire = new WireClient(settings.wire(), permission, http2, warnings);
-    this.shared = wire.connections(settings.limit());
-    this.routes = new BoundedCache<>(key -> new Route(settings, key));
+  Http(Client client, CallDefaults defaults) {
+    this.client = client;
+    this.defaults = defaults;
+    this.logins = new Logins(client, defaults);
   }
 
   /**
@@ -93,11 +46,7 @@ public final class Http implements AutoCloseable {
 
   /** Returns the HTTP session of the iteration's user. */
   public HttpUser user(Iteration iteration) {
-    // Now, so that the test's choice of a certificate neither delays nor fails a request.
-    if (settings.userKeys().isPresent()) {
-      iteration.userState(this, () -> newUser(iteration));
-    }
-    return new HttpUser(this, iteration);
+    return new HttpUser(client.user(iteration), defaults);
   }
 
   /**
@@ -112,7 +61,7 @@ public final class Http implements AutoCloseable {
    * }</pre>
    */
   public HttpUser unmeasured() {
-    return user(new NoIteration());
+    return new HttpUser(client.unmeasured(), defaults);
   }
 
   /**
@@ -144,11 +93,12 @@ public final class Http implements AutoCloseable {
    * @param secret the client secret, or empty if there is none
    */
   public OAuth oauth(String url, String client, String secret) {
+    Origin target = this.client.settings().origin();
     String endpoint =
         url.startsWith("/")
-            ? new RequestAddress(settings.origin(), route("POST", url).target()).url()
+            ? new RequestAddress(target, this.client.route("POST", url).target()).url()
             : url;
-    return new OAuth(this, endpoint, client, secret);
+    return new OAuth(logins, endpoint, client, secret);
   }
 
   /** Like {@link #oauth(String, String, String)}, with a {@link Secret}. */
@@ -167,7 +117,7 @@ public final class Http implements AutoCloseable {
    * @param name tells the client's tokens apart; the first 1,000 are kept
    */
   public AccessToken token(String name, Login login) {
-    return new AccessToken(this, tokens.shared(name), login);
+    return logins.shared(name, login);
   }
 
   /**
@@ -176,76 +126,16 @@ public final class Http implements AutoCloseable {
    * feeder's row.
    */
   public AccessToken token(Iteration iteration, String name, Login login) {
-    return new AccessToken(this, tokens.ofUser(iteration, name), login);
+    return logins.ofUser(iteration, name, login);
   }
 
   /** Closes all connections. Waiting or reading threads get an exception. */
   @Override
   public void close() {
-    wire.close();
-    settings.wire().tls().engines().close();
+    client.close();
   }
 
-  List<Executor> eventLoops() {
-    return wire.eventLoops();
-  }
-
-  int openConnections() {
-    return wire.openConnections();
-  }
-
-  void watchFor(Duration timeout) {
-    wire.watchFor(timeout);
-  }
-
-  void count(Traffic traffic, long amount) {
-    counters.accept(traffic.counter(), amount);
-  }
-
-  HttpSettings settings() {
-    return settings;
-  }
-
-  BodyFiles files() {
-    return files;
-  }
-
-  OpenStreams streams() {
-    return streams;
-  }
-
-  Route route(String method, String path) {
-    Route.Key key = new Route.Key(method, path);
-    return path.length() > MAX_CACHED ? new Route(settings, key) : routes.of(key);
-  }
-
-  ClientTokens tokens() {
-    return tokens;
-  }
-
-  Connections connections() {
-    return shared;
-  }
-
-  /** Records that a user has something to keep. */
-  void keepUsers() {
-    if (!hasUserState) {
-      hasUserState = true;
-    }
-  }
-
-  /** Tells whether per-user state may be needed. */
-  boolean keepsUsers() {
-    return settings.owner() == Owner.USER || hasUserState;
-  }
-
-  UserState newUser(Iteration iteration) {
-    String alias =
-        settings.userKeys().isEmpty() || iteration instanceof NoIteration
-            ? TlsOptions.CLIENT_ALIAS
-            : settings.userKeys().get().aliasOf(iteration);
-    return new UserState(
-        settings.owner() == Owner.USER ? wire.userConnections(settings.limit(), alias) : null,
-        settings.headers());
+  Client client() {
+    return client;
   }
 }

@@ -5,10 +5,15 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
-import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
-import io.orcastrike.http.internal.json.ObjectMapping;
+import io.orcastrike.http.internal.exchange.DefaultHeaders;
+import io.orcastrike.http.internal.session.Client;
+import io.orcastrike.http.internal.session.HttpSettings;
+import io.orcastrike.http.internal.session.HttpSettings.Owner;
+import io.orcastrike.http.internal.session.HttpSettingsBuilder;
+import io.orcastrike.http.internal.session.Marks;
+import io.orcastrike.http.internal.session.UserKeys;
 import io.orcastrike.http.internal.socket.AddressSettings;
 import io.orcastrike.http.internal.socket.TlsSessions.Scope;
 import io.orcastrike.http.internal.socket.TlsSettings;
@@ -218,7 +223,8 @@ public final class HttpBuilder {
   /**
    * Lets the iteration go on after a bad status, a failed requirement, a timeout or a broken
    * connection. The call counts as failed, and returns a response instead of throwing, whose {@link
-   * Response#failed} is true. The iteration does not fail, but the groups around the call do.
+   * Response#failed} is true. The iteration does not fail, but the groups around the call do. A
+   * single call can override this with {@link HttpCall#throwOnFailure}.
    *
    * <p>A call still throws if it opens an event stream or a WebSocket, is {@linkplain
    * Http#unmeasured unmeasured}, is part of a ledger's write or of a {@link Login}, or gets no
@@ -541,9 +547,9 @@ public final class HttpBuilder {
           }
         };
     permission.accept(settings.origin());
-    Http http =
+    Client client =
         drone.closeAtEnd(
-            new Http(
+            new Client(
                 settings,
                 permission.andThen(
                     origin -> context.reportTarget(origin.scheme() + "://" + origin.authority())),
@@ -553,8 +559,8 @@ public final class HttpBuilder {
     // After closeAtEnd, so that a failed warm-up still frees the TLS context.
     WarmUpClient.warmUp(settings, context);
     context.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");
-    http.eventLoops().forEach(context::watchEventLoop);
-    return http;
+    client.wire().eventLoops().forEach(context::watchEventLoop);
+    return new Http(client, defaults());
   }
 
   /**
@@ -564,7 +570,13 @@ public final class HttpBuilder {
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    */
   public Http open() {
-    return new Http(settings(provider -> {}, Optional.empty()));
+    return new Http(new Client(settings(provider -> {}, Optional.empty())), defaults());
+  }
+
+  private CallDefaults defaults() {
+    JsonCodec codec = json == null ? new BuiltInCodec() : json;
+    return new CallDefaults(
+        codec, List.copyOf(checks), List.copyOf(requirements), continues, resources);
   }
 
   private HttpSettings settings(Consumer<String> tlsProviders, Optional<Marks> marks) {
@@ -615,15 +627,13 @@ public final class HttpBuilder {
         .http2(http2)
         .redirects(redirects)
         .allowed(List.copyOf(allowed))
-        .continues(continues)
-        .hooks(List.copyOf(hooks))
-        .checks(List.copyOf(checks))
-        .requirements(List.copyOf(requirements))
+        .hook(
+            hooks.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Hooks(List.copyOf(hooks), maxBody)))
         .marks(marks)
-        .resources(resources)
         .excludedResources(List.copyOf(excludedResources))
         .maxBody(maxBody)
-        .json(json == null ? new BuiltInCodec() : json)
         .parts(parts)
         .traced(traced)
         .build();
@@ -664,30 +674,6 @@ public final class HttpBuilder {
     } catch (IllegalArgumentException e) {
       errors.add(String.valueOf(e.getMessage()));
       return null;
-    }
-  }
-
-  /** Loads the built-in mapper on first use, since many tests never need it. */
-  static final class BuiltInCodec implements JsonCodec {
-    private volatile @Nullable ObjectMapping mapping;
-
-    @Override
-    public String write(Object value) {
-      return mapping().write(value);
-    }
-
-    @Override
-    public <T> @Nullable T read(String json, Class<T> type) {
-      return mapping().read(json, type);
-    }
-
-    private ObjectMapping mapping() {
-      ObjectMapping known = mapping;
-      if (known == null) {
-        known = new ObjectMapping(); // threads that race make one each, which does no harm
-        mapping = known;
-      }
-      return known;
     }
   }
 }

@@ -3,31 +3,47 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.WaitTimes;
+import io.orcastrike.http.internal.call.Call;
+import io.orcastrike.http.internal.call.HttpStep;
+import io.orcastrike.http.internal.call.Receiver;
+import io.orcastrike.http.internal.call.TokenUse;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
 import io.orcastrike.http.internal.encoding.RequestAddress;
-import io.orcastrike.http.internal.html.PageContext;
+import io.orcastrike.http.internal.exchange.CallBody;
+import io.orcastrike.http.internal.exchange.DecodedBody;
+import io.orcastrike.http.internal.exchange.DefaultHeaders;
+import io.orcastrike.http.internal.exchange.RedirectStep;
+import io.orcastrike.http.internal.exchange.Reply;
+import io.orcastrike.http.internal.exchange.Request;
+import io.orcastrike.http.internal.exchange.Route;
+import io.orcastrike.http.internal.exchange.TokenMask;
 import io.orcastrike.http.internal.json.Json;
+import io.orcastrike.http.internal.json.JsonTemplate;
+import io.orcastrike.http.internal.session.HttpSettings;
+import io.orcastrike.http.internal.session.IssuedToken;
+import io.orcastrike.http.internal.session.Session;
+import io.orcastrike.http.internal.token.ClientTokens;
 import io.orcastrike.http.internal.upgrade.Upgrade;
 import io.orcastrike.http.internal.wire.Timeouts;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,43 +56,40 @@ import org.jspecify.annotations.Nullable;
 public final class HttpCall {
   private static final String JSON = "application/json";
 
-  /** A shorter token, as of a stub, would match too much other text. */
-  private static final int MIN_MASKED_TOKEN = 6;
-
-  private HttpUser user;
+  private final Session session;
+  private final CallDefaults defaults;
   private final @Nullable String step;
   private final BuiltCall built;
   private List<HeaderField> headers = List.of();
+  private List<TokenUse> tokens = List.of();
   private @Nullable StringBuilder query;
   private @Nullable CallBody body;
   private List<Integer> accepted = List.of();
   private List<HttpCheck> checks = List.of();
   private List<HttpCheck> requirements = List.of();
+  private boolean hasClientChecks = true;
   private @Nullable BodyReader reader;
-  private @Nullable EventCall eventCall;
+  private boolean discards;
   private @Nullable Duration lateHeaders;
   private Timeouts timeouts;
-  private boolean hasClientChecks = true;
-  private boolean addedClientChecks;
+  private int redirects;
+  private boolean redirectsBody;
+  private boolean continues;
 
   /** Null leaves it to the client. */
   private @Nullable Boolean resources;
 
-  private boolean discards;
-  private int redirects;
-  private boolean redirectsBody;
-  private @Nullable AccessToken token;
-  private @Nullable Grant grant;
-
-  private boolean isLogin;
-  private boolean isConfidential;
-
-  HttpCall(HttpUser user, @Nullable String step) {
-    this.user = user;
+  HttpCall(Session session, CallDefaults defaults, @Nullable String step) {
+    this.session = session;
+    this.defaults = defaults;
     this.step = step;
-    this.built = ClientIteration.of(user.iteration()).built(step == null ? "" : step);
-    this.redirects = user.http().settings().redirects();
-    this.timeouts = user.http().settings().wire().timeouts();
+    this.built =
+        session.isMeasured()
+            ? ClientIteration.of(session.iteration()).built(step == null ? "" : step)
+            : () -> {};
+    this.timeouts = session.settings().wire().timeouts();
+    this.redirects = session.settings().redirects();
+    this.continues = defaults.continues();
   }
 
   /**
@@ -86,6 +99,34 @@ public final class HttpCall {
    * are equal. With {@code Connection: close} the connection is not used again.
    */
   public HttpCall header(String name, String value) {
+    HeaderField field = field(name, value);
+    if ((field.is("Content-Type") || field.is("Connection")) && !headers.isEmpty()) {
+      headers.removeIf(earlier -> earlier.is(name));
+    }
+    headers = plus(headers, field);
+    return this;
+  }
+
+  /**
+   * Sets a header to a self-renewing token, as in {@code header("X-Auth-Token", token)}; otherwise
+   * as {@link #bearer(AccessToken)}.
+   */
+  @Experimental
+  public HttpCall header(String name, AccessToken token) {
+    return header(name, "", token);
+  }
+
+  /**
+   * Sets a header to a text and then a self-renewing token, as in {@code header("Authorization",
+   * "Token ", token)}; otherwise as {@link #bearer(AccessToken)}.
+   */
+  @Experimental
+  public HttpCall header(String name, String prefix, AccessToken token) {
+    tokens = plus(tokens, new TokenUse.InHeader(token.source(), name, field(name, prefix).value()));
+    return this;
+  }
+
+  private static HeaderField field(String name, String value) {
     HeaderField field = new HeaderField(name, value);
     if (field.is("Content-Length")
         || field.is("Transfer-Encoding")
@@ -93,11 +134,7 @@ public final class HttpCall {
       throw new IllegalArgumentException(
           "header %s is managed by the client and cannot be set".formatted(name));
     }
-    if ((field.is("Content-Type") || field.is("Connection")) && !headers.isEmpty()) {
-      headers.removeIf(earlier -> earlier.is(name));
-    }
-    headers = plus(headers, field);
-    return this;
+    return field;
   }
 
   /** Adds each of a set of headers, as {@link #header}. */
@@ -106,8 +143,18 @@ public final class HttpCall {
     return this;
   }
 
-  /** Adds a query parameter, percent-encoded. */
+  /**
+   * Adds a query parameter, percent-encoded.
+   *
+   * <p>An {@link AccessToken} comes last in the query, and renews itself as in {@link
+   * #bearer(AccessToken)}. It is left out of the {@code Referer}, and a redirect that would take it
+   * to another origin fails the call.
+   */
   public HttpCall query(String name, Object value) {
+    if (value instanceof AccessToken token) {
+      tokens = plus(tokens, new TokenUse.InQuery(token.source(), name));
+      return this;
+    }
     StringBuilder fields =
         query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
     PercentEncoding.append(fields, name);
@@ -150,7 +197,10 @@ public final class HttpCall {
     return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
   }
 
-  /** Adds a bearer token header, which is not forwarded to other origins. */
+  /**
+   * Adds a bearer token header, which is not forwarded to other origins. The call's errors and logs
+   * mask the token, from six characters on.
+   */
   public HttpCall bearer(String token) {
     return header("Authorization", "Bearer " + token);
   }
@@ -166,67 +216,32 @@ public final class HttpCall {
    * {@link AccessToken} describes.
    */
   public HttpCall bearer(AccessToken token) {
-    this.token = token;
-    return this;
+    return header("Authorization", "Bearer ", token);
   }
 
-  /** Reports that the target rejected the call's token, and tells whether another is available. */
-  boolean rejectToken() {
-    return token != null && grant != null && token.state().reject(grant);
-  }
-
-  /** Sets the header for the current token, if the call has one, and logs in if necessary. */
-  void authorize() throws IOException, InterruptedException {
-    if (token != null) {
-      grant = token.current(user.iteration(), timeouts.longest());
-      headers = new ArrayList<>(headers);
-      headers.removeIf(field -> field.is("Authorization"));
-      bearer(grant.token());
-    }
-  }
-
-  /** Notes that the current thread is about to send this call. */
-  HttpCall begin() {
-    isConfidential = ClientTokens.isInAnyLogin();
-    isLogin = isConfidential && user.http().tokens().isLoggingIn();
-    return this;
-  }
-
-  /** Tells whether a {@link Login} sends this call, even one of another client. */
-  boolean isConfidential() {
-    return isConfidential;
-  }
-
-  /** Returns what takes tokens out of the texts about this call. */
-  UnaryOperator<String> mask() {
-    UnaryOperator<String> ofLogin =
-        isConfidential ? Transcript::withoutTokens : UnaryOperator.identity();
-    Grant sent = grant;
-    if (sent == null || sent.token().length() < MIN_MASKED_TOKEN) {
-      return ofLogin;
-    }
-    return text -> ofLogin.apply(text).replace(sent.token(), "***");
-  }
-
-  /** Reports that a new token is not known to help. */
-  void keepToken() {
-    Objects.requireNonNull(token).state().ignoreRejections();
-  }
-
-  /** Sends a string that is already JSON. */
+  /**
+   * Sends a string that is already JSON, as it is.
+   *
+   * @throws UsageException if it has a {@code %s} or {@code %d} outside of quotes, whose value is
+   *     missing
+   */
   public HttpCall json(String text) {
+    JsonTemplate.requireNoPlaceholder(text);
     return body(text.getBytes(UTF_8), JSON);
   }
 
   /**
-   * Sends JSON with a value in place of each {@code %s}, as in {@code {"user": %s}}. Strings and
-   * secrets are quoted and escaped; {@code %%} is a per cent sign.
+   * Sends JSON with a value in place of each {@code %s} or {@code %d}, as in {@code {"user": %s,
+   * "id": "c-%d"}}. Values are written as by {@link #json(Object)}, so strings and secrets are
+   * quoted and escaped. Inside quotes, a value is only escaped. {@code %d} takes a number, or the
+   * text of one. {@code %%} is one per cent sign, and any other {@code %} is sent as it is.
    *
-   * @throws IllegalArgumentException if a value is missing, or cannot be written as JSON
+   * @throws UsageException if there are not as many values as placeholders, or the result is not
+   *     valid JSON
+   * @throws IllegalArgumentException if a value cannot be written in its place
    */
-  public HttpCall json(String template, Object... values) {
-    Object[] written = Stream.of(values).map(each -> new String(toJson(each), UTF_8)).toArray();
-    return json(template.formatted(written));
+  public HttpCall json(String template, @Nullable Object... values) {
+    return body(JsonTemplate.fill(template, values, defaults.json()::write), JSON);
   }
 
   /**
@@ -237,18 +252,16 @@ public final class HttpCall {
    * @throws IllegalArgumentException if a part of it cannot be written, naming its place
    */
   public HttpCall json(Object value) {
-    return value instanceof CharSequence text ? json(text.toString()) : body(toJson(value), JSON);
-  }
-
-  private byte[] toJson(@Nullable Object value) {
-    return Json.of(value, user.http().settings().json()::write);
+    return value instanceof CharSequence text
+        ? json(text.toString())
+        : body(Json.of(value, defaults.json()::write), JSON);
   }
 
   /** Sends fields and files as a multipart form. */
   public HttpCall multipart(Part... parts) {
     String boundary = "orca-" + UUID.randomUUID();
     return body(
-        CallBody.Multipart.of(boundary, List.of(parts), user.http().files()),
+        Part.multipart(boundary, List.of(parts), session.client().files()),
         "multipart/form-data; boundary=" + boundary);
   }
 
@@ -265,7 +278,7 @@ public final class HttpCall {
    * @throws io.orcastrike.api.UsageException if the file is missing, which ends the run
    */
   public HttpCall body(Path file, String type) {
-    return body(user.http().files().find(file), type);
+    return body(session.client().files().find(file), type);
   }
 
   /** Streams the body from a writer, with chunked encoding. */
@@ -304,7 +317,7 @@ public final class HttpCall {
 
   /** Adds checks that run on the response whatever its status, outside the step's time. */
   public HttpCall check(HttpCheck... more) {
-    if (user.iteration() instanceof NoIteration) {
+    if (!session.isMeasured()) {
       return require(more); // nothing would count a failure
     }
     for (HttpCheck each : more) {
@@ -321,8 +334,6 @@ public final class HttpCall {
   public HttpCall require(HttpCheck... more) {
     for (HttpCheck each : more) {
       requirements = plus(requirements, each);
-      // Accepting a 200 would let any page pass for an event stream.
-      BuiltInCheck.statuses(each).stream().filter(code -> code >= 300).forEach(this::acceptStatus);
     }
     return this;
   }
@@ -333,6 +344,26 @@ public final class HttpCall {
    */
   public HttpCall withoutClientChecks() {
     hasClientChecks = false;
+    return this;
+  }
+
+  /**
+   * Lets the iteration go on if this call fails, as {@link HttpBuilder#continueOnFailure} does for
+   * all calls, and with the same exceptions.
+   */
+  @Experimental
+  public HttpCall continueOnFailure() {
+    continues = true;
+    return this;
+  }
+
+  /**
+   * Throws if this call fails, even if its client {@linkplain HttpBuilder#continueOnFailure
+   * continues}.
+   */
+  @Experimental
+  public HttpCall throwOnFailure() {
+    continues = false;
     return this;
   }
 
@@ -374,7 +405,7 @@ public final class HttpCall {
    */
   public HttpCall timeout(Duration timeout) {
     timeouts = timeouts.ofCall(WaitTimes.requireTime("timeout", timeout));
-    user.http().watchFor(timeout);
+    session.client().wire().watchFor(timeout);
     return this;
   }
 
@@ -432,15 +463,16 @@ public final class HttpCall {
    * Sends the call and waits for the response, redirects included, as one step.
    *
    * @param path an absolute URL, or a path, which may be empty. The path of the client's URL is put
-   *     before every path. Each {@code {placeholder}} is replaced by a percent-encoded value. As in
-   *     browsers, spaces and other illegal characters are encoded, and a fragment is not sent
+   *     before every path. Each {@code {placeholder}} is replaced by a percent-encoded value. Other
+   *     braces, such as those of JSON, are encoded and sent. As in browsers, spaces and other
+   *     illegal characters are encoded, and a fragment is not sent
    * @throws HttpStatusException if the status is 400 or more and not accepted
    * @throws IOException if there was no response, or none in time
    * @see HttpBuilder#continueOnFailure
    */
   public Response send(String method, String path, Object... values)
       throws IOException, InterruptedException {
-    Route route = user.http().route(method, path);
+    Route route = session.client().route(method, path);
     return run(route, route.target(values));
   }
 
@@ -455,8 +487,9 @@ public final class HttpCall {
       throws IOException, InterruptedException {
     headerIfAbsent("Accept", "text/event-stream");
     headerIfAbsent("Cache-Control", "no-cache");
-    Route route = user.http().route(method, path);
-    return new EventSource(this, route, withQuery(route.target(values))).open(lateHeaders);
+    Route route = session.client().route(method, path);
+    Call call = build(route, route.target(values), true);
+    return new EventStream(call, session, defaults.json()).open(lateHeaders);
   }
 
   /**
@@ -470,19 +503,6 @@ public final class HttpCall {
     return this;
   }
 
-  HttpCall readBy(EventCall events) {
-    eventCall = events;
-    return this;
-  }
-
-  /** Sets the session and the last id with which an event stream resumes; the id may be empty. */
-  void resume(HttpUser current, String id) {
-    user = current;
-    headers.removeIf(field -> field.is("Last-Event-ID"));
-    headerIfAbsent(
-        "Last-Event-ID", id.isEmpty() ? null : new String(id.getBytes(UTF_8), ISO_8859_1));
-  }
-
   /**
    * Sends a form of a page, as {@link #send}. Without a name of its own the step is named by method
    * and path, without the query and {@code ;jsessionid=…}, which may differ for each session.
@@ -492,171 +512,129 @@ public final class HttpCall {
   public Response submit(Form form) throws IOException, InterruptedException {
     RequestAddress address = form.action();
     String path = RequestAddress.withoutQuery(address.target());
-    referredBy(form.page(), address);
+    form.page().referer(address).ifPresent(page -> headerIfAbsent("Referer", page));
     if (form.isGet()) { // replaces the action's query; browsers send "?" even without fields
       StringBuilder fields = new StringBuilder(form.urlEncoded());
       query = query == null ? fields : fields.isEmpty() ? query : query.append('&').append(fields);
     } else {
       headerIfAbsent(
           "Origin", form.page().policy().origin(form.page().address(), address.origin()));
-      form.writeTo(this);
+      switch (form.encoding()) {
+        case "multipart/form-data" -> multipart(form.parts());
+        case "text/plain" -> body(form.plainText(), "text/plain");
+        default -> body(form.urlEncoded().getBytes(ISO_8859_1), FormEncoding.TYPE);
+      }
     }
     String written = new RequestAddress(address.origin(), address.plainPath()).url();
-    Route route = user.http().route(form.isGet() ? "GET" : "POST", written);
+    Route route = session.client().route(form.isGet() ? "GET" : "POST", written);
     return run(route, form.isGet() ? path : address.target());
   }
 
   private Response run(Route route, String target) throws IOException, InterruptedException {
-    begin();
-    if (hasClientChecks && !addedClientChecks && takesClientSettings()) {
-      addedClientChecks = true;
-      addClientChecks();
+    Call call = build(route, target, false);
+    Receiver receiver = receiver(route);
+    if (!session.isMeasured()) {
+      return new Response(call.sendUnmeasured(session, receiver), defaults.json(), null);
     }
-    return new HttpStep(this, route, withQuery(target)).run();
+    HttpStep.Outcome outcome = new HttpStep(call, session, receiver).run();
+    return new Response(outcome.reply(), defaults.json(), outcome.failure());
   }
 
-  /** A call's own word on its status replaces the client's. */
-  private void addClientChecks() {
-    HttpSettings settings = user.http().settings();
-    if (settings.requirements().isEmpty() && settings.checks().isEmpty()) {
-      return;
+  /** Freezes what the test has set, with the client's defaults, into a call to be sent now. */
+  private Call build(Route route, String target, boolean isEventStream) {
+    built.sent();
+    Request request =
+        request(route, query == null ? target : RequestAddress.withQuery(target, query));
+    String name = step == null ? request.mask().withoutKnown(route.name()) : step;
+    boolean isLogin = session.client().tokens().isLoggingIn();
+    boolean keepsBody = !discards && reader == null && !isEventStream;
+    boolean takesDefaults = keepsBody && !isLogin && session.isMeasured();
+    boolean hasResponse = !isEventStream && request.upgrade() == null;
+    CallChecks own =
+        new CallChecks(
+            name,
+            List.copyOf(accepted),
+            List.copyOf(requirements),
+            List.copyOf(checks),
+            defaults.json(),
+            session.settings());
+    return new Call(
+        name,
+        request,
+        tokensOf(request),
+        takesDefaults && hasClientChecks ? own.and(defaults) : own,
+        new Call.Options(
+            redirects,
+            redirectsBody,
+            hasClientChecks,
+            continues && hasResponse && !isLogin,
+            loadsResources(takesDefaults)));
+  }
+
+  private Request request(Route route, String target) {
+    TokenMask mask = ClientTokens.mask();
+    for (IssuedToken token : session.issuedTokens()) {
+      mask = mask.and(token.text());
     }
-    boolean hasStatus =
-        !accepted.isEmpty()
-            || Stream.concat(requirements.stream(), checks.stream()).anyMatch(HttpCall::isStatus);
-    Predicate<HttpCheck> applies = each -> !hasStatus || !isStatus(each);
-    settings.requirements().stream().filter(applies).forEach(this::require);
-    settings.checks().stream().filter(applies).forEach(this::check);
+    RedirectStep hop = route.hop(target, body != null);
+    Upgrade upgrade = reader instanceof Upgrade to ? to : null;
+    return new Request(route, hop, List.copyOf(headers), body, timeouts, upgrade, mask);
   }
 
-  private static boolean isStatus(HttpCheck check) {
-    return !BuiltInCheck.statuses(check).isEmpty();
+  /** Returns the tokens that the call was given, and those that the test has put in as text. */
+  private List<TokenUse> tokensOf(Request request) {
+    List<TokenUse> all = List.copyOf(tokens);
+    for (IssuedToken token : session.issuedTokens()) {
+      TokenUse.AsText use = new TokenUse.AsText(token);
+      if (use.isIn(request, session)) {
+        all = Stream.concat(all.stream(), Stream.of(use)).toList();
+      }
+    }
+    return all;
   }
 
-  /** Tells whether the call is measured and keeps its body, as the client's checks expect. */
-  private boolean takesClientSettings() {
-    return !discards
-        && !isLogin
-        && reader == null
-        && eventCall == null
-        && !(user.iteration() instanceof NoIteration);
+  private Predicate<Reply> loadsResources(boolean takesDefaults) {
+    if (resources != null) {
+      return resources ? page -> true : page -> false;
+    }
+    return takesDefaults && defaults.resources() ? Reply::isHtml : page -> false;
   }
 
-  /** Adds the {@code Referer} that a browser would send from a page. */
-  HttpCall referredBy(PageContext page, RequestAddress to) {
-    headerIfAbsent("Referer", page.policy().referer(page.address(), to.origin()));
-    return this;
+  private Receiver receiver(Route route) {
+    BodyReader streamed = reader;
+    if (streamed instanceof Upgrade upgrade) {
+      Iteration iteration = session.iteration();
+      return response -> {
+        upgrade.accept(response, iteration);
+        return null;
+      };
+    }
+    if (streamed != null) {
+      return response -> {
+        try (InputStream decoded = new DecodedBody(response, route.call()).decoded()) {
+          streamed.read(decoded);
+        }
+        return null;
+      };
+    }
+    if (discards) {
+      return response -> {
+        response.discard();
+        return null;
+      };
+    }
+    return response -> new DecodedBody(response, route.call()).keep(session.settings().maxBody());
   }
 
-  private void headerIfAbsent(String name, @Nullable String value) {
-    if (value != null && !DefaultHeaders.isAmong(headers, name)) {
+  private void headerIfAbsent(String name, String value) {
+    if (!DefaultHeaders.isAmong(headers, name)) {
       header(name, value);
     }
-  }
-
-  private String withQuery(String target) {
-    return query == null ? target : target + (target.indexOf('?') < 0 ? '?' : '&') + query;
   }
 
   private static <T> List<T> plus(List<T> list, T more) {
     List<T> longer = list.isEmpty() ? new ArrayList<>(2) : list;
     longer.add(more);
     return longer;
-  }
-
-  BuiltCall built() {
-    return built;
-  }
-
-  HttpUser user() {
-    return user;
-  }
-
-  /** Tells whether the call adds no headers, query or body. */
-  boolean isPlain() {
-    return headers.isEmpty() && query == null && body == null;
-  }
-
-  @Nullable String step() {
-    return step;
-  }
-
-  List<HeaderField> headers() {
-    return headers;
-  }
-
-  boolean closesConnection() {
-    return "close".equalsIgnoreCase(DefaultHeaders.first(headers, "Connection"));
-  }
-
-  @Nullable CallBody body() {
-    return body;
-  }
-
-  boolean accepts(int status) {
-    return status < 400 || expects(status);
-  }
-
-  boolean expects(int status) {
-    return accepted.contains(status);
-  }
-
-  /** Tells whether the call accepts, requires or checks for the status of a redirect. */
-  boolean expectsRedirect(int status) {
-    return expects(status)
-        || checks.stream().anyMatch(each -> BuiltInCheck.statuses(each).contains(status));
-  }
-
-  /** Returns the marks to look for in this call's responses. */
-  Optional<Marks> marks() {
-    return hasClientChecks ? user.marks() : Optional.empty();
-  }
-
-  List<HttpCheck> checks() {
-    return checks;
-  }
-
-  List<HttpCheck> requirements() {
-    return requirements;
-  }
-
-  @Nullable BodyReader reader() {
-    return reader;
-  }
-
-  @Nullable EventCall eventCall() {
-    return eventCall;
-  }
-
-  /**
-   * Tells whether a response can stand in for a failure, which it cannot for a stream or socket.
-   */
-  boolean continuesOnFailure() {
-    return user.http().settings().continues()
-        && !isLogin
-        && eventCall == null
-        && !(reader instanceof Upgrade);
-  }
-
-  boolean loadsResources(Response page) {
-    return resources == null
-        ? user.http().settings().resources() && takesClientSettings() && page.isHtml()
-        : resources;
-  }
-
-  boolean discards() {
-    return discards;
-  }
-
-  Timeouts timeouts() {
-    return timeouts;
-  }
-
-  int redirects() {
-    return redirects;
-  }
-
-  boolean redirectsBody() {
-    return redirectsBody;
   }
 }

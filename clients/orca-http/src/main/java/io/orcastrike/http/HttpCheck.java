@@ -87,7 +87,7 @@ public interface HttpCheck {
         "header " + name,
         expected,
         response -> response.header(name).equals(Optional.of(expected)),
-        response -> BuiltInCheck.was(response.header(name)));
+        response -> BuiltInCheck.was(name, response.header(name)));
   }
 
   /** Checks that the body contains the text. */

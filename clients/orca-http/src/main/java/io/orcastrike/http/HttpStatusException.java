@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.http.internal.session.HttpSettings;
 import java.io.IOException;
 
 /**

@@ -1,20 +1,15 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.CheckReturnValue;
-import io.orcastrike.http.internal.cache.ResourceCache;
 import io.orcastrike.http.internal.encoding.HeaderField;
-import io.orcastrike.http.internal.encoding.RequestAddress;
-import io.orcastrike.http.internal.wire.Connections;
+import io.orcastrike.http.internal.exchange.DefaultHeaders;
+import io.orcastrike.http.internal.session.HttpSettings;
+import io.orcastrike.http.internal.session.Marks;
+import io.orcastrike.http.internal.session.Session;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A user's HTTP session within an iteration. Each call is a step, named by default after its method
@@ -24,25 +19,24 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads that the iteration starts, as a browser loads what a page needs.
  */
 public final class HttpUser {
-  private final Http http;
-  private final Iteration iteration;
-  private @Nullable UserState state;
+  private final Session session;
+  private final CallDefaults defaults;
 
-  HttpUser(Http http, Iteration iteration) {
-    this.http = http;
-    this.iteration = iteration;
+  HttpUser(Session session, CallDefaults defaults) {
+    this.session = session;
+    this.defaults = defaults;
   }
 
   /** Starts a call with the given step name. */
   @CheckReturnValue
   public HttpCall step(String name) {
-    return new HttpCall(this, name);
+    return new HttpCall(session, defaults, name);
   }
 
   /** Starts a call with the default step name, {@code METHOD path}. */
   @CheckReturnValue
   public HttpCall request() {
-    return new HttpCall(this, null);
+    return new HttpCall(session, defaults, null);
   }
 
   /** Sends GET, as {@link HttpCall#send}. */
@@ -90,7 +84,7 @@ public final class HttpUser {
    */
   public HttpUser header(String name, String value) {
     HeaderField field = DefaultHeaders.field(name, value);
-    requiredState().changeHeaders(headers -> headers.with(field));
+    session.state().changeHeaders(headers -> headers.with(field));
     return this;
   }
 
@@ -102,7 +96,7 @@ public final class HttpUser {
 
   /** Leaves a header of the user or the client out of the user's later calls, as after a logout. */
   public HttpUser removeHeader(String name) {
-    requiredState().changeHeaders(headers -> headers.without(name));
+    session.state().changeHeaders(headers -> headers.without(name));
     return this;
   }
 
@@ -113,9 +107,7 @@ public final class HttpUser {
    * @throws NoSuchElementException if the user has no such cookie; lists the available ones
    */
   public String cookie(String name) {
-    UserState kept = state();
-    Map<String, String> cookies =
-        kept == null ? Map.of() : kept.cookies().values(http.settings().origin());
+    Map<String, String> cookies = session.state().cookies().values(session.settings().origin());
     String value = cookies.get(name);
     if (value == null) {
       throw new NoSuchElementException(
@@ -135,22 +127,20 @@ public final class HttpUser {
    * @throws IllegalArgumentException if a {@code Cookie} header cannot hold the name or the value
    */
   public void setCookie(String name, String value) {
-    requiredState().cookies().set(http.settings().origin(), name, value);
+    session.state().cookies().set(session.settings().origin(), name, value);
   }
 
   /** Clears the user's cookies, as if the browser had been closed. */
   public void forgetCookies() {
-    UserState kept = state();
-    if (kept != null) {
-      kept.cookies().clear();
+    if (session.mayHaveState()) {
+      session.state().cookies().clear();
     }
   }
 
   /** Clears the user's cache of {@linkplain HttpCall#withResources page resources}. */
   public void forgetCache() {
-    UserState kept = state();
-    if (kept != null) {
-      kept.cache().clear();
+    if (session.mayHaveState()) {
+      session.state().cache().clear();
     }
   }
 
@@ -161,11 +151,11 @@ public final class HttpUser {
    * @throws UsageException if the client's connections are shared
    */
   public void forgetConnections() {
-    if (http.settings().owner() != HttpSettings.Owner.USER) {
+    if (session.settings().owner() != HttpSettings.Owner.USER) {
       throw new UsageException(
           "forgetConnections() cannot close shared connections; use connectionsPerUser(...)");
     }
-    connections().retire();
+    session.connections().retire();
   }
 
   /**
@@ -177,13 +167,14 @@ public final class HttpUser {
    * @throws UsageException if the session is unmeasured, or its client does not check for leaks
    */
   public String mark() {
-    return marks()
+    return session
+        .marks()
         .orElseThrow(
             () ->
                 new UsageException(
                     "mark() needs http.user(iteration) of a client with requireNoLeaks() and"
                         + " open(drone)"))
-        .of(iteration);
+        .of(session.iteration());
   }
 
   /**
@@ -195,55 +186,9 @@ public final class HttpUser {
    * @param account any text that identifies the account; errors may show it
    */
   public HttpUser actAs(String account) {
-    Marks.actAs(iteration, account);
-    return this;
-  }
-
-  Optional<Marks> marks() {
-    return iteration instanceof NoIteration ? Optional.empty() : http.settings().marks();
-  }
-
-  Http http() {
-    return http;
-  }
-
-  Iteration iteration() {
-    return iteration;
-  }
-
-  DefaultHeaders defaultHeaders() {
-    UserState kept = state();
-    return kept == null ? http.settings().headers() : kept.headers();
-  }
-
-  Connections connections() {
-    UserState kept = state();
-    Connections own = kept == null ? null : kept.own();
-    return own == null ? http.connections() : own;
-  }
-
-  @Nullable String cookies(RequestAddress address, Consumer<String> notes) {
-    UserState kept = state();
-    return kept == null ? null : kept.cookies().header(address, notes);
-  }
-
-  void keep(RequestAddress from, List<String> setCookies, Consumer<String> notes) {
-    requiredState().cookies().store(from, setCookies, notes);
-  }
-
-  ResourceCache cache() {
-    return requiredState().cache();
-  }
-
-  private UserState requiredState() {
-    http.keepUsers();
-    return Objects.requireNonNull(state());
-  }
-
-  private @Nullable UserState state() {
-    if (state == null && http.keepsUsers()) {
-      state = iteration.userState(http, () -> http.newUser(iteration));
+    if (session.isMeasured()) {
+      Marks.actAs(session.iteration(), account);
     }
-    return state;
+    return this;
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.client.ResponseDetails;
+import java.util.function.Supplier;
 
 /**
  * Thrown when a body or a message is read as JSON but is not valid JSON, or lacks the value or the
@@ -8,41 +9,24 @@ import io.orcastrike.api.client.ResponseDetails;
  */
 public final class InvalidJsonException extends RuntimeException implements ResponseDetails {
   private static final long serialVersionUID = 1;
-  private static final int MAX_SHOWN = 300;
 
-  private final transient JsonText source;
+  private final int status;
+  private final transient Supplier<String> text;
 
-  InvalidJsonException(String reason, JsonText source) {
-    super(
-        source instanceof Response response
-            ? "%s (%s); body: %s"
-                .formatted(
-                    response.masked(reason),
-                    response,
-                    start(response.quoteOr(source.text(), Response.OMITTED)))
-            : "%s; message: %s".formatted(reason, start(source.text())));
-    this.source = source;
-  }
-
-  /** Cuts between values or words, since a secret that is cut in half would not be masked. */
-  private static String start(String body) {
-    String shown = body;
-    if (body.length() > MAX_SHOWN) {
-      String cut = body.substring(0, MAX_SHOWN);
-      String whole = cut.replaceFirst("[^\"<>\n]*\\z", "");
-      shown = (whole.isEmpty() ? cut.replaceFirst("\\S*\\z", "") : whole) + "…";
-    }
-    return shown.isBlank() ? "(empty)" : shown.strip().replaceAll("\\R\\s*", " ");
+  InvalidJsonException(String message, int status, Supplier<String> text) {
+    super(message);
+    this.status = status;
+    this.text = text;
   }
 
   /** Returns the status of the response, or 0 for a message. */
   @Override
   public int status() {
-    return source instanceof Response response ? response.status() : 0;
+    return status;
   }
 
   @Override
   public String responseText() {
-    return source instanceof Response response ? response.responseText() : source.text();
+    return text.get();
   }
 }

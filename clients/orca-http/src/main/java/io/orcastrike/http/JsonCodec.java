@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public interface JsonCodec {
   /** Returns a new codec of the kind that a client has by default. Reuse it: it caches types. */
   static JsonCodec builtIn() {
-    return new HttpBuilder.BuiltInCodec();
+    return new BuiltInCodec();
   }
 
   /** Returns an object as JSON text. */

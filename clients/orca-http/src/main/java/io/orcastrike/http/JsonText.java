@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.json.JsonException;
@@ -18,6 +19,11 @@ import java.util.stream.IntStream;
  * <p>Safe for use by many threads. Only Orca extends this class, and methods may be added to it.
  */
 public abstract class JsonText {
+  private static final int MAX_SHOWN = 300;
+
+  /** How much is masked. It is more than is shown, since masking shortens it. */
+  private static final int MAX_MASKED = 10 * MAX_SHOWN;
+
   final JsonCodec codec;
 
   /** Creates a text whose objects the given codec reads. */
@@ -31,7 +37,25 @@ public abstract class JsonText {
 
   /** Returns words that quote this text, for an error, or the substitute if the text is secret. */
   String quoteOr(String quote, String substitute) {
-    return quote;
+    return Tokens.mask(quote);
+  }
+
+  /** Returns the error for a text that is not the JSON that was asked for. */
+  InvalidJsonException invalid(String reason) {
+    String message = "%s; message: %s".formatted(reason, start(""));
+    return new InvalidJsonException(message, 0, () -> Tokens.mask(text()));
+  }
+
+  /** Cuts between values or words, since a secret that is cut in half would not be masked. */
+  final String start(String substitute) {
+    String text = text();
+    String shown = quoteOr(text.substring(0, Math.min(text.length(), MAX_MASKED)), substitute);
+    if (shown.length() > MAX_SHOWN) {
+      String cut = shown.substring(0, MAX_SHOWN);
+      String whole = cut.replaceFirst("[^\"<>\n]*\\z", "");
+      shown = (whole.isEmpty() ? cut.replaceFirst("\\S*\\z", "") : whole) + "…";
+    }
+    return shown.isBlank() ? "(empty)" : shown.strip().replaceAll("\\R\\s*", " ");
   }
 
   byte[] utf8() {
@@ -52,7 +76,7 @@ public abstract class JsonText {
     try {
       return Optional.ofNullable(Json.at(utf8(), pointer));
     } catch (JsonException e) {
-      throw new InvalidJsonException(quoteOr(JsonException.reason(e), "cannot read JSON"), this);
+      throw invalid(quoteOr(JsonException.reason(e), "cannot read JSON"));
     }
   }
 
@@ -81,13 +105,12 @@ public abstract class JsonText {
       value = codec.read(json, type);
     } catch (IOException | RuntimeException e) {
       String place = pointer + JsonException.place(e);
-      throw new InvalidJsonException(
+      throw invalid(
           "cannot read JSON as %s%s%s"
               .formatted(
                   type.getSimpleName(),
                   place.isEmpty() ? "" : " at " + HeaderField.quoted(place),
-                  quoteOr(": " + JsonException.reason(e), "")),
-          this);
+                  Tokens.isName(place) ? "" : quoteOr(": " + JsonException.reason(e), "")));
     }
     if (value == null) {
       throw noJsonAt(pointer);
@@ -118,11 +141,11 @@ public abstract class JsonText {
     try {
       return Optional.ofNullable(Json.jsonAt(utf8(), pointer));
     } catch (JsonException e) {
-      throw new InvalidJsonException(quoteOr(JsonException.reason(e), "cannot read JSON"), this);
+      throw invalid(quoteOr(JsonException.reason(e), "cannot read JSON"));
     }
   }
 
   private InvalidJsonException noJsonAt(String pointer) {
-    return new InvalidJsonException("no JSON value at " + HeaderField.quoted(pointer), this);
+    return invalid("no JSON value at " + HeaderField.quoted(pointer));
   }
 }

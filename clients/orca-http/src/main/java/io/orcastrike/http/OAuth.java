@@ -6,6 +6,7 @@ import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.exchange.DefaultHeaders;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
  * <p>Immutable: each setting returns a copy.
  */
 public final class OAuth {
-  private final Http http;
+  private final Logins logins;
   private final RequestAddress endpoint;
   private final String client;
   private final String secret;
@@ -38,8 +39,8 @@ public final class OAuth {
   private final List<HeaderField> headers;
   private final boolean secretInBody;
 
-  OAuth(Http http, String url, String client, String secret) {
-    this.http = http;
+  OAuth(Logins logins, String url, String client, String secret) {
+    this.logins = logins;
     this.endpoint = RequestAddress.of(url);
     this.client = client;
     this.secret = secret;
@@ -50,7 +51,7 @@ public final class OAuth {
 
   private OAuth(
       OAuth base, Map<String, String> fields, List<HeaderField> headers, boolean secretInBody) {
-    this.http = base.http;
+    this.logins = base.logins;
     this.endpoint = base.endpoint;
     this.client = base.client;
     this.secret = base.secret;
@@ -104,7 +105,7 @@ public final class OAuth {
    */
   public AccessToken token() {
     TokenRequest request = request(Map.of("grant_type", "client_credentials"));
-    return new AccessToken(http, http.tokens().shared(request), request);
+    return logins.shared(request, request);
   }
 
   /**
@@ -114,7 +115,7 @@ public final class OAuth {
   public AccessToken token(Iteration iteration, String name, String password) {
     TokenRequest request =
         request(Map.of("grant_type", "password", "username", name, "password", password));
-    return new AccessToken(http, http.tokens().ofUser(iteration, request), request);
+    return logins.ofUser(iteration, request, request);
   }
 
   /** Like {@link #token(Iteration, String, String)}, with a secret password. */

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.exchange.DefaultHeaders;
 import io.orcastrike.http.internal.wire.RequestBody;
 import io.orcastrike.http.internal.wire.WireRequest;
 import java.io.ByteArrayOutputStream;

@@ -4,9 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.exchange.BodyFiles;
+import io.orcastrike.http.internal.exchange.CallBody;
 import io.orcastrike.http.internal.html.WebCharsets;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Part {
   private static final String BINARY = "application/octet-stream";
+  private static final CallBody LINE_END = new CallBody.Bytes("\r\n".getBytes(UTF_8));
 
   private final String name;
   private final @Nullable String fileName;
@@ -110,8 +115,16 @@ public final class Part {
     return fileName == null ? "" : fileName;
   }
 
-  CallBody content(BodyFiles files) {
-    return content.apply(files);
+  /** Returns parts as the body of a request. */
+  static CallBody multipart(String boundary, List<Part> parts, BodyFiles files) {
+    List<CallBody> pieces = new ArrayList<>();
+    for (Part part : parts) {
+      pieces.add(new CallBody.Bytes(part.head(boundary)));
+      pieces.add(part.content.apply(files));
+      pieces.add(LINE_END);
+    }
+    pieces.add(new CallBody.Bytes(("--" + boundary + "--\r\n").getBytes(UTF_8)));
+    return new CallBody.Multipart(pieces);
   }
 
   /** Escapes quotes and line breaks as browsers do. */

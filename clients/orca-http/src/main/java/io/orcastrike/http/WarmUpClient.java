@@ -2,6 +2,10 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientContext;
+import io.orcastrike.http.internal.exchange.Route;
+import io.orcastrike.http.internal.session.Client;
+import io.orcastrike.http.internal.session.HttpSettings;
+import io.orcastrike.http.internal.session.HttpSettingsBuilder;
 import io.orcastrike.http.internal.socket.TlsSettings;
 import io.orcastrike.http.internal.warmup.EchoServer;
 import io.orcastrike.http.internal.warmup.HttpWarmUp;
@@ -24,24 +28,22 @@ import java.util.Optional;
 final class WarmUpClient implements HttpWarmUp.Client {
   private static final int MAX_CONNECTIONS = 8;
 
-  private final Http http;
+  private final Client client;
+  private final CallDefaults defaults =
+      new CallDefaults(JsonCodec.builtIn(), List.of(), List.of(), false, false);
 
   WarmUpClient(HttpSettings settings, Origin server, boolean http2) {
     TlsSettings tls = TlsSettings.of(settings.wire().tls().engines().options().forWarmUp());
-    this.http =
-        new Http(
+    this.client =
+        new Client(
             HttpSettingsBuilder.builder(settings)
                 .origin(server)
                 .http2(http2)
                 .limit(Math.min(settings.limit(), MAX_CONNECTIONS))
                 .wire(WireSettings.standard().withTls(tls))
                 .userKeys(Optional.empty())
-                .continues(false)
-                .hooks(List.of())
-                .checks(List.of())
-                .requirements(List.of())
+                .hook(Optional.empty())
                 .marks(Optional.empty())
-                .resources(false)
                 .maxBody(EchoServer.LENGTH)
                 .build());
   }
@@ -64,7 +66,7 @@ final class WarmUpClient implements HttpWarmUp.Client {
 
   @Override
   public void run(Iteration it) throws IOException, InterruptedException {
-    HttpUser user = http.user(it);
+    HttpUser user = new HttpUser(client.user(it), defaults);
     long number = it.number();
     user.get("/");
     user.step("warm-up").query("q", number).check(HttpCheck.status(200)).get("/{n}", number);
@@ -72,15 +74,16 @@ final class WarmUpClient implements HttpWarmUp.Client {
 
   @Override
   public void ping() throws IOException, InterruptedException {
-    WireRequest request = Objects.requireNonNull(http.route("GET", "/").plain());
+    Route route = client.route("GET", "/");
+    WireRequest request = Objects.requireNonNull(route.plain(route.target()));
     try (WireResponse reply =
-        http.connections().exchange(http.settings().origin(), request, new PhaseTimings())) {
+        client.connections().exchange(client.settings().origin(), request, new PhaseTimings())) {
       reply.discard();
     }
   }
 
   @Override
   public void close() {
-    http.close();
+    client.close();
   }
 }

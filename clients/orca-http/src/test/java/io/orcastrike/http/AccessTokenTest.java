@@ -45,7 +45,7 @@ class AccessTokenTest {
   AccessTokenTest() throws IOException {
     target = new Target();
     http = Protocol.to(target.url()).sharedConnections(5).withoutPhases().open();
-    http.tokens().clock(nanos::get);
+    http.client().tokens().clock(nanos::get);
     user = http.user(it);
     login = http.oauth(target.url() + "/token", "load test", "se:cret");
     target.on(
@@ -181,7 +181,7 @@ class AccessTokenTest {
   void warnsOfARenewalThatFailsOutsideOfItsRequests() throws Exception {
     try (FakeDrone drone = new FakeDrone()) {
       Http own = Protocol.to(target.url()).sharedConnections(1).open(drone);
-      own.tokens().clock(nanos::get);
+      own.client().tokens().clock(nanos::get);
       AccessToken token =
           own.token(
               "own",
@@ -255,7 +255,7 @@ class AccessTokenTest {
   }
 
   @Test
-  void masksCallsOnASecondClientOnlyDuringALogin() throws Exception {
+  void omitsTheBodyOfASecondClientOnlyDuringALogin() throws Exception {
     try (Http second = Protocol.to(target.url()).sharedConnections(1).open()) {
       Callable<String> call = () -> second.user(it).post("/token").json("/t", String.class);
       AccessToken token =
@@ -263,7 +263,8 @@ class AccessTokenTest {
 
       assertThatThrownBy(() -> token.value(it))
           .hasMessageEndingWith("body: (not shown for a login)");
-      assertThatThrownBy(call::call).hasMessageContaining("\"access_token\": \"t2\"");
+      assertThatThrownBy(call::call)
+          .hasMessageContaining("\"access_token\": \"***\", \"expires_in\": 300");
     }
   }
 
@@ -271,7 +272,7 @@ class AccessTokenTest {
   void warnsOfALongWaitForASharedToken() throws Exception {
     try (FakeDrone drone = new FakeDrone()) {
       Http own = Protocol.to(target.url()).sharedConnections(1).open(drone);
-      own.tokens().clock(() -> nanos.addAndGet(Duration.ofSeconds(2).toNanos()));
+      own.client().tokens().clock(() -> nanos.addAndGet(Duration.ofSeconds(2).toNanos()));
       own.token("own", (me, refreshToken) -> Grant.of("t", Duration.ofHours(1))).value(it);
 
       assertThat(drone.warnings())
@@ -375,10 +376,10 @@ class AccessTokenTest {
   void keysTokensByEverythingThatIdentifiesThem() {
     String url = target.url() + "/token";
 
-    assertThat(http.oauth(url, "a", "x").scope("s").token().state())
-        .isSameAs(http.oauth(url, "a", "x").scope("s").token().state());
-    assertThat(login.scope("s").token(it, "ann", "x").state())
-        .isSameAs(login.scope("s").token(it, "ann", "x").state());
+    assertThat(http.oauth(url, "a", "x").scope("s").token().source().state())
+        .isSameAs(http.oauth(url, "a", "x").scope("s").token().source().state());
+    assertThat(login.scope("s").token(it, "ann", "x").source().state())
+        .isSameAs(login.scope("s").token(it, "ann", "x").source().state());
     assertThat(
             List.of(
                 http.oauth(url, "a", "x").token(),
@@ -394,7 +395,7 @@ class AccessTokenTest {
                 login.token(it, "ann", "y"),
                 login.token(it, "ben", "x"),
                 login.scope("s").token(it, "ann", "x")))
-        .map(AccessToken::state)
+        .map(token -> token.source().state())
         .doesNotHaveDuplicates();
   }
 

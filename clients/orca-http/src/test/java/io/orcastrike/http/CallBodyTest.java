@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.FormEncoding;
+import io.orcastrike.http.internal.exchange.BodyFiles;
+import io.orcastrike.http.internal.exchange.CallBody;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -42,7 +44,7 @@ class CallBodyTest {
   void multipartBodyMatchesDeclaredLength() throws IOException {
     Path file = Files.writeString(folder.resolve("pic \"1\".txt"), "picture");
     CallBody body =
-        CallBody.Multipart.of(
+        Part.multipart(
             "edge",
             List.of(
                 Part.field("name", "Jörg"),

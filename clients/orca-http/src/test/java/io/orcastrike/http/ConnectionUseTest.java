@@ -46,9 +46,9 @@ class ConnectionUseTest {
 
         assertThat(from.get(0)).isEqualTo(from.get(2)).isNotEqualTo(from.get(1));
         assertThat(from.get(1)).isEqualTo(from.get(3));
-        assertThat(http.openConnections()).isEqualTo(2);
+        assertThat(http.client().wire().openConnections()).isEqualTo(2);
       }
-      assertThat(http.openConnections()).isZero();
+      assertThat(http.client().wire().openConnections()).isZero();
     }
   }
 
@@ -61,7 +61,9 @@ class ConnectionUseTest {
       for (int i = 0; i < 5; i++) {
         without.user(it).get("/");
         with.user(it).request().header("Connection", "close").get("/");
-        assertThat(without.openConnections() + with.openConnections()).isZero();
+        assertThat(
+                without.client().wire().openConnections() + with.client().wire().openConnections())
+            .isZero();
       }
 
       assertThat(target.asked()).extracting(Target.Asked::from).doesNotHaveDuplicates();
@@ -138,7 +140,7 @@ class ConnectionUseTest {
       assertThat(held.get().text()).isEqualTo("held");
       assertThat(one.steps()).doesNotContain("GET /held > pool wait");
       assertThat(other.steps()).startsWith("GET /", "GET / > pool wait");
-      assertThat(http.openConnections()).isEqualTo(1);
+      assertThat(http.client().wire().openConnections()).isEqualTo(1);
     }
   }
 

@@ -52,6 +52,20 @@ class ContinueOnFailureTest {
   }
 
   @Test
+  void letsOneCallOverrideTheClientEitherWay() throws Exception {
+    assertThatThrownBy(() -> user.request().throwOnFailure().get("/busy"))
+        .isInstanceOf(HttpStatusException.class);
+    assertThat(user.get("/busy").failed()).isTrue();
+
+    try (Http strict = Protocol.to(target.url()).sharedConnections(1).open()) {
+      assertThat(strict.user(it).request().continueOnFailure().get("/busy").failed()).isTrue();
+      assertThatThrownBy(() -> strict.user(it).get("/busy"))
+          .isInstanceOf(HttpStatusException.class);
+    }
+    assertThat(it.failedSteps()).hasSize(4);
+  }
+
+  @Test
   void doesNotMarkACallThatSucceeds() throws Exception {
     assertThat(user.get("/").failed()).isFalse();
     assertThat(user.request().acceptStatus(503).get("/busy").failure()).isEmpty();

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.http.internal.session.UserState;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.util.Objects;
@@ -131,11 +132,11 @@ class CookiesTest {
       HttpUser user = http.user(it);
       user.get("/");
       user.forgetCookies();
-      assertThat(http.keepsUsers()).isFalse();
+      assertThat(http.client().keepsUsers()).isFalse();
 
       user.get("/login?one");
-      assertThat(http.keepsUsers()).isTrue();
-      UserState kept = it.userState(http, () -> null);
+      assertThat(http.client().keepsUsers()).isTrue();
+      UserState kept = it.userState(http.client(), () -> null);
       assertThat(Objects.requireNonNull(kept).own()).isNull();
     }
   }

@@ -361,7 +361,7 @@ class EventStreamTest {
     http.user(forgetful).request().events("GET", "/live");
 
     assertThatThrownBy(forgetful::close).cause().hasMessageContaining("had no event");
-    assertThat(http.streams().count()).isZero();
+    assertThat(http.client().streams().count()).isZero();
   }
 
   @Test
@@ -373,7 +373,7 @@ class EventStreamTest {
     EventStream stream = events("/live");
     http.close();
     assertThatIOException().isThrownBy(stream::hasNext).withMessageContaining("broke");
-    assertThat(http.streams().count()).isZero();
+    assertThat(http.client().streams().count()).isZero();
   }
 
   private static void take(BlockingQueue<String> queue) throws IOException {
@@ -417,7 +417,7 @@ class EventStreamTest {
   }
 
   private void awaitNoReader() throws InterruptedException {
-    while (http.streams().count() > 0) {
+    while (http.client().streams().count() > 0) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }

@@ -80,7 +80,7 @@ class HostileTargetTest {
   void doesNotCacheLongPaths() {
     String path = "/a".repeat(2_000);
 
-    assertThat(http.route("GET", "/a")).isSameAs(http.route("GET", "/a"));
-    assertThat(http.route("GET", path)).isNotSameAs(http.route("GET", path));
+    assertThat(http.client().route("GET", "/a")).isSameAs(http.client().route("GET", "/a"));
+    assertThat(http.client().route("GET", path)).isNotSameAs(http.client().route("GET", path));
   }
 }

@@ -39,7 +39,7 @@ class HttpWarmUpTest {
           }) {
         try (Http http = builder.open(drone(longer()))) {
           assertThat(target.asked()).isEmpty();
-          assertThat(http.openConnections()).isZero();
+          assertThat(http.client().wire().openConnections()).isZero();
         }
       }
       try (Http http = Http.to(target.url()).sharedConnections(4).open(drone(Duration.ZERO))) {
@@ -104,7 +104,7 @@ class HttpWarmUpTest {
   void secureEchoServerSpeaksTlsWithWarmUpSettings() throws Exception {
     try (EchoServer echo = new EchoServer(true);
         Http real = Http.to("https://shop.test").sharedConnections(1).open();
-        WarmUpClient client = new WarmUpClient(real.settings(), echo.origin(), false);
+        WarmUpClient client = new WarmUpClient(real.client().settings(), echo.origin(), false);
         FakeIteration it = new FakeIteration()) {
       client.run(it);
       assertThat(it.failedChecks()).isEmpty();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.UsageException;
+import io.orcastrike.http.internal.call.LeakException;
+import io.orcastrike.http.internal.session.Marks;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.ByteArrayOutputStream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.UsageException;
+import io.orcastrike.http.internal.call.HttpRequirementException;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -11,11 +12,11 @@ import org.junit.jupiter.api.Timeout;
 
 /** Calls outside an iteration, as in {@code setUp}. */
 @Timeout(30)
-class NoIterationTest {
+class UnmeasuredCallTest {
   private final Target target;
   private final Http http;
 
-  NoIterationTest() throws IOException {
+  UnmeasuredCallTest() throws IOException {
     target = new Target();
     http = Protocol.to(target.url()).connectionsPerUser(1).open();
   }

@@ -37,9 +37,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -218,7 +221,7 @@ class ArchitectureTest {
           @Override
           public SliceIdentifier getIdentifierOf(JavaClass type) {
             return type.getPackageName().equals(ORCA + packageName)
-                ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
+                ? SliceIdentifier.of(topLevel(type))
                 : SliceIdentifier.ignore();
           }
 
@@ -229,6 +232,32 @@ class ArchitectureTest {
         };
 
     slices().assignedFrom(topLevelClasses).should().beFreeOfCycles().check(all);
+  }
+
+  /** Small cycles are part of an API, as between a client, its builder and the builder's helper. */
+  @Test
+  void httpHasNoCycleOfMoreThanThreeClasses() {
+    Map<String, Set<String>> uses = new HashMap<>();
+    for (JavaClass type : all) {
+      if (type.getPackageName().equals(ORCA + "http")) {
+        type.getDirectDependenciesFromSelf()
+            .forEach(
+                use ->
+                    uses.computeIfAbsent(topLevel(type), name -> new HashSet<>())
+                        .add(topLevel(use.getTargetClass())));
+      }
+    }
+
+    assertThat(uses.keySet())
+        .allSatisfy(
+            type ->
+                assertThat(PackageGraph.reachableFrom(type, uses))
+                    .filteredOn(other -> PackageGraph.reachableFrom(other, uses).contains(type))
+                    .hasSizeLessThanOrEqualTo(3));
+  }
+
+  private static String topLevel(JavaClass type) {
+    return type.getBaseComponentType().getName().replaceFirst("\\$.*", "");
   }
 
   @Test

@@ -78,7 +78,7 @@ class EmbeddableTest {
           "io.orcastrike.core.internal.loader.SecurityProviders.DEFINED",
           "io.orcastrike.core.internal.loader.SecurityProviders.ROUTER",
           "io.orcastrike.core.internal.time.FreezeProofClock.LAST",
-          "io.orcastrike.http.ClientTokens.IN_ANY_LOGIN",
+          "io.orcastrike.http.internal.token.ClientTokens.IN_ANY_LOGIN",
           "io.orcastrike.api.client.Replies.OWN_THREAD",
           "io.orcastrike.http.internal.socket.Expirable.DUE",
           "io.orcastrike.core.internal.leader.SinkRunner$PeriodicTask.NOTHING");

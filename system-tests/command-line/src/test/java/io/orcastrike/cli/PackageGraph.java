@@ -63,6 +63,10 @@ final class PackageGraph {
 
   /** Returns the packages that a package uses, directly or through others. */
   Set<String> reachableFrom(String start) {
+    return reachableFrom(start, uses);
+  }
+
+  static Set<String> reachableFrom(String start, Map<String, Set<String>> uses) {
     Set<String> reached = new TreeSet<>();
     Deque<String> open = new ArrayDeque<>(List.of(start));
     while (!open.isEmpty()) {

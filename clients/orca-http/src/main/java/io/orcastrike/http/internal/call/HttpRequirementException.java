@@ -1,26 +1,28 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.call;
 
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.http.internal.exchange.Reply;
 
 /** Thrown when a response fails one of the call's requirements. */
-final class HttpRequirementException extends RequirementException implements ResponseDetails {
+public final class HttpRequirementException extends RequirementException
+    implements ResponseDetails {
   private static final long serialVersionUID = 1;
 
-  private final transient Response response;
+  private final transient Reply reply;
 
-  HttpRequirementException(String requirement, Response response) {
-    super(response.hop().isRedirected() ? "%s (%s)".formatted(requirement, response) : requirement);
-    this.response = response;
+  public HttpRequirementException(String requirement, Reply reply) {
+    super(reply.hop().isRedirected() ? "%s (%s)".formatted(requirement, reply) : requirement);
+    this.reply = reply;
   }
 
   @Override
   public int status() {
-    return response.status();
+    return reply.status();
   }
 
   @Override
   public String responseText() {
-    return response.responseText();
+    return reply.responseText();
   }
 }

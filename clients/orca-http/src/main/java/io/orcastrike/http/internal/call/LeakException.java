@@ -1,22 +1,35 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.call;
 
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.http.internal.exchange.Reply;
+import io.orcastrike.http.internal.session.Marks;
 
 /** Thrown when a response holds the mark of another owner. */
-final class LeakException extends RequirementException implements ResponseDetails {
+public final class LeakException extends RequirementException implements ResponseDetails {
   private static final long serialVersionUID = 1;
 
-  private final int status;
+  private final transient Marks.Leak leak;
+  private final transient Reply reply;
 
-  LeakException(Marks.Leak leak, String call, int status) {
-    super("%s, but %s (%s)".formatted(Marks.CHECK, leak.describe(), call));
-    this.status = status;
+  LeakException(Marks.Leak leak, Reply reply) {
+    super(
+        "%s, but %s (%s)".formatted(Marks.CHECK, leak.describe(), reply.request().route().call()));
+    this.leak = leak;
+    this.reply = reply;
+  }
+
+  Marks.Leak leak() {
+    return leak;
+  }
+
+  Reply reply() {
+    return reply;
   }
 
   @Override
   public int status() {
-    return status;
+    return reply.status();
   }
 
   /** Returns no text, because the response holds someone's private data. */

@@ -1,10 +1,23 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.call;
 
 import io.orcastrike.http.internal.cache.ResourceCache;
 import io.orcastrike.http.internal.cache.StoredResponse;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.exchange.DecodedBody;
+import io.orcastrike.http.internal.exchange.RedirectStep;
+import io.orcastrike.http.internal.exchange.Reply;
+import io.orcastrike.http.internal.exchange.Request;
+import io.orcastrike.http.internal.exchange.Route;
+import io.orcastrike.http.internal.exchange.StepTimings;
+import io.orcastrike.http.internal.exchange.TokenMask;
 import io.orcastrike.http.internal.html.HtmlDocument;
+import io.orcastrike.http.internal.session.Network;
+import io.orcastrike.http.internal.session.Session;
 import io.orcastrike.http.internal.wire.Origin;
+import io.orcastrike.http.internal.wire.Timeouts;
+import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,17 +57,19 @@ final class PageResources {
   /** A URL, which may contain commas, and its size. */
   private static final Pattern CANDIDATE = Pattern.compile("([^\\s,](?:\\S*[^\\s,])?)(\\s[^,]*)?");
 
-  private final HttpUser user;
+  private final Session session;
+  private final TokenMask mask;
   private final ResourceCache cache;
   private final HtmlDocument page;
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicLong receivedBytes = new AtomicLong();
   private final AtomicLong longestWait = new AtomicLong(-1);
 
-  PageResources(HttpUser user, Response page) {
-    this.user = user;
-    this.cache = user.cache();
-    this.page = page.page().html();
+  PageResources(Session session, Reply page) {
+    this.session = session;
+    this.mask = page.request().mask();
+    this.cache = session.state().cache();
+    this.page = page.document();
   }
 
   /**
@@ -88,8 +103,13 @@ final class PageResources {
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
-    user.iteration().count("http resources", requests.get());
-    return failures.isEmpty() ? null : new IOException(describe(failures));
+
+    return failures.isEmpty() ? null : new IOException(mask.apply(describe(failures)));
+  }
+
+  /** Returns how many requests were sent. */
+  int requests() {
+    return requests.get();
   }
 
   /** Returns the size of the bodies that were loaded. */
@@ -111,12 +131,12 @@ final class PageResources {
   }
 
   private boolean isExcluded(RequestAddress address) {
-    return user.http().settings().excludedResources().stream()
+    return session.settings().excludedResources().stream()
         .anyMatch(pattern -> pattern.matcher(address.plainPath()).matches());
   }
 
   private Stream<RequestAddress> addresses() {
-    Origin origin = user.http().settings().origin();
+    Origin origin = session.settings().origin();
     return page.select(LINKS + ", script:not([nomodule]), script[type=module], img").stream()
         .filter(each -> each.closest("noscript") == null)
         .map(PageResources::url)
@@ -154,7 +174,7 @@ final class PageResources {
    * the way has its own lifetime.
    */
   private Optional<String> load(RequestAddress address) throws InterruptedException {
-    int limit = user.http().settings().redirects();
+    int limit = session.settings().redirects();
     RedirectStep hop = new RedirectStep("GET", address, false, false, "", false);
     try {
       for (int followed = 0; followed <= limit; followed++) {
@@ -174,33 +194,51 @@ final class PageResources {
   }
 
   private StoredResponse fetch(RequestAddress address) throws IOException, InterruptedException {
-    String cookies = user.cookies(address, note -> {});
+    String cookies = session.cookies(address, note -> {});
     StoredResponse stored = cache.get(address, cookies);
     if (stored != null && stored.isFresh(Instant.now())) {
       return stored;
     }
-    HttpCall call = user.request().discardBody().redirects(0).referredBy(page.context(), address);
-    if (stored != null) {
-      stored.conditions(call::header);
-    }
-    Route route =
-        user.http().route("GET", new RequestAddress(address.origin(), "/{resource}").url());
-    requests.incrementAndGet();
-    call.built().sent();
-    RedirectingExchange exchange = new RedirectingExchange(call.begin(), route, address.target());
-    Response response;
-    try {
-      response = exchange.run();
-    } finally {
-      receivedBytes.addAndGet(exchange.parts().receivedBytes());
-      longestWait.accumulateAndGet(exchange.parts().waited(), Math::max);
-    }
-    if (exchange.leak().isPresent()) {
-      throw new IOException(exchange.leak().get().describe());
-    }
+    Reply response = send(address, stored);
     StoredResponse received =
         new StoredResponse(response.status(), response::headers, stored, cookies, Instant.now());
     cache.put(address, received);
     return received;
+  }
+
+  private Reply send(RequestAddress address, @Nullable StoredResponse stored)
+      throws IOException, InterruptedException {
+    List<HeaderField> headers = new ArrayList<>();
+    page.context()
+        .referer(address)
+        .ifPresent(from -> headers.add(new HeaderField("Referer", from)));
+    if (stored != null) {
+      stored.conditions((name, value) -> headers.add(new HeaderField(name, value)));
+    }
+    Route route =
+        session.client().route("GET", new RequestAddress(address.origin(), "/{resource}").url());
+    Timeouts timeouts = session.settings().wire().timeouts();
+    Request request =
+        new Request(route, route.hop(address.target(), false), headers, null, timeouts, null, mask);
+    StepTimings timings = new StepTimings();
+    requests.incrementAndGet();
+    try {
+      return LeakCheck.around(new Network(session, timings), session)
+          .send(request, response -> read(response, route));
+    } catch (LeakException e) {
+      throw new IOException(e.leak().describe(), e);
+    } finally {
+      receivedBytes.addAndGet(timings.receivedBytes());
+      longestWait.accumulateAndGet(timings.waited(), Math::max);
+    }
+  }
+
+  /** Keeps only the body of an error, for the log. */
+  private @Nullable KeptBody read(WireResponse response, Route route) throws IOException {
+    if (response.status() >= 400) {
+      return new DecodedBody(response, route.call()).ofFailed(session.settings().maxBody());
+    }
+    response.discard();
+    return null;
   }
 }

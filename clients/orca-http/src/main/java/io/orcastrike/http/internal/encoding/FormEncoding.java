@@ -3,8 +3,11 @@ package io.orcastrike.http.internal.encoding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Secret;
+import io.orcastrike.api.UsageException;
 import java.net.URLEncoder;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Forms as {@code application/x-www-form-urlencoded}. */
 public final class FormEncoding {
@@ -40,8 +43,18 @@ public final class FormEncoding {
         .append(URLEncoder.encode(text(value), UTF_8));
   }
 
-  /** Returns the text to send for a value. Secrets are revealed. */
-  public static String text(Object value) {
-    return value instanceof Secret secret ? secret.reveal() : String.valueOf(value);
+  /**
+   * Returns the text to send for a value. Secrets are revealed.
+   *
+   * @throws UsageException if the value has no text of its own, as an array or an access token
+   */
+  public static String text(@Nullable Object value) {
+    String text = value instanceof Secret secret ? secret.reveal() : String.valueOf(value);
+    if (value != null && text.indexOf('@') > 0 && text.equals(Objects.toIdentityString(value))) {
+      throw new UsageException(
+          "cannot send an object of type %s as text; pass its value, such as token.value(it)"
+              .formatted(value.getClass().getSimpleName()));
+    }
+    return text;
   }
 }

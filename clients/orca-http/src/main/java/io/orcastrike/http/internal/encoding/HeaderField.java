@@ -54,6 +54,11 @@ public record HeaderField(String name, String value) {
     return name.regionMatches(true, 0, "Content-", 0, "Content-".length());
   }
 
+  /** Returns a copy whose value has one text in place of another. */
+  public HeaderField replacing(String text, String other) {
+    return new HeaderField(name, value.replace(text, other));
+  }
+
   /** Rejects text that is not an HTTP token. */
   public static void requireToken(String what, String text) {
     if (text.isEmpty() || !text.chars().allMatch(HeaderField::isTokenCharacter)) {

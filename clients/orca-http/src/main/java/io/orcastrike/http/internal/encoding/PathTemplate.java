@@ -2,25 +2,39 @@ package io.orcastrike.http.internal.encoding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A path with placeholders, such as {@code /items/{item}?sort={order}}. A placeholder that follows
- * a dollar sign must have no name, so that it is not taken for a variable.
+ * A path with placeholders, such as {@code /items/{item}?sort={order}}. Braces around anything but
+ * a name, as in JSON, are text. So are {@code {}} and {@code {0}}, unless there are values.
  *
  * <p>Immutable.
  */
 public final class PathTemplate {
+  /** A UUID in braces is too long for a name. */
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{[\\p{L}\\p{N}_ .-]{0,32}}");
+
+  private static final Pattern NAMED = Pattern.compile("\\{ *[\\p{L}_]");
+
+  /** The start of a variable of Gatling, k6 or JMeter. */
+  private static final Pattern VARIABLE = Pattern.compile("#\\{|\\$\\{ *[\\p{L}\\p{N}_]");
+
   private final String text;
 
   /** The text around the placeholders; one more entry than there are placeholders. */
   private final List<String> literals;
 
-  private PathTemplate(String text, List<String> literals) {
+  private final boolean needsValues;
+
+  private PathTemplate(String text) {
     this.text = text;
-    this.literals = List.copyOf(literals);
+    this.literals = Stream.of(PLACEHOLDER.split(text, -1)).map(PathTemplate::encoded).toList();
+    this.needsValues =
+        PLACEHOLDER.matcher(text).results().anyMatch(each -> NAMED.matcher(each.group()).find());
   }
 
   /**
@@ -33,46 +47,36 @@ public final class PathTemplate {
     if (!text.startsWith("/")) {
       throw invalid("must start with / or be an absolute http(s) URL", text);
     }
-    List<String> literals = new ArrayList<>();
-    int from = 0;
-    for (int open = text.indexOf('{'); open >= 0; open = text.indexOf('{', from)) {
-      int close = text.indexOf('}', open);
-      if (close < 0) {
-        throw invalid("has an unclosed {", text);
-      }
-      char before = text.charAt(open - 1);
-      if (before == '#' || (before == '$' && close > open + 1)) {
-        throw invalid(
-            "has %s{...}, which is not replaced by a variable; write {name} and pass its value, as in get(\"/items/{id}\", id), or write %s{} for that character and then a value"
-                .formatted(before, before == '$' ? "$" : "%23"),
-            text);
-      }
-      literals.add(literal(text, from, open));
-      from = close + 1;
+    Matcher variable = VARIABLE.matcher(text);
+    if (variable.find()) {
+      char sign = text.charAt(variable.start());
+      throw invalid(
+          "has %s{...}, which is not replaced by a variable; write {name} and pass its value, as in get(\"/items/{id}\", id), or write %s{} for that character and then a value"
+              .formatted(sign, sign == '$' ? "$" : "%23"),
+          text);
     }
-    literals.add(literal(text, from, text.length()));
-    return new PathTemplate(text, literals);
-  }
-
-  private static String literal(String text, int from, int to) {
-    for (int i = from; i < to; i++) {
+    for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (c < ' ' || c == 0x7f || c == '#' || c == '}') {
+      if (c < ' ' || c == 0x7f || c == '#') {
         throw invalid(
             String.format(
                 Locale.ROOT,
-                "must not contain control characters, # or an unmatched }, found \\u%04x at index"
-                    + " %s",
+                "must not contain control characters or #, found \\u%04x at index %s",
                 (int) c,
                 i),
             text);
       }
     }
-    return PercentEncoding.encodeIllegal(text.substring(from, to), UTF_8);
+    return new PathTemplate(text);
   }
 
-  public boolean hasPlaceholders() {
-    return literals.size() > 1;
+  private static String encoded(String literal) {
+    return PercentEncoding.encodeIllegal(literal, UTF_8);
+  }
+
+  /** Tells whether a placeholder has a name, so that the path cannot be sent as it is. */
+  public boolean needsValues() {
+    return needsValues;
   }
 
   /**
@@ -81,14 +85,14 @@ public final class PathTemplate {
    * @throws IllegalArgumentException if there are not as many values as placeholders
    */
   public String with(Object... values) {
+    if (values.length == 0 && !needsValues) {
+      return encoded(text);
+    }
     if (values.length != literals.size() - 1) {
       throw invalid(
           "needs a value for each of its %s placeholders, got %s"
               .formatted(literals.size() - 1, values.length),
           text);
-    }
-    if (values.length == 0) {
-      return literals.get(0);
     }
     StringBuilder path = new StringBuilder(text.length() + 16).append(literals.get(0));
     for (int i = 0; i < values.length; i++) {

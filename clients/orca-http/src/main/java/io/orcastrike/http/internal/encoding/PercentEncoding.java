@@ -10,6 +10,13 @@ public final class PercentEncoding {
 
   private PercentEncoding() {}
 
+  /** Returns a value, encoded as a single path segment or query component. */
+  public static String encode(String value) {
+    StringBuilder encoded = new StringBuilder(value.length());
+    append(encoded, value);
+    return encoded.toString();
+  }
+
   /** Appends a value, encoded as a single path segment or query component. */
   public static void append(StringBuilder to, String value) {
     for (int i = 0; i < value.length(); i++) {

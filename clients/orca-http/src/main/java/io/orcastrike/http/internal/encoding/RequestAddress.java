@@ -119,6 +119,11 @@ public record RequestAddress(Origin origin, String target) {
     return withoutQuery(target).replaceAll(";[^/]*", "");
   }
 
+  /** Returns a path with more parameters in its query. */
+  public static String withQuery(String target, CharSequence parameters) {
+    return target + (target.indexOf('?') < 0 ? '?' : '&') + parameters;
+  }
+
   public static String withoutQuery(String target) {
     int query = target.indexOf('?');
     return query < 0 ? target : target.substring(0, query);

@@ -1,4 +1,4 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.exchange;
 
 import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.BoundedCache;
@@ -20,7 +20,7 @@ import java.util.Objects;
  *
  * <p>Safe for use by many threads.
  */
-final class BodyFiles {
+public final class BodyFiles {
   /** Larger files of the test are read each time, so that the cache holds at most 64 MB. */
   private static final int MAX_KEPT_BYTES = 64_000;
 
@@ -28,7 +28,7 @@ final class BodyFiles {
   private final BoundedCache<Path, CallBody> ofTest = new BoundedCache<>(this::onClassPath);
 
   /** Creates a finder for the test that the calling thread prepares. */
-  BodyFiles() {
+  public BodyFiles() {
     this.test =
         Objects.requireNonNullElseGet(
             Thread.currentThread().getContextClassLoader(), ClassLoader::getSystemClassLoader);
@@ -39,7 +39,7 @@ final class BodyFiles {
    *
    * @throws UsageException if it is missing
    */
-  CallBody find(Path file) {
+  public CallBody find(Path file) {
     return file.isAbsolute() ? onDisk(file) : ofTest.of(file);
   }
 

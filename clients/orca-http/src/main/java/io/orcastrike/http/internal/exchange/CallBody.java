@@ -1,19 +1,19 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.exchange;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.orcastrike.http.BodyWriter;
 import io.orcastrike.http.internal.wire.RequestBody;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 
 /** The body of a request. */
-sealed interface CallBody extends RequestBody {
+public sealed interface CallBody extends RequestBody {
   @Override
   default boolean isRepeatable() {
     return true;
@@ -93,16 +93,6 @@ sealed interface CallBody extends RequestBody {
 
   /** A form (RFC 7578), as the contents of its parts and the text between them. */
   record Multipart(List<CallBody> pieces) implements CallBody {
-    private static final CallBody LINE_END = new Bytes("\r\n".getBytes(US_ASCII));
-
-    static Multipart of(String boundary, List<Part> parts, BodyFiles files) {
-      List<CallBody> pieces = new ArrayList<>();
-      for (Part part : parts) {
-        pieces.addAll(List.of(new Bytes(part.head(boundary)), part.content(files), LINE_END));
-      }
-      pieces.add(new Bytes(("--" + boundary + "--\r\n").getBytes(US_ASCII)));
-      return new Multipart(pieces);
-    }
 
     @Override
     public OptionalLong length() {

@@ -1,4 +1,4 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.exchange;
 
 import io.orcastrike.http.internal.encoding.ContentDecoder;
 import io.orcastrike.http.internal.encoding.KeptBody;
@@ -11,7 +11,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a response, taken off the wire and decoded. */
-final class DecodedBody {
+public final class DecodedBody {
   private static final int MAX_OF_FAILED = 1_000_000;
   private static final int PIECE = 4 * 1024;
 
@@ -24,7 +24,7 @@ final class DecodedBody {
    *
    * @param call method and path, for messages
    */
-  DecodedBody(WireResponse reply, String call) {
+  public DecodedBody(WireResponse reply, String call) {
     this.reply = reply;
     this.call = call;
     boolean isEncoded = reply.head().first("Content-Encoding") != null;
@@ -36,7 +36,7 @@ final class DecodedBody {
    *
    * @throws IOException if reading fails or the body is too long
    */
-  KeptBody keep(long maxBytes) throws IOException {
+  public KeptBody keep(long maxBytes) throws IOException {
     try {
       // Incompressible data grows slightly when compressed.
       long max = encoding == null ? maxBytes : maxBytes + maxBytes / 1_000 + 100;
@@ -47,7 +47,7 @@ final class DecodedBody {
   }
 
   /** Reads up to one megabyte of a failed call's body, ignoring read errors. */
-  KeptBody ofFailed(long maxBytes) {
+  public KeptBody ofFailed(long maxBytes) {
     long max = Math.min(maxBytes, MAX_OF_FAILED);
     ByteArrayOutputStream beginning = new ByteArrayOutputStream();
     byte[] some = new byte[PIECE];
@@ -64,7 +64,7 @@ final class DecodedBody {
   }
 
   /** Reads what arrives first of a body that may never end, ignoring read errors. */
-  KeptBody firstPiece() {
+  public KeptBody firstPiece() {
     byte[] some = new byte[PIECE];
     int count;
     try (InputStream decoded = decoded()) {
@@ -75,13 +75,8 @@ final class DecodedBody {
     return new KeptBody(Arrays.copyOf(some, count), null, PIECE, call);
   }
 
-  private InputStream decoded() throws IOException {
+  /** Returns the body as a stream. */
+  public InputStream decoded() throws IOException {
     return encoding == null ? reply.body() : ContentDecoder.of(reply.body(), encoding);
-  }
-
-  void stream(BodyReader reader) throws IOException {
-    try (InputStream decoded = decoded()) {
-      reader.read(decoded);
-    }
   }
 }

@@ -1,4 +1,4 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.exchange;
 
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestHead;
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  */
-final class DefaultHeaders {
-  static final List<String> OF_THE_WIRE =
+public final class DefaultHeaders {
+  public static final List<String> OF_THE_WIRE =
       List.of("Connection", "Content-Length", "Host", "Transfer-Encoding");
 
   private final List<HeaderField> fields;
@@ -26,7 +26,7 @@ final class DefaultHeaders {
   }
 
   /** Returns the configured headers, plus the built-in ones that they do not override. */
-  static DefaultHeaders of(List<HeaderField> configured, boolean gzip, boolean keepAlive) {
+  public static DefaultHeaders of(List<HeaderField> configured, boolean gzip, boolean keepAlive) {
     List<HeaderField> sent = new ArrayList<>();
     if (!isAmong(configured, "User-Agent")) {
       sent.add(
@@ -47,7 +47,7 @@ final class DefaultHeaders {
    *
    * @throws IllegalArgumentException if it cannot be sent, or depends on the request
    */
-  static HeaderField field(String name, String value) {
+  public static HeaderField field(String name, String value) {
     HeaderField field = new HeaderField(name, value);
     if (OF_THE_WIRE.stream().anyMatch(field::is) && !field.is("Connection", "keep-alive")) {
       throw new IllegalArgumentException(
@@ -57,13 +57,23 @@ final class DefaultHeaders {
   }
 
   /** Returns a copy in which a field takes the place of those with its name. */
-  DefaultHeaders with(HeaderField field) {
+  public DefaultHeaders with(HeaderField field) {
     return new DefaultHeaders(Stream.concat(except(field.name()), Stream.of(field)).toList());
   }
 
   /** Returns a copy without the fields of a name. */
-  DefaultHeaders without(String name) {
+  public DefaultHeaders without(String name) {
     return new DefaultHeaders(except(name).toList());
+  }
+
+  /** Returns a copy with one token in place of another. */
+  public DefaultHeaders replacing(String token, String other) {
+    return new DefaultHeaders(fields.stream().map(each -> each.replacing(token, other)).toList());
+  }
+
+  /** Returns the fields, in the order in which they are sent. */
+  public List<HeaderField> fields() {
+    return fields;
   }
 
   private Stream<HeaderField> except(String name) {
@@ -83,7 +93,7 @@ final class DefaultHeaders {
    *
    * @param isOwn whether it goes to the client's target, which alone gets all of them
    */
-  void addTo(RequestHead head, Origin origin, boolean isOwn, List<HeaderField> ofCall) {
+  public void addTo(RequestHead head, Origin origin, boolean isOwn, List<HeaderField> ofCall) {
     if (!isAmong(ofCall, "Host")) {
       head.host(origin);
     }
@@ -94,20 +104,20 @@ final class DefaultHeaders {
     }
   }
 
-  boolean has(String name) {
+  public boolean has(String name) {
     return isAmong(fields, name);
   }
 
   /** Returns the value of a field; null: there is none. */
-  @Nullable String first(String name) {
+  public @Nullable String first(String name) {
     return first(fields, name);
   }
 
-  static boolean isAmong(List<HeaderField> fields, String name) {
+  public static boolean isAmong(List<HeaderField> fields, String name) {
     return first(fields, name) != null;
   }
 
-  static @Nullable String first(List<HeaderField> fields, String name) {
+  public static @Nullable String first(List<HeaderField> fields, String name) {
     for (HeaderField field : fields) { // a stream would cost every call half a per cent
       if (field.is(name)) {
         return field.value();

@@ -1,4 +1,4 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.exchange;
 
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.wire.Origin;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param isRedirected whether a redirect has led here
  * @param fragment the URL's fragment with its {@code #}, or empty; never sent
  */
-record RedirectStep(
+public record RedirectStep(
     String method,
     RequestAddress address,
     boolean isCrossOrigin,
@@ -29,7 +29,7 @@ record RedirectStep(
    *
    * @throws IOException if {@code Location} is not a valid URL
    */
-  @Nullable RedirectStep next(int status, @Nullable String location) throws IOException {
+  public @Nullable RedirectStep next(int status, @Nullable String location) throws IOException {
     if (location == null || location.isBlank() || !isRedirect(status)) {
       return null;
     }
@@ -49,11 +49,17 @@ record RedirectStep(
         true);
   }
 
-  private static boolean isRedirect(int status) {
+  /** Returns a copy for another path and query. */
+  RedirectStep to(String target) {
+    RequestAddress other = new RequestAddress(origin(), target);
+    return new RedirectStep(method, other, isCrossOrigin, hasBody, fragment, isRedirected);
+  }
+
+  public static boolean isRedirect(int status) {
     return (status >= 301 && status <= 303) || status == 307 || status == 308;
   }
 
-  Origin origin() {
+  public Origin origin() {
     return address.origin();
   }
 
@@ -69,7 +75,7 @@ record RedirectStep(
   }
 
   /** Tells whether the method is meant to change nothing (RFC 9110, 9.2.1). */
-  boolean isSafe() {
+  public boolean isSafe() {
     return switch (method) {
       case "GET", "HEAD", "OPTIONS", "TRACE" -> true;
       default -> false;

@@ -1,5 +1,6 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.exchange;
 
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PathTemplate;
 import io.orcastrike.http.internal.encoding.RequestAddress;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  */
-final class Route {
+public final class Route {
   /** A fragment is never sent. A variable of Gatling is left for the template to reject. */
-  private static final Pattern FRAGMENT = Pattern.compile("(?s)#(?!\\{).*");
+  private static final Pattern FRAGMENT = Pattern.compile("(?s)#(?!\\{[\\p{L}_}]).*");
 
   private final String name;
   private final String method;
@@ -26,45 +27,50 @@ final class Route {
   private final boolean isOwn;
   private final String basePath;
   private final PathTemplate path;
+  private final @Nullable String plainTarget;
   private final @Nullable WireRequest plain;
 
   /** A method and a path, as the author wrote them. */
-  record Key(String method, String path) {}
+  public record Key(String method, String path) {}
 
   /**
    * Reads a method and a path.
    *
+   * @param base the URL of the client
+   * @param headers the default headers of the client
    * @throws IllegalArgumentException if one of them cannot be sent
    */
-  Route(HttpSettings settings, Key key) {
+  public Route(RequestAddress base, DefaultHeaders headers, Key key) {
     HeaderField.requireToken("method", key.method());
     this.method = key.method();
     String written = FRAGMENT.matcher(key.path()).replaceFirst("");
     boolean isUrl = written.startsWith("http://") || written.startsWith("https://");
     int end = isUrl ? endOfOrigin(written) : 0;
-    this.origin = isUrl ? RequestAddress.of(written.substring(0, end)).origin() : settings.origin();
-    this.isOwn = origin.equals(settings.origin());
+    this.origin = isUrl ? RequestAddress.of(written.substring(0, end)).origin() : base.origin();
+    this.isOwn = origin.equals(base.origin());
     String rest = written.substring(end);
     boolean isBaseUrl = written.isEmpty() || written.startsWith("?");
     if (isUrl && !rest.startsWith("/")) {
       rest = "/" + rest;
     } else if (isBaseUrl) {
-      rest = settings.path() + rest;
+      rest = base.target() + rest;
     }
-    String base = settings.basePath();
-    this.basePath = isUrl || isBaseUrl ? "" : base;
-    boolean isBelowBase = isOwn && basePath.isEmpty() && rest.startsWith(base + "/");
-    String shown = isBelowBase ? rest.substring(base.length()) : isUrl ? written : rest;
+    String prefix = base.target().replaceFirst("/$", "");
+    this.basePath = isUrl || isBaseUrl ? "" : prefix;
+    boolean isBelowBase = isOwn && basePath.isEmpty() && rest.startsWith(prefix + "/");
+    String shown = isBelowBase ? rest.substring(prefix.length()) : isUrl ? written : rest;
     // A URL usually comes from a response, so its query and parameters may hold a session.
-    this.name = method + " " + (isUrl ? new RequestAddress(origin, shown).plainPath() : shown);
+    this.name =
+        method + " " + Tokens.mask(isUrl ? new RequestAddress(origin, shown).plainPath() : shown);
     this.path = PathTemplate.of(rest);
-    this.plain = path.hasPlaceholders() ? null : plain(settings);
+    this.plainTarget = path.needsValues() ? null : basePath + path.with();
+    this.plain = plainTarget == null ? null : prebuild(plainTarget, headers);
   }
 
   /** Prebuilds the request for calls that never vary. */
-  private WireRequest plain(HttpSettings settings) {
-    RequestHead head = new RequestHead(method, target());
-    settings.headers().addTo(head, origin, isOwn, List.of());
+  private WireRequest prebuild(String target, DefaultHeaders headers) {
+    RequestHead head = new RequestHead(method, target);
+    headers.addTo(head, origin, isOwn, List.of());
     if (hasLength(method)) {
       head.framing(OptionalLong.of(0));
     }
@@ -72,7 +78,7 @@ final class Route {
   }
 
   /** Tells whether this method sends a content length even without a body. */
-  static boolean hasLength(String method) {
+  public static boolean hasLength(String method) {
     return method.equals("POST") || method.equals("PUT") || method.equals("PATCH");
   }
 
@@ -85,23 +91,23 @@ final class Route {
   }
 
   /** Returns the method and the path as written, without the base URL or the query of a link. */
-  String name() {
+  public String name() {
     return name;
   }
 
   /** Returns the name for messages, without the query, which may hold a secret. */
-  String call() {
+  public String call() {
     return RequestAddress.withoutQuery(name);
   }
 
   /** Returns the path with its placeholders filled in. */
-  String target(Object... values) {
-    return basePath + path.with(values);
+  public String target(Object... values) {
+    return values.length == 0 && plainTarget != null ? plainTarget : basePath + path.with(values);
   }
 
-  /** Returns the prebuilt request for calls that add nothing; null if the path has placeholders. */
-  @Nullable WireRequest plain() {
-    return plain;
+  /** Returns the prebuilt request, with the client's headers, if it has this target; else null. */
+  public @Nullable WireRequest plain(String target) {
+    return target.equals(plainTarget) ? plain : null;
   }
 
   /** Tells whether it leads to the origin that the client's credentials are for. */
@@ -110,7 +116,7 @@ final class Route {
   }
 
   /** Returns the first request of a call. */
-  RedirectStep hop(String target, boolean hasBody) {
+  public RedirectStep hop(String target, boolean hasBody) {
     return new RedirectStep(method, new RequestAddress(origin, target), false, hasBody, "", false);
   }
 }

@@ -1,4 +1,4 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.exchange;
 
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.Phase;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread.
  */
-final class StepTimings {
+public final class StepTimings {
   private static final long NONE = -1;
 
   /** The text of each status, so that no call has to create one. */
@@ -39,7 +39,7 @@ final class StepTimings {
   private int retries;
   private int failedAddresses;
 
-  void add(PhaseTimings timings, @Nullable WireResponse response) {
+  public void add(PhaseTimings timings, @Nullable WireResponse response) {
     wait = sum(wait, timings.waited());
     lookup = sum(lookup, timings.lookup());
     connect = sum(connect, timings.connect());
@@ -60,24 +60,24 @@ final class StepTimings {
   }
 
   /** Records how long the page's resources took to load, their size, and what failed. */
-  void resources(long nanos, long bytes, @Nullable IOException failure) {
+  public void resources(long nanos, long bytes, @Nullable IOException failure) {
     resources = nanos;
     receivedBytes += bytes;
     resourcesFailure = failure;
   }
 
   /** Returns the time spent waiting for a free connection; -1 if there was no wait. */
-  long waited() {
+  public long waited() {
     return wait;
   }
 
   /** Sets the longest wait of a page's resource for a connection. */
-  void resourcesWaited(long nanos) {
+  public void resourcesWaited(long nanos) {
     resourcesWait = nanos;
   }
 
   /** Reports the status, the sizes, and when the last byte was read, perhaps by another thread. */
-  void reportTo(ClientRequest request) {
+  public void reportTo(ClientRequest request) {
     request.responded(status, sentBytes, receivedBytes);
     long ago = last == null || resources >= 0 ? NONE : last.sinceArrival();
     if (ago >= 0) {
@@ -85,26 +85,26 @@ final class StepTimings {
     }
   }
 
-  long receivedBytes() {
+  public long receivedBytes() {
     return receivedBytes;
   }
 
-  RequestDetails details(String url) {
+  public RequestDetails details(String url) {
     long connecting = Math.max(0, sum(lookup, sum(connect, tls)));
     long untilAnswer = firstByte < 0 ? 0 : sum(sum(wait, connecting), sum(send, firstByte));
     return new RequestDetails(url, Duration.ofNanos(connecting), Duration.ofNanos(untilAnswer));
   }
 
-  int retries() {
+  public int retries() {
     return retries;
   }
 
-  int failedAddresses() {
+  public int failedAddresses() {
     return failedAddresses;
   }
 
   /** Records only a wait for a connection, and resources that failed. */
-  void recordTroubleTo(ClientRequest request) {
+  public void recordTroubleTo(ClientRequest request) {
     record(request, Phase.POOL_WAIT, sum(wait, resourcesWait));
     if (resourcesFailure != null) {
       recordResources(request);
@@ -112,7 +112,7 @@ final class StepTimings {
   }
 
   /** Records the phases that occurred. */
-  void recordTo(ClientRequest request) {
+  public void recordTo(ClientRequest request) {
     record(request, Phase.POOL_WAIT, sum(wait, resourcesWait));
     record(request, Phase.DNS, lookup);
     record(request, Phase.CONNECT, connect);

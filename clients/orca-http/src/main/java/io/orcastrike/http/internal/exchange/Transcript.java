@@ -1,11 +1,10 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.exchange;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.internal.Addresses;
-import io.orcastrike.http.internal.wire.Origin;
-import io.orcastrike.http.internal.wire.PhaseTimings;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.wire.RequestBody;
 import io.orcastrike.http.internal.wire.WireRequest;
 import java.io.ByteArrayOutputStream;
@@ -15,58 +14,70 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats requests and responses as readable text. */
-final class Transcript {
+public final class Transcript {
   /** The maximum number of body bytes shown. */
-  static final int MAX_CHARACTERS = 1_000_000;
+  private static final int MAX_BYTES = 1_000_000;
 
   /** How many characters are inspected to tell text from binary. */
   private static final int MAX_SCANNED = 1_000;
 
   /**
-   * Matches authorization headers, whose encoded credentials would escape secret masking, and
-   * subprotocols, in which browsers send tokens.
+   * Matches a header up to its credential, and then the credential. Those of {@code Authorization}
+   * may be encoded, and so escape the masking of secrets. Browsers send tokens as subprotocols.
    */
-  private static final Pattern AUTHORIZATION =
+  private static final Pattern CREDENTIAL =
       Pattern.compile(
-          "(?im)^((?:Proxy-)?Authorization:(?: Basic| Bearer)?|Sec-WebSocket-Protocol:).*$");
-
-  /** Matches the values of fields such as {@code id_token}, in JSON, XML or a form, and any JWT. */
-  private static final Pattern TOKENS =
-      Pattern.compile("((?i:token)(?:\"\\s*:\\s*\"|=|>))[^\"&<]+|eyJ[\\w.-]+");
+          "(?im)^((?:(?:Proxy-)?Authorization|Sec-WebSocket-Protocol|[\\w-]*"
+              + Tokens.NAME
+              + "): ?(?:(?:Basic|Bearer|Token) )?)(.*)");
 
   private Transcript() {}
 
-  /** Masks what looks like a token. */
-  static String withoutTokens(String text) {
-    return TOKENS.matcher(text).replaceAll("$1***");
+  /** Returns a request as it was sent, its reply, and notes on their cookies. */
+  public static String of(WireRequest sent, boolean isHttp2, Reply reply, List<String> notes) {
+    if (reply.request().mask().isLogin()) {
+      return ofLogin(reply);
+    }
+    String lines = notes.stream().map(note -> "note: " + note + "\n").collect(Collectors.joining());
+    return of(sent, isHttp2, reply.request(), reply.transcript() + lines);
   }
 
-  /** Returns a request as the protocol of its exchange has it. */
-  static String of(WireRequest request, Origin origin, PhaseTimings timings) {
-    String sent =
-        head(
-            timings.isHttp2()
-                ? request.http2Text(origin)
-                : new String(request.head(), ISO_8859_1).replace("\r\n", "\n"));
-    return request.body() == null ? sent : sent + text(request.body()) + "\n";
+  /** Returns a request as it was sent, and why it has no reply. */
+  public static String of(WireRequest sent, boolean isHttp2, Request request, IOException failure) {
+    return request.mask().isLogin()
+        ? ofLogin(failure)
+        : of(sent, isHttp2, request, failure.toString());
   }
 
-  /** Returns a line for each note. */
-  static String notes(List<String> notes) {
-    return notes.stream().map(note -> "note: " + note + "\n").collect(Collectors.joining());
+  private static String of(WireRequest sent, boolean isHttp2, Request request, String outcome) {
+    String head =
+        isHttp2
+            ? sent.http2Text(request.hop().origin())
+            : new String(sent.head(), ISO_8859_1).replace("\r\n", "\n");
+    String body = sent.body() == null ? "" : text(sent.body()) + "\n";
+    return request.mask().apply(head(head) + body + outcome);
+  }
+
+  private static String ofLogin(Object outcome) {
+    return outcome + " (the headers and bodies of a login are not shown)\n";
   }
 
   /** Returns the header lines with credentials masked. */
   static String head(String lines) {
-    String masked = AUTHORIZATION.matcher(lines).replaceAll("$1 ***");
-    return Addresses.maskLogins(masked);
+    return Addresses.maskLogins(CREDENTIAL.matcher(lines).replaceAll("$1" + Tokens.MASK));
+  }
+
+  /** Returns the credentials that {@link #head} masks. */
+  static Stream<String> credentials(String lines) {
+    return CREDENTIAL.matcher(lines).results().map(header -> header.group(2));
   }
 
   private static String text(RequestBody body) {
     long length = body.length().orElse(-1);
-    if (length < 0 || length > MAX_CHARACTERS) {
+    if (length < 0 || length > MAX_BYTES) {
       return length < 0 ? "(streamed body)" : String.format(Locale.ROOT, "(%,d bytes)", length);
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream((int) length);
@@ -75,12 +86,12 @@ final class Transcript {
     } catch (IOException e) {
       return "(cannot reread body: %s)".formatted(e.getMessage());
     }
-    return text(bytes.toByteArray(), MAX_CHARACTERS, UTF_8);
+    return text(bytes.toByteArray(), UTF_8);
   }
 
   /** Returns the start of a body as text, or only its length if it is binary. */
-  static String text(byte[] body, int maxBytes, Charset charset) {
-    String text = new String(body, 0, Math.min(body.length, maxBytes), charset);
+  static String text(byte[] body, Charset charset) {
+    String text = new String(body, 0, Math.min(body.length, MAX_BYTES), charset);
     long odd = text.chars().limit(MAX_SCANNED).filter(Transcript::isOdd).count();
     return odd * 10 > Math.min(text.length(), MAX_SCANNED)
         ? String.format(Locale.ROOT, "(%,d bytes of binary data)", body.length)

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import java.nio.charset.Charset;
+import java.util.Optional;
 
 /**
  * What a page contributes to the requests that it causes.
@@ -24,6 +25,11 @@ public record PageContext(
    */
   public RequestAddress resolve(String url) {
     return baseAddress().resolve(bytes(url));
+  }
+
+  /** Returns the {@code Referer} that a browser would send from the page to an address. */
+  public Optional<String> referer(RequestAddress to) {
+    return Optional.ofNullable(policy.referer(address, to.origin()));
   }
 
   private RequestAddress baseAddress() {

@@ -1,4 +1,4 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.session;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads.
  */
-final class Marks {
-  static final String CHECK = "no leaks";
+public final class Marks {
+  public static final String CHECK = "no leaks";
   private static final String OWN_SEEN = "own marks seen";
 
   private static final int RADIX = 36;
@@ -48,8 +48,8 @@ final class Marks {
    *
    * @param header the name of the header that held it; empty if the body did
    */
-  record Leak(String receiver, String owner, Optional<String> header) {
-    String describe() {
+  public record Leak(String receiver, String owner, Optional<String> header) {
+    public String describe() {
       return "%s got the mark of %s in the %s"
           .formatted(receiver, owner, header.map(name -> "header " + name).orElse("body"));
     }
@@ -62,12 +62,12 @@ final class Marks {
     }
   }
 
-  Marks(String runId) {
+  public Marks(String runId) {
     this.run = "m" + digest(runId, RUN - 1);
   }
 
   /** Makes an account the owner of a user's mark, in all clients. */
-  static void actAs(Iteration it, String account) {
+  public static void actAs(Iteration it, String account) {
     owner(it).set(new Owner(Optional.of(account)));
   }
 
@@ -76,7 +76,7 @@ final class Marks {
   }
 
   /** Returns the mark of an iteration's user. */
-  String of(Iteration it) {
+  public String of(Iteration it) {
     Owner owner = owner(it).get();
     return owner.marks().computeIfAbsent(this, client -> compute(it, owner.account()));
   }
@@ -95,7 +95,7 @@ final class Marks {
    *
    * @param body null: it was not kept
    */
-  Optional<Leak> check(Iteration it, ResponseHead head, @Nullable KeptBody body) {
+  public Optional<Leak> check(Iteration it, ResponseHead head, @Nullable KeptBody body) {
     String own = of(it);
     String headers = head.toString();
     String text = (headers + textOf(body)).toLowerCase(Locale.ROOT);

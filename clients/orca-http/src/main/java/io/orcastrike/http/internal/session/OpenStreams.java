@@ -1,4 +1,4 @@
-package io.orcastrike.http.internal.sse;
+package io.orcastrike.http.internal.session;
 
 import io.orcastrike.http.internal.wire.HttpTimeoutException;
 import java.io.IOException;
@@ -13,10 +13,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class OpenStreams {
   private final AtomicInteger open = new AtomicInteger();
 
-  /** Starts a reader, and counts it until it ends. */
-  public void start(EventReader reader) {
+  /** Counts a stream as open, until the result is run. */
+  public Runnable opened() {
     open.incrementAndGet();
-    reader.start(open::decrementAndGet);
+    return open::decrementAndGet;
   }
 
   /** Returns how many streams are being read. */
@@ -25,7 +25,7 @@ public final class OpenStreams {
   }
 
   /** Returns a call's failure, with advice if it waited for a connection while streams are open. */
-  public IOException explained(IOException failure) {
+  IOException explained(IOException failure) {
     int streams = count();
     if (streams == 0 || !(failure instanceof HttpTimeoutException late && late.isPoolWait())) {
       return failure;

@@ -1,4 +1,4 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.session;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
@@ -14,7 +14,8 @@ import java.util.function.Function;
  *
  * @param keys by their aliases, which a store has in lower case
  */
-record UserKeys(Path store, Map<String, PrivateKeyEntry> keys, Function<Iteration, String> choice) {
+public record UserKeys(
+    Path store, Map<String, PrivateKeyEntry> keys, Function<Iteration, String> choice) {
   /** Asks the test for the alias of an iteration's user, and returns it as the store has it. */
   String aliasOf(Iteration iteration) {
     String alias = String.valueOf(choice.apply(iteration)).toLowerCase(Locale.ROOT);

@@ -1,11 +1,14 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.session;
 
 import io.orcastrike.http.internal.cache.ResourceCache;
 import io.orcastrike.http.internal.cookie.CookieJar;
+import io.orcastrike.http.internal.exchange.DefaultHeaders;
 import io.orcastrike.http.internal.wire.Connections;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,11 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads.
  */
-final class UserState implements AutoCloseable {
+public final class UserState implements AutoCloseable {
+  private static final int MAX_ISSUED = 8;
+
   private final @Nullable Connections own;
   private final ResourceCache cache = new ResourceCache();
   private final CookieJar cookies = new CookieJar(InstantSource.system());
   private final AtomicReference<DefaultHeaders> headers;
+  private volatile List<IssuedToken> issued = List.of();
 
   UserState(@Nullable Connections own, DefaultHeaders headers) {
     this.own = own;
@@ -29,21 +35,31 @@ final class UserState implements AutoCloseable {
     return headers.get();
   }
 
-  void changeHeaders(UnaryOperator<DefaultHeaders> change) {
+  public void changeHeaders(UnaryOperator<DefaultHeaders> change) {
     headers.updateAndGet(change);
   }
 
   /** Returns the user's own connections; null: the drone's are used. */
-  @Nullable Connections own() {
+  public @Nullable Connections own() {
     return own;
   }
 
-  ResourceCache cache() {
+  public ResourceCache cache() {
     return cache;
   }
 
-  CookieJar cookies() {
+  public CookieJar cookies() {
     return cookies;
+  }
+
+  /** Returns the last tokens that the test has read as text, the newest first. */
+  List<IssuedToken> issued() {
+    return issued;
+  }
+
+  synchronized void remember(IssuedToken token) {
+    Stream<IssuedToken> others = issued.stream().filter(each -> !each.text().equals(token.text()));
+    issued = Stream.concat(Stream.of(token), others).limit(MAX_ISSUED).toList();
   }
 
   @Override

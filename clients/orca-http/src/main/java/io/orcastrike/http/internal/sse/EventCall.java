@@ -1,9 +1,19 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.sse;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.conversation.ConversationState;
+import io.orcastrike.http.internal.call.Action;
+import io.orcastrike.http.internal.call.Call;
+import io.orcastrike.http.internal.call.HttpStep;
+import io.orcastrike.http.internal.call.Receiver;
 import io.orcastrike.http.internal.encoding.KeptBody;
-import io.orcastrike.http.internal.sse.EventReader;
+import io.orcastrike.http.internal.exchange.DecodedBody;
+import io.orcastrike.http.internal.exchange.Reply;
+import io.orcastrike.http.internal.session.Client;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,19 +27,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time, and by the thread of a call in the background.
  */
-final class EventCall {
+final class EventCall implements Receiver {
   private static final Pattern TYPE = Pattern.compile("(?i)text/event-stream\\s*(;.*)?");
   private static final int NO_CONTENT = 204;
 
-  private final HttpCall call;
-  private final Route route;
-  private final String target;
+  private final Call call;
+  private final Client client;
   private final ConversationState<?> state;
   private final EventReader.Listener listener;
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.CALLING);
   private String lastId;
   private boolean hasAttemptsLeft;
-  private volatile @Nullable Response response;
+  private volatile @Nullable Reply response;
   private volatile @Nullable EventReader reader;
   private @Nullable Thread background;
 
@@ -44,29 +53,27 @@ final class EventCall {
     CANCELLED
   }
 
-  EventCall(
-      HttpCall call,
-      Route route,
-      String target,
-      ConversationState<?> state,
-      EventReader.Listener listener) {
+  EventCall(Call call, Client client, ConversationState<?> state, EventReader.Listener listener) {
     this.call = call;
-    this.route = route;
-    this.target = target;
+    this.client = client;
     this.state = state;
     this.listener = listener;
-    this.lastId =
-        Objects.requireNonNullElse(DefaultHeaders.first(call.headers(), "Last-Event-ID"), "");
+    this.lastId = Objects.requireNonNullElse(call.request().header("Last-Event-ID"), "");
   }
 
   /** Sends the call as a step. Unless that opens a stream, the conversation ends. */
   void send() throws IOException, InterruptedException {
+    send(call);
+  }
+
+  private void send(Call next) throws IOException, InterruptedException {
     try {
-      response = new HttpStep(call.readBy(this).begin(), route, target).run();
+      // A kept stream may have moved on to another iteration.
+      response = new HttpStep(next, client.user(state.iteration()), this).run().reply();
       EventReader opened = reader;
       if (opened != null && phase.compareAndSet(Phase.CALLING, Phase.STREAM)) {
         state.opened();
-        call.user().http().streams().start(opened);
+        opened.start(client.streams().opened());
       }
     } finally {
       phase.compareAndSet(Phase.CALLING, Phase.NO_STREAM);
@@ -116,43 +123,78 @@ final class EventCall {
     lastId = id;
     reader = null;
     phase.set(Phase.CALLING);
-    call.resume(call.user().http().user(state.iteration()), id); // a kept stream has moved on
-    send();
+    String header = id.isEmpty() ? null : new String(id.getBytes(UTF_8), ISO_8859_1);
+    send(call.withRequest(call.request().withHeader("Last-Event-ID", header)));
   }
 
-  /** Tells whether the call is a reconnect that may be followed by another. */
-  boolean hasAttemptsLeft() {
-    return hasAttemptsLeft;
+  /** A test that stops waiting for late headers does not fail the step. */
+  @Override
+  public void record(ClientRequest request, Action exchange) throws Exception {
+    if (hasAttemptsLeft) {
+      attempt(request, exchange);
+      return;
+    }
+    request.run(
+        () -> {
+          try {
+            exchange.run();
+          } catch (IOException | InterruptedException e) {
+            if (isRejection(e) || !isCancelled()) {
+              throw e;
+            }
+          }
+          return true;
+        });
+  }
+
+  /** Reconnects. An attempt that the stream will repeat is no failed request. */
+  private void attempt(ClientRequest request, Action exchange)
+      throws IOException, InterruptedException {
+    long begin = System.nanoTime();
+    try {
+      exchange.run();
+    } catch (IOException e) {
+      if (isRejection(e)) {
+        request.record(begin, System.nanoTime(), e);
+      } else {
+        state.iteration().count("http retries", 1);
+      }
+      throw e;
+    }
+    request.record(begin, System.nanoTime(), null);
   }
 
   /** Tells whether the server has answered with a failure, after which a browser gives up, too. */
-  static boolean isRejection(IOException failure) {
+  static boolean isRejection(Exception failure) {
     return failure instanceof ResponseDetails;
   }
 
   /** Takes over an accepted response if it is an event stream, or else returns its body. */
-  @Nullable KeptBody takeOver(WireResponse reply, DecodedBody body) throws IOException {
-    long maxBytes = call.user().http().settings().maxBody();
+  @Override
+  public @Nullable KeptBody read(WireResponse reply) throws IOException {
+    long maxBytes = client.settings().maxBody();
     String type = Objects.requireNonNullElse(reply.head().first("Content-Type"), "");
     if (reply.status() < 300 && reply.status() != NO_CONTENT && TYPE.matcher(type).matches()) {
       reader = new EventReader(reply.detach(), maxBytes, lastId, listener);
       return null;
     }
-    return call.expects(reply.status()) ? body.keep(maxBytes) : body.firstPiece();
+    DecodedBody body = new DecodedBody(reply, call.request().route().call());
+    return call.checks().expects(reply.status()) ? body.keep(maxBytes) : body.firstPiece();
   }
 
   /** Fails the call's step unless the response is an event stream or has an accepted status. */
-  void require(Response received) throws IOException {
+  @Override
+  public void require(Reply received) throws IOException {
     boolean endsReconnecting = received.status() == NO_CONTENT && response != null;
-    if (reader == null && !endsReconnecting && !call.expects(received.status())) {
+    if (reader == null && !endsReconnecting && !call.checks().expects(received.status())) {
       throw new NoEventStreamException(received);
     }
   }
 
   /** Tells whether the test has accepted a response that is no event stream. */
   boolean hasOtherContent() {
-    Response latest = response;
-    return reader == null && latest != null && call.expects(latest.status());
+    Reply latest = response;
+    return reader == null && latest != null && call.checks().expects(latest.status());
   }
 
   /** Tells whether the latest call has opened a stream. */
@@ -161,12 +203,12 @@ final class EventCall {
   }
 
   /** Tells whether the test has ended the stream while the call was waiting for its response. */
-  boolean isCancelled() {
+  private boolean isCancelled() {
     return phase.get() == Phase.CANCELLED;
   }
 
-  Response response() {
-    Response latest = response;
+  Reply response() {
+    Reply latest = response;
     if (latest == null) {
       throw new IllegalStateException(state.name() + " has no response yet; wait for an event");
     }
@@ -192,9 +234,9 @@ final class EventCall {
   private static final class NoEventStreamException extends IOException implements ResponseDetails {
     private static final long serialVersionUID = 1;
 
-    private final transient Response response;
+    private final transient Reply response;
 
-    NoEventStreamException(Response response) {
+    NoEventStreamException(Reply response) {
       super(
           "expected text/event-stream, got %s with %s; check the path, and that the request asks for a stream, or accept it with acceptStatus(%s)"
               .formatted(

@@ -1,4 +1,4 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.sse;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
@@ -12,8 +12,10 @@ import io.orcastrike.api.internal.conversation.Gaps;
 import io.orcastrike.api.internal.conversation.MessageBuffer;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import io.orcastrike.api.internal.conversation.MessageWait;
-import io.orcastrike.http.EventStream.Event;
-import io.orcastrike.http.internal.sse.EventReader;
+import io.orcastrike.http.internal.call.Call;
+import io.orcastrike.http.internal.exchange.CallBody;
+import io.orcastrike.http.internal.exchange.Reply;
+import io.orcastrike.http.internal.session.Session;
 import io.orcastrike.http.internal.sse.EventReader.End;
 import io.orcastrike.http.internal.wire.HttpTimeoutException;
 import java.io.EOFException;
@@ -28,12 +30,14 @@ import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements an {@link EventStream}: its time limit, its reconnects and its outcome. Instants are
+ * Implements an {@code EventStream}: its time limit, its reconnects and its outcome. Instants are
  * by {@link System#nanoTime()}.
  *
  * <p>Used by one thread at a time. The reading thread calls the methods of the listener.
+ *
+ * @param <E> the type of the events
  */
-final class EventSource implements EventReader.Listener {
+public final class EventSource<E> implements EventReader.Listener {
   private static final Limit DEFAULT = new Limit(Duration.ofMinutes(1), false);
   private static final Limit NONE = new Limit(Duration.ofDays(36_500), true);
 
@@ -42,8 +46,9 @@ final class EventSource implements EventReader.Listener {
   /** About the bytes that an event takes beyond its text. */
   private static final int OVERHEAD = 100;
 
-  final ConversationState<Event> state;
-  private final HttpCall call;
+  private final ConversationState<E> state;
+  private final Call call;
+  private final Events<E> events;
   private final EventCall connection;
   private final String name;
   private final long begin = System.nanoTime();
@@ -79,22 +84,34 @@ final class EventSource implements EventReader.Listener {
   private @Nullable IOException failure;
 
   /** How long a stream may last, and whether reaching that time is a normal end. */
-  record Limit(Duration time, boolean isNormal) {}
+  public record Limit(Duration time, boolean isNormal) {}
 
-  EventSource(HttpCall call, Route route, String target) {
+  /** Creates the events that the test reads. */
+  @FunctionalInterface
+  public interface Events<E> {
+    /** Returns an event of a call that was due at one instant, which arrived at another. */
+    E create(String type, String data, String id, long dueAt, long arrival);
+  }
+
+  public EventSource(Call call, Session session, Events<E> events) {
+    Iteration iteration = session.iteration();
     this.call = call;
-    this.name = Objects.requireNonNullElse(call.step(), route.name());
-    this.dueAt =
-        begin - ClientIteration.of(call.user().iteration()).request(name).delay().toNanos();
+    this.events = events;
+    this.name = call.name();
+    this.dueAt = begin - ClientIteration.of(iteration).request(name).delay().toNanos();
     this.gaps = new Gaps(name, "event", dueAt);
     this.state =
         new ConversationState<>(
-            call.user().iteration(),
+            iteration,
             "sse",
-            "event stream of " + route.call(),
+            "event stream of " + call.request().route().call(),
             new MessageBuffer<>(
-                Integer.MAX_VALUE, Math.max(call.user().http().settings().maxBody(), MIN_BUFFER)));
-    this.connection = new EventCall(call, route, target, state, this);
+                Integer.MAX_VALUE, Math.max(session.settings().maxBody(), MIN_BUFFER)));
+    this.connection = new EventCall(call, session.client(), state, this);
+  }
+
+  public ConversationState<E> state() {
+    return state;
   }
 
   /**
@@ -102,7 +119,7 @@ final class EventSource implements EventReader.Listener {
    *
    * @param lateHeaders when to return without a response; null to wait for it
    */
-  EventStream open(@Nullable Duration lateHeaders) throws IOException, InterruptedException {
+  public void open(@Nullable Duration lateHeaders) throws IOException, InterruptedException {
     state.onClose(connection::stop);
     if (lateHeaders == null) {
       connection.send();
@@ -111,22 +128,22 @@ final class EventSource implements EventReader.Listener {
       connection.sendInBackground(lateHeaders);
     }
     state.onClose(this::close);
-    return new EventStream(this);
   }
 
-  void limit(Limit value) {
+  public void limit(Limit value) {
     limit = value;
   }
 
-  void allowEmpty() {
+  public void allowEmpty() {
     allowsEmpty = true;
   }
 
-  void reconnects(int max) {
+  public void reconnects(int max) {
     if (max < 0) {
       throw new IllegalArgumentException("reconnects must be 0 or more, was " + max);
     }
-    if (max > 0 && call.body() != null && !call.body().isRepeatable()) {
+    CallBody body = call.request().body();
+    if (max > 0 && body != null && !body.isRepeatable()) {
       throw new IllegalArgumentException(
           "cannot reconnect the %s: a streamed request body cannot be resent"
               .formatted(state.name()));
@@ -134,7 +151,7 @@ final class EventSource implements EventReader.Listener {
     reconnects = max;
   }
 
-  Response response() {
+  public Reply response() {
     return connection.response();
   }
 
@@ -144,7 +161,7 @@ final class EventSource implements EventReader.Listener {
       return;
     }
     gaps.arrived(state.recorder(), nanos);
-    Event event = new Event(type, data, id, dueAt, nanos, call.user().http().settings().json());
+    E event = events.create(type, data, id, dueAt, nanos);
     long size = (long) OVERHEAD + type.length() + data.length() + id.length();
     try {
       if (state.buffer().put(new Message<>(event, size, nanos), state.recorder()::dropped)) {
@@ -192,7 +209,7 @@ final class EventSource implements EventReader.Listener {
   }
 
   /** Waits for the oldest event; null if the stream has ended normally. */
-  @Nullable Event oldest(boolean removes) throws IOException, InterruptedException {
+  public @Nullable E oldest(boolean removes) throws IOException, InterruptedException {
     if (endsWithLoad && state.isKept() && !state.iteration().equals(followed)) {
       followLoad();
     }
@@ -204,7 +221,7 @@ final class EventSource implements EventReader.Listener {
       ClientIteration.of(state.iteration())
           .request(name)
           .mayWait((hasDefault ? DEFAULT : limit).time());
-      Message<Event> next = state.buffer().oldest(until, removes);
+      Message<E> next = state.buffer().oldest(until, removes);
       if (next != null) {
         return next.content();
       }
@@ -225,14 +242,14 @@ final class EventSource implements EventReader.Listener {
     }
   }
 
-  Wait<Event> step(String step) {
-    return new MessageWait<>(state, step, Event::toString) {
+  public Wait<E> step(String step) {
+    return new MessageWait<>(state, step, Object::toString) {
       @Override
-      protected @Nullable Message<Event> take(
-          MessageBuffer<Event>.Cursor cursor, Condition<Message<Event>> wanted, long until)
+      protected @Nullable Message<E> take(
+          MessageBuffer<E>.Cursor cursor, Condition<Message<E>> wanted, long until)
           throws Exception {
         do {
-          Message<Event> match = cursor.take(wanted, earlier(until, deadline()));
+          Message<E> match = cursor.take(wanted, earlier(until, deadline()));
           if (match != null) {
             return match;
           }
@@ -246,7 +263,7 @@ final class EventSource implements EventReader.Listener {
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // it cannot fail
-  void endWithLoad() {
+  public void endWithLoad() {
     followLoad();
     loadEnd.thenRun(
         () -> {
@@ -261,7 +278,7 @@ final class EventSource implements EventReader.Listener {
     ClientIteration.of(state.iteration()).loadEnd().thenRun(() -> loadEnd.complete(true));
   }
 
-  void hold() throws IOException, InterruptedException {
+  public void hold() throws IOException, InterruptedException {
     followLoad();
     CompletableFuture<Boolean> until =
         loadEnd.copy().completeOnTimeout(true, deadline() - System.nanoTime(), NANOSECONDS);
@@ -281,7 +298,7 @@ final class EventSource implements EventReader.Listener {
   }
 
   /** Reconnects a kept stream that has ended, and tries for at most the default time limit. */
-  void resume() throws IOException, InterruptedException {
+  public void resume() throws IOException, InterruptedException {
     long until = System.nanoTime() + DEFAULT.time().toNanos();
     isIdle = true;
     try {
@@ -464,7 +481,7 @@ final class EventSource implements EventReader.Listener {
         : null;
   }
 
-  String described(String what) {
+  public String described(String what) {
     return String.format(Locale.ROOT, "%s %s (events: %,d)", state.name(), what, gaps.count());
   }
 

@@ -1,4 +1,4 @@
-/** Parsing and background reading of server-sent events. */
+/** Server-sent events: parsing, reading in the background, and reconnecting. */
 @NullMarked
 package io.orcastrike.http.internal.sse;
 

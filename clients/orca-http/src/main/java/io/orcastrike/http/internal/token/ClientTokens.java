@@ -1,15 +1,17 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.token;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.http.internal.encoding.BoundedCache;
+import io.orcastrike.http.internal.exchange.TokenMask;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,26 +19,26 @@ import java.util.function.LongSupplier;
  *
  * <p>Safe for use by many threads.
  */
-final class ClientTokens {
-  private static final Set<Thread> IN_ANY_LOGIN = ConcurrentHashMap.newKeySet();
+public final class ClientTokens {
+  /** The threads that run a login of any client, and the mask for their calls. */
+  private static final Map<Thread, TokenMask> IN_ANY_LOGIN = new ConcurrentHashMap<>();
 
-  private final Function<Iteration, HttpUser> users;
   private final Consumer<String> warnings;
   private final BoundedCache<Object, TokenState> shared = newCache();
   private final Set<Thread> loggingIn = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean renewalFailed = new AtomicBoolean();
   private LongSupplier clock = System::nanoTime;
 
-  ClientTokens(Function<Iteration, HttpUser> users, Consumer<String> warnings) {
-    this.users = users;
+  public ClientTokens(Consumer<String> warnings) {
+
     this.warnings = warnings;
   }
 
-  TokenState shared(Object key) {
+  public TokenState shared(Object key) {
     return shared.of(key);
   }
 
-  TokenState ofUser(Iteration iteration, Object key) {
+  public TokenState ofUser(Iteration iteration, Object key) {
     return iteration.userState(this, this::newCache).of(key);
   }
 
@@ -45,33 +47,36 @@ final class ClientTokens {
   }
 
   /** Replaces the time by which tokens expire. For tests, before the first token. */
-  void clock(LongSupplier nanos) {
+  public void clock(LongSupplier nanos) {
     clock = nanos;
   }
 
   /** Runs a login. All of its thread's calls on this client are part of it. */
-  Grant logIn(Login login, Iteration iteration, Optional<String> refreshToken) throws Exception {
-    boolean isOutermost = loggingIn.add(Thread.currentThread());
-    boolean isOutermostOfAll = IN_ANY_LOGIN.add(Thread.currentThread());
+  Token logIn(TokenLogin login, Optional<String> refreshToken) throws Exception {
+    Thread thread = Thread.currentThread();
+    boolean isOutermost = loggingIn.add(thread);
+    TokenMask outer =
+        IN_ANY_LOGIN.put(thread, new TokenMask(refreshToken.stream().toList(), List.of(), true));
     try {
-      return login.logIn(users.apply(iteration), refreshToken);
+      return login.logIn(refreshToken);
     } finally {
-      if (isOutermostOfAll) {
-        IN_ANY_LOGIN.remove(Thread.currentThread());
-      }
+      IN_ANY_LOGIN.compute(thread, (key, own) -> outer);
       if (isOutermost) {
-        loggingIn.remove(Thread.currentThread());
+        loggingIn.remove(thread);
       }
     }
   }
 
-  boolean isLoggingIn() {
+  /** Tells whether the current thread runs a login of this client. */
+  public boolean isLoggingIn() {
     return !loggingIn.isEmpty() && loggingIn.contains(Thread.currentThread());
   }
 
-  /** Tells whether the current thread runs a login of any client. */
-  static boolean isInAnyLogin() {
-    return !IN_ANY_LOGIN.isEmpty() && IN_ANY_LOGIN.contains(Thread.currentThread());
+  /** Returns the mask for a call of the current thread, which may run a login of any client. */
+  public static TokenMask mask() {
+    return IN_ANY_LOGIN.isEmpty()
+        ? TokenMask.NONE
+        : IN_ANY_LOGIN.getOrDefault(Thread.currentThread(), TokenMask.NONE);
   }
 
   /** Warns only once, since the reasons vary and would crowd out other warnings. */

@@ -1,8 +1,8 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.token;
 
-import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.http.internal.exchange.CallbackFailures;
 import io.orcastrike.http.internal.wire.HttpTimeoutException;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,11 +15,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one token, and renews it by the rules of {@link AccessToken}.
+ * Keeps one token, and renews it by the rules of {@code AccessToken}.
  *
  * <p>Safe for use by many threads.
  */
-final class TokenState {
+public final class TokenState {
   private static final Duration AFTER_USELESS_RENEWAL = Duration.ofSeconds(5);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
@@ -35,7 +35,7 @@ final class TokenState {
   private Optional<String> refreshToken = Optional.empty();
   private @Nullable Throwable failure;
 
-  private @Nullable Grant grant;
+  private @Nullable Token token;
   private long renewAt;
   private long expiresAt;
   private long ignoresRejectionsUntil;
@@ -57,12 +57,12 @@ final class TokenState {
    *
    * @param maxWait for the login of another thread
    */
-  Grant current(Login login, Iteration iteration, Duration maxWait)
+  public Token current(TokenLogin login, Duration maxWait)
       throws IOException, InterruptedException {
     if (loggingIn.isHeldByCurrentThread()) {
       throw new UsageException("a login cannot use the token that it is to obtain");
     }
-    Grant valid = valid();
+    Token valid = valid();
     if (valid != null && !(isDue() && loggingIn.tryLock())) {
       return valid;
     }
@@ -73,7 +73,7 @@ final class TokenState {
     }
     try {
       if (isDue()) {
-        logIn(login, iteration);
+        logIn(login);
       }
       return result();
     } finally {
@@ -90,13 +90,11 @@ final class TokenState {
     return isTurn;
   }
 
-  private void logIn(Login login, Iteration iteration) throws InterruptedException {
+  private void logIn(TokenLogin login) throws InterruptedException {
     Optional<String> offered = refreshToken;
     refreshToken = Optional.empty(); // a server may accept it only once
     try {
-      Grant granted =
-          Objects.requireNonNull(
-              tokens.logIn(login, iteration, offered), "the login returned null");
+      Token granted = tokens.logIn(login, offered);
       refreshToken = granted.refreshToken().or(() -> offered); // RFC 6749, section 6
       take(granted);
     } catch (InterruptedException e) {
@@ -109,36 +107,36 @@ final class TokenState {
     }
   }
 
-  private synchronized void take(Grant granted) {
+  private synchronized void take(Token granted) {
     long now = nanos.getAsLong();
     long lifetime = granted.lifetime().toNanos();
-    grant = granted;
+    token = granted;
     failure = null;
     expiresAt = now + lifetime;
     renewAt = now + (long) (lifetime * ThreadLocalRandom.current().nextDouble(0.7, 0.8));
   }
 
   private synchronized void fail(Throwable thrown) {
-    if (grant != null) { // if the next attempt succeeds, no call reports this failure
+    if (token != null) { // if the next attempt succeeds, no call reports this failure
       tokens.warnOfRenewal(reason(thrown));
     }
     failure = thrown;
     renewAt = nanos.getAsLong() + AFTER_FAILURE.toNanos();
   }
 
-  private synchronized Grant result() throws IOException {
+  private synchronized Token result() throws IOException {
     if (failure != null && valid() == null) {
       throw new IOException("login failed: " + reason(failure), failure);
     }
-    return Objects.requireNonNull(grant);
+    return Objects.requireNonNull(token);
   }
 
   private static String reason(Throwable failure) {
     return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
   }
 
-  private synchronized @Nullable Grant valid() {
-    return nanos.getAsLong() - expiresAt < 0 ? grant : null;
+  private synchronized @Nullable Token valid() {
+    return nanos.getAsLong() - expiresAt < 0 ? token : null;
   }
 
   private synchronized boolean isDue() {
@@ -146,8 +144,8 @@ final class TokenState {
   }
 
   /** Expires a token that the target rejected, and tells whether another may be available. */
-  synchronized boolean reject(Grant rejected) {
-    if (!rejected.equals(valid())) { // by identity, since a server may grant the same text again
+  public synchronized boolean reject(Token rejected) {
+    if (!rejected.equals(valid())) {
       return true;
     }
     long now = nanos.getAsLong();
@@ -160,7 +158,7 @@ final class TokenState {
   }
 
   /** Spares the login's server for a while, since the target may reject every token. */
-  synchronized void ignoreRejections() {
+  public synchronized void ignoreRejections() {
     ignoresRejectionsUntil = nanos.getAsLong() + AFTER_USELESS_RENEWAL.toNanos();
   }
 }

@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.encoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.UsageException;
 import org.junit.jupiter.api.Test;
 
 class PathTemplateTest {
@@ -53,12 +54,35 @@ class PathTemplateTest {
   void rejectsCharactersThatBreakRequestLine() {
     assertThatThrownBy(() -> PathTemplate.of("/a\r\nHost: evil"))
         .hasMessage(
-            "path must not contain control characters, # or an unmatched }, found \\u000d"
+            "path must not contain control characters or #, found \\u000d"
                 + " at index 2 (\"/a\\u000d\\u000aHost: evil\")");
-    for (String wrong : new String[] {"/a\u0000", "/a#b", "/a}", "a", "", "/{a"}) {
+    for (String wrong : new String[] {"/a\u0000", "/a#b", "a", ""}) {
       assertThatThrownBy(() -> PathTemplate.of(wrong))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageStartingWith("path ");
     }
+  }
+
+  @Test
+  void encodesBracesThatHoldNoName() {
+    assertThat(PathTemplate.of("/a?f={\"a\":{\"b\":1},\"c\":{}}").with())
+        .isEqualTo("/a?f=%7B%22a%22:%7B%22b%22:1%7D,%22c%22:%7B%7D%7D");
+    assertThat(PathTemplate.of("/a?list={AF2504E0-4F89-11D3-9A0C-0305E82C3301}&re=a{2}").with())
+        .isEqualTo("/a?list=%7BAF2504E0-4F89-11D3-9A0C-0305E82C3301%7D&re=a%7B2%7D");
+    assertThat(PathTemplate.of("/{shop}?f={\"id\":{id}}").with("a", 7))
+        .isEqualTo("/a?f=%7B%22id%22:7%7D");
+  }
+
+  @Test
+  void rejectsAForgottenValueEvenWithinJson() {
+    assertThatThrownBy(() -> PathTemplate.of("/a?f={\"id\":{id}}").with())
+        .hasMessageStartingWith("path needs a value for each of its 1 placeholders, got 0");
+  }
+
+  @Test
+  void rejectsAValueThatHasNoText() {
+    assertThatThrownBy(() -> PathTemplate.of("/{ids}").with(new int[] {1, 2}))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("int[]");
   }
 }

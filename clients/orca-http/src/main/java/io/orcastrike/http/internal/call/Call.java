@@ -1,0 +1,108 @@
+package io.orcastrike.http.internal.call;
+
+import io.orcastrike.http.internal.exchange.BodyHandler;
+import io.orcastrike.http.internal.exchange.DecodedBody;
+import io.orcastrike.http.internal.exchange.Exchange;
+import io.orcastrike.http.internal.exchange.Reply;
+import io.orcastrike.http.internal.exchange.Request;
+import io.orcastrike.http.internal.exchange.StepTimings;
+import io.orcastrike.http.internal.session.Network;
+import io.orcastrike.http.internal.session.Session;
+import io.orcastrike.http.internal.token.Token;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * A call as the test has built it.
+ *
+ * <p>Immutable.
+ *
+ * @param name the name of its step
+ * @param request its first request, as yet without the tokens
+ */
+public record Call(
+    String name, Request request, List<TokenUse> tokens, Checks checks, Options options) {
+
+  /**
+   * What happens around the request.
+   *
+   * @param redirects how many are followed
+   * @param redirectsBody whether a redirect may take the body to another origin
+   * @param continues whether a failed call returns instead of throwing
+   * @param loadsResources tells whether the resources of a response are loaded
+   */
+  public record Options(
+      int redirects,
+      boolean redirectsBody,
+      boolean checksLeaks,
+      boolean continues,
+      Predicate<Reply> loadsResources) {}
+
+  public Call withRequest(Request other) {
+    return new Call(name, other, tokens, checks, options);
+  }
+
+  /** Returns a valid token for each of {@link #tokens}, after the logins that are due. */
+  List<Token> logIn(Session session) throws IOException, InterruptedException {
+    if (tokens.isEmpty()) {
+      return List.of();
+    }
+    List<Token> valid = new ArrayList<>(tokens.size());
+    for (TokenUse use : tokens) {
+      valid.add(use.first(session, request.timeouts().longest()));
+    }
+    return valid;
+  }
+
+  /**
+   * Sends the request through all exchanges that the call needs, and returns the last reply.
+   *
+   * @param first what {@link #logIn} returned
+   * @param renewal runs a login that becomes necessary on the way
+   * @param handler reads the body if its status is accepted
+   */
+  Reply send(
+      Session session,
+      List<Token> first,
+      Authorization.Renewal renewal,
+      StepTimings timings,
+      BodyHandler handler)
+      throws IOException, InterruptedException {
+    Network network = new Network(session, timings);
+    Exchange exchange = options.checksLeaks() ? LeakCheck.around(network, session) : network;
+    exchange = new Redirects(exchange, this, session.settings());
+    if (!first.isEmpty()) {
+      Authorization.Renewal untimed =
+          login -> {
+            long begin = System.nanoTime();
+            renewal.run(login);
+            network.resendAfter(System.nanoTime() - begin);
+          };
+      exchange = new Authorization(exchange, this, session, first, untimed);
+    }
+    return exchange.send(
+        request,
+        response ->
+            checks.accepts(response.status())
+                ? handler.read(response)
+                : new DecodedBody(response, request.route().call())
+                    .ofFailed(session.settings().maxBody()));
+  }
+
+  /** Sends the call outside the load. Whatever would be counted as a failure is thrown. */
+  public Reply sendUnmeasured(Session session, BodyHandler handler)
+      throws IOException, InterruptedException {
+    Reply reply = send(session, logIn(session), Action::run, new StepTimings(), handler);
+    checks.require(reply, (check, passed, note) -> {});
+    reply.decode();
+    if (options.loadsResources().test(reply)) {
+      IOException failure = new PageResources(session, reply).load();
+      if (failure != null) {
+        throw failure;
+      }
+    }
+    return reply;
+  }
+}

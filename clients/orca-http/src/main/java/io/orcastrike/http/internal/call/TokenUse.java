@@ -1,0 +1,91 @@
+package io.orcastrike.http.internal.call;
+
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.exchange.Request;
+import io.orcastrike.http.internal.exchange.TokenMask;
+import io.orcastrike.http.internal.session.IssuedToken;
+import io.orcastrike.http.internal.session.Session;
+import io.orcastrike.http.internal.session.TokenSource;
+import io.orcastrike.http.internal.token.Token;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/**
+ * A token of a call, and its place in the request.
+ *
+ * <p>Immutable.
+ */
+public sealed interface TokenUse {
+  TokenSource source();
+
+  /** Returns the token with which the call is sent at first. */
+  default Token first(Session session, Duration maxWait) throws IOException, InterruptedException {
+    return source().current(session, maxWait);
+  }
+
+  /** Returns the token with which the call is sent again. */
+  default Token renewed(Session session, Duration maxWait)
+      throws IOException, InterruptedException {
+    return source().current(session, maxWait);
+  }
+
+  /** Returns the request with the token in its place. */
+  Request placeIn(Request request, String token);
+
+  /** A token in a header, after a prefix that may be empty. */
+  record InHeader(TokenSource source, String name, String prefix) implements TokenUse {
+    @Override
+    public Request placeIn(Request request, String token) {
+      return request.withHeader(name, prefix + token);
+    }
+  }
+
+  /** A token in the query. */
+  record InQuery(TokenSource source, String name) implements TokenUse {
+    @Override
+    public Request placeIn(Request request, String token) {
+      return request.withParameter(name, token);
+    }
+  }
+
+  /** A token that the test has put into the address, the call's headers or the user's as text. */
+  record AsText(IssuedToken issued) implements TokenUse {
+    /**
+     * Tells whether a request has the token. One of an earlier iteration does not count, since its
+     * login may use that iteration.
+     */
+    public boolean isIn(Request request, Session session) {
+      return issued.iteration().equals(session.iteration())
+          && Stream.concat(
+                  Stream.of(request.target()),
+                  Stream.concat(request.headers().stream(), session.headers().fields().stream())
+                      .map(HeaderField::value))
+              .anyMatch(text -> TokenMask.holds(text, issued.text()));
+    }
+
+    @Override
+    public TokenSource source() {
+      return issued.source();
+    }
+
+    @Override
+    public Token first(Session session, Duration maxWait) {
+      return issued.token();
+    }
+
+    @Override
+    public Token renewed(Session session, Duration maxWait)
+        throws IOException, InterruptedException {
+      Token token = source().current(session, maxWait);
+      session.remember(source(), token);
+      session.state().changeHeaders(headers -> headers.replacing(issued.text(), token.text()));
+      return token;
+    }
+
+    @Override
+    public Request placeIn(Request request, String token) {
+      return request.replacing(issued.text(), token);
+    }
+  }
+}

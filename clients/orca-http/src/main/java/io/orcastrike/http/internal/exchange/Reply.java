@@ -1,0 +1,158 @@
+package io.orcastrike.http.internal.exchange;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.http.internal.encoding.KeptBody;
+import io.orcastrike.http.internal.encoding.PageSummary;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.html.HtmlDocument;
+import io.orcastrike.http.internal.wire.ResponseHead;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.UnsupportedCharsetException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What was received for a request, and how messages quote it.
+ *
+ * <p>Safe for use by many threads, once its body has been decoded.
+ *
+ * @param head null if no response arrived; the status is then 0
+ * @param body null if it was not kept
+ */
+public record Reply(
+    Request request, int status, @Nullable ResponseHead head, @Nullable KeptBody body)
+    implements ResponseDetails {
+  /** What messages show in place of a body that may be a token. */
+  public static final String OMITTED = "(not shown for a login)";
+
+  /** Longer than what a result keeps, so that a secret at the cut-off can still be masked. */
+  private static final int MAX_SHOWN = 16 * 1024;
+
+  private static final Pattern CHARSET =
+      Pattern.compile("charset\\s*=\\s*\"?([^\\s\";]+)", Pattern.CASE_INSENSITIVE);
+
+  public RedirectStep hop() {
+    return request.hop();
+  }
+
+  /** Returns the first value of a header. */
+  public Optional<String> header(String name) {
+    return Optional.ofNullable(head == null ? null : head.first(name));
+  }
+
+  /** Returns all values of a header. */
+  public List<String> headers(String name) {
+    return head == null ? List.of() : head.all(name);
+  }
+
+  public boolean isHtml() {
+    return header("Content-Type").orElse("").toLowerCase(Locale.ROOT).contains("html");
+  }
+
+  /** Decodes the body if it was kept. */
+  public void decode() throws IOException {
+    if (body != null) {
+      body.bytes();
+    }
+  }
+
+  /**
+   * Returns the body, decoded.
+   *
+   * @throws IllegalStateException if it was not kept
+   */
+  public byte[] bytes() {
+    if (body == null) {
+      throw new IllegalStateException(
+          "response body was streamed or discarded: remove streaming(...) or discardBody() (%s)"
+              .formatted(request.route().call()));
+    }
+    try {
+      return body.bytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Parses the body. The page's address has no token that a {@code Referer} could pass on. */
+  public HtmlDocument document() {
+    String target = request.mask().withoutTokenParameters(request.target());
+    return HtmlDocument.parse(
+        bytes(),
+        header("Content-Type").orElse(""),
+        headers("Referrer-Policy"),
+        new RequestAddress(hop().origin(), target));
+  }
+
+  /** Returns the charset of {@code Content-Type}, or else UTF-8. */
+  public Charset charset() {
+    Matcher named = CHARSET.matcher(header("Content-Type").orElse(""));
+    try {
+      return named.find() ? Charset.forName(named.group(1)) : UTF_8;
+    } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
+      return UTF_8;
+    }
+  }
+
+  /**
+   * Returns words that quote this response, with their tokens masked. A successful login gets the
+   * substitute instead, since any part of its response may be a token.
+   */
+  public String quoteOr(String quote, String substitute) {
+    return request.mask().isLogin() && status < 400 ? substitute : request.mask().apply(quote);
+  }
+
+  @Override
+  public String responseText() {
+    if (head == null) {
+      return toString();
+    }
+    String text = PageSummary.of(text(), head.first("Content-Type"));
+    return request.mask().apply(head.statusLine())
+        + "\n"
+        + quoteOr(text.substring(0, Math.min(text.length(), MAX_SHOWN)), OMITTED);
+  }
+
+  /** Returns the status and the final address; of a login only the path. */
+  public String summary() {
+    return request.mask().isLogin()
+        ? toString()
+        : request.mask().apply(status + " " + hop().address().url());
+  }
+
+  /** Returns head and body as text, with only the {@code Authorization} headers masked. */
+  String transcript() {
+    return head == null
+        ? toString()
+        : "%s\n%s\n%s\n".formatted(head.statusLine(), Transcript.head(head.toString()), text());
+  }
+
+  private String text() {
+    try {
+      return body == null ? "(body not retained)" : Transcript.text(body.bytes(), charset());
+    } catch (IOException e) {
+      return "(%s)".formatted(e.getMessage());
+    }
+  }
+
+  /** Describes the call, its status, and where it was redirected to. */
+  @Override
+  public String toString() {
+    String call = request.route().call();
+    String text =
+        head == null ? "no response from " + call : "http %s from %s".formatted(status, call);
+    String server = hop().isCrossOrigin() ? hop().origin().authority() : "";
+    return hop().isRedirected()
+        ? text + ", redirected to " + server + request.mask().apply(hop().address().plainPath())
+        : text;
+  }
+}
