@@ -9,6 +9,7 @@ module io.orcastrike.http {
   requires com.fasterxml.jackson.databind;
   requires com.fasterxml.jackson.datatype.jdk8;
   requires com.fasterxml.jackson.datatype.jsr310;
+  requires java.xml;
   requires org.jsoup;
   requires dec; // org.brotli:dec, named after its file
   requires static io.soabase.recordbuilder.core;

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.internal.Tokens;
+import io.orcastrike.http.internal.xml.XmlException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,7 +33,7 @@ record BuiltInCheck(
   public boolean passes(Response response) {
     try {
       return check.test(response);
-    } catch (InvalidJsonException e) {
+    } catch (InvalidJsonException | XmlException e) {
       return false;
     }
   }
@@ -42,7 +43,7 @@ record BuiltInCheck(
     String start = expected.isEmpty() ? "" : "expected " + expected + ", ";
     try {
       return start + actual.apply(response);
-    } catch (InvalidJsonException e) {
+    } catch (InvalidJsonException | XmlException e) {
       return start + e.getMessage();
     }
   }

@@ -1,10 +1,12 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.http.internal.encoding.AddressPattern;
 import io.orcastrike.http.internal.json.Json;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -147,7 +149,23 @@ public interface HttpCheck {
         response -> BuiltInCheck.json(response, pointer));
   }
 
-  /** Returns a custom check. It fails if it reads the body as JSON and the JSON is invalid. */
+  /**
+   * Checks the first result of an XPath expression, as {@link Page#xpath} returns it. No result, a
+   * wrong prefix or invalid XML fails the check. If the expression is invalid, {@link #passes}
+   * throws an exception.
+   */
+  @Experimental
+  static HttpCheck xpath(String expression, String expected) {
+    Function<Response, Optional<String>> first =
+        response -> response.page().xpathAll(expression).stream().findFirst();
+    return new BuiltInCheck(
+        "xpath " + expression,
+        "\"" + expected + "\"",
+        response -> first.apply(response).equals(Optional.of(expected)),
+        response -> BuiltInCheck.was(first.apply(response).map(value -> "\"" + value + "\"")));
+  }
+
+  /** Returns a custom check. It fails if it reads the body as JSON or XML, and that is invalid. */
   static HttpCheck that(String name, Predicate<Response> check) {
     return that(name, new BuiltInCheck(name, "", check, response -> ""));
   }

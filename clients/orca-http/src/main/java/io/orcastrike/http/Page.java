@@ -1,39 +1,56 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.Experimental;
+import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.html.HtmlForm;
+import io.orcastrike.http.internal.xml.XPathSearch;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jsoup.helper.W3CDom;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
+import org.jsoup.nodes.TextNode;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An HTML page that you query with CSS selectors such as {@code #login} or {@code a.next}. The text
- * in {@code h1:contains('Your cart')} may be quoted or not.
+ * An HTML page or an XML document that you query with CSS selectors such as {@code #login} or
+ * {@code a.next}, or with {@linkplain #xpath XPath}. The text in {@code h1:contains('Your cart')}
+ * may be quoted or not.
  *
  * <pre>{@code
  * Page login = user.get("/login").page();
  * user.step("log in").submit(login.form("#login").with("user", "ann").with("password", secret));
  * }</pre>
  *
+ * <p>In XML, text and attributes are returned unchanged, with all their white space. A CSS selector
+ * ignores the case of names, and needs {@code *|Body} to find {@code <s:Body>}.
+ *
  * <p>Used by one thread at a time.
  */
 public final class Page {
   private static final int MAX_SHOWN = 10;
+  private static final int MAX_NAMES_SHOWN = 30;
   private static final Pattern QUOTED_TEXT =
       Pattern.compile("(:contains\\w*)\\(\\s*(['\"])((?:\\\\.|(?!\\2).)*+)\\2\\s*\\)");
 
   private final HtmlDocument html;
   private final Document document;
+  private final boolean isXml;
+
+  /** What XPath searches. HTML is converted for the first search. */
+  private org.w3c.dom.@Nullable Document dom;
 
   Page(HtmlDocument html) {
     this.html = html;
     this.document = html.tree();
+    this.isXml = html.xml().isPresent();
   }
 
   /**
@@ -45,7 +62,8 @@ public final class Page {
     Element found = first(selector);
     if (!(found instanceof FormElement form)) {
       throw new NoSuchElementException(
-          "%s matches <%s>, not a form".formatted(HeaderField.quoted(selector), found.tagName()));
+          "%s matches <%s>%s, not a form"
+              .formatted(HeaderField.quoted(selector), found.tagName(), isXml ? " in XML" : ""));
     }
     return Form.of(HtmlForm.of(html, form));
   }
@@ -56,23 +74,23 @@ public final class Page {
    * @throws NoSuchElementException if there is none
    */
   public String text(String selector) {
-    return first(selector).text();
+    return textOf(first(selector));
   }
 
   /** Returns the text of every matching element, without its tags. The list may be empty. */
   public List<String> texts(String selector) {
-    return document.select(unquoted(selector)).stream().map(Element::text).toList();
+    return document.select(unquoted(selector)).stream().map(this::textOf).toList();
   }
 
   /**
-   * Returns an attribute of the first matching element. Links such as {@code href} become absolute
-   * URLs.
+   * Returns an attribute of the first matching element. In HTML, links such as {@code href} become
+   * absolute URLs.
    *
    * @throws NoSuchElementException if there is no such element, or it has no such attribute
    */
   public String attribute(String selector, String name) {
     Element found = first(selector);
-    if (!found.hasAttr(name)) {
+    if (!has(found, name)) {
       throw new NoSuchElementException(
           "%s has no attribute %s (matched <%s>)"
               .formatted(HeaderField.quoted(selector), name, found.tagName()));
@@ -83,14 +101,47 @@ public final class Page {
   /** Returns an attribute of every element that has it, such as the links to choose from. */
   public List<String> attributes(String selector, String name) {
     return document.select(unquoted(selector)).stream()
-        .filter(each -> each.hasAttr(name))
+        .filter(each -> has(each, name))
         .map(each -> value(each, name))
         .toList();
   }
 
+  /**
+   * Returns the first result of an XPath 1.0 expression: the text of an element, an attribute or a
+   * text node, or a value such as that of {@code count(//Item)}. White space and links are returned
+   * as the page has them.
+   *
+   * <p>Names are case-sensitive, and lower case in HTML. Namespaces need no declaration: {@code
+   * //Body} finds that element in any namespace, and {@code //s:Body} finds it where the document
+   * uses this prefix.
+   *
+   * @throws NoSuchElementException if there is no result, or the document has a name of the
+   *     expression only with another prefix
+   * @throws UsageException if the expression is invalid
+   */
+  @Experimental
+  public String xpath(String expression) {
+    return xpathAll(expression).stream().findFirst().orElseThrow(() -> noMatch(expression));
+  }
+
+  /**
+   * Returns all results of an expression, each as by {@link #xpath}. The list may be empty.
+   *
+   * @throws NoSuchElementException if the document has a name of the expression only with another
+   *     prefix
+   * @throws UsageException if the expression is invalid
+   */
+  @Experimental
+  public List<String> xpathAll(String expression) {
+    if (dom == null) {
+      dom = html.xml().orElseGet(() -> W3CDom.convert(document));
+    }
+    return XPathSearch.values(dom, expression);
+  }
+
   /** Returns the text of the first matching element; empty if there is none. */
   Optional<String> find(String selector) {
-    return Optional.ofNullable(document.selectFirst(unquoted(selector))).map(Element::text);
+    return Optional.ofNullable(document.selectFirst(unquoted(selector))).map(this::textOf);
   }
 
   HtmlDocument html() {
@@ -110,23 +161,56 @@ public final class Page {
             });
   }
 
-  private static String value(Element element, String name) {
+  private String textOf(Element element) {
+    return isXml
+        ? element
+            .nodeStream(TextNode.class)
+            .map(TextNode::getWholeText)
+            .collect(Collectors.joining())
+        : element.text();
+  }
+
+  private boolean has(Element element, String name) {
+    return isXml ? element.attributes().hasKey(name) : element.hasAttr(name);
+  }
+
+  private String value(Element element, String name) {
+    if (isXml) {
+      return element.attributes().get(name);
+    }
     boolean isAddress = List.of("href", "src", "action").contains(name);
     return isAddress ? element.absUrl(name) : element.attr(name);
   }
 
   private Element first(String selector) {
     Element found = document.selectFirst(unquoted(selector));
-    if (found != null) {
-      return found;
+    if (found == null) {
+      throw noMatch(selector);
     }
+    return found;
+  }
+
+  private NoSuchElementException noMatch(String query) {
+    return new NoSuchElementException(
+        "no element matches %s %s"
+            .formatted(HeaderField.quoted(query), isXml ? inXml() : onPage()));
+  }
+
+  /** Names elements, but none of their values, which may be secret. */
+  private String inXml() {
+    List<String> names =
+        document.stream().skip(1).map(Element::tagName).distinct().limit(MAX_NAMES_SHOWN).toList();
+    return names.isEmpty()
+        ? "in an empty response"
+        : "in XML whose first elements are " + String.join(", ", names);
+  }
+
+  private String onPage() {
     List<String> forms =
         document.select("form").stream().limit(MAX_SHOWN).map(Element::cssSelector).toList();
-    throw new NoSuchElementException(
-        "no element matches %s on page %s, which has %s"
-            .formatted(
-                HeaderField.quoted(selector),
-                HeaderField.quoted(document.title()),
-                forms.isEmpty() ? "no form" : "the forms " + String.join(", ", forms)));
+    return "on page %s, which has %s"
+        .formatted(
+            HeaderField.quoted(document.title()),
+            forms.isEmpty() ? "no form" : "the forms " + String.join(", ", forms));
   }
 }

@@ -126,7 +126,13 @@ public final class Response extends JsonText implements ResponseDetails {
     return new String(body(), reply.charset());
   }
 
-  /** Returns the body as an HTML page, to find a form, a text or a link in it. */
+  /**
+   * Returns the body as a page, to find a form, a text or a link in it. It is read as XML if its
+   * {@code Content-Type} is {@code text/xml} or {@code application/xml}, or ends in {@code +xml}.
+   * XHTML and everything else is read as HTML.
+   *
+   * @throws NoSuchElementException if XML is invalid, or nested more than 500 elements deep
+   */
   public Page page() {
     return new Page(received().document());
   }

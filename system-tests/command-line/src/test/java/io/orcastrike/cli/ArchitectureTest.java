@@ -302,6 +302,9 @@ class ArchitectureTest {
         "javax.crypto",
         "javax.net",
         "javax.security.auth.x500",
+        "javax.xml",
+        "org.w3c.dom",
+        "org.xml.sax",
         "org.brotli.dec",
         "com.fasterxml.jackson",
         "org.jsoup");

@@ -1,29 +1,43 @@
 package io.orcastrike.http.internal.html;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.xml.Xml;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import org.jsoup.parser.Parser;
+import org.jsoup.parser.Tag;
 
 /**
  * A parsed page.
  *
  * <p>Used by one thread at a time.
+ *
+ * @param xml the original of the tree, if the page is XML
  */
-public record HtmlDocument(Document tree, PageContext context) {
+public record HtmlDocument(Document tree, PageContext context, Optional<org.w3c.dom.Document> xml) {
   private static final String BYTE_ORDER_MARK = "\uFEFF";
+  private static final Pattern XHTML = Pattern.compile("(?i)application/xhtml\\+xml\\s*(;|$)");
+  private static final Pattern XML = Pattern.compile("(?i)[^;]*[/+]xml\\s*(;|$)");
+  private static final Pattern XML_DECLARATION =
+      Pattern.compile("<\\?xml\\s[^>]*encoding\\s*=\\s*[\"']([^\"']+)");
+  private static final int MAX_DECLARATION = 200;
 
   /**
-   * Parses a page in the charset of its byte order mark, its header or its meta element.
+   * Parses a page in the charset of its byte order mark, its header, or its meta element or XML
+   * declaration. XHTML is parsed as HTML, since only that parser links a form to its fields.
    *
    * @param type the {@code Content-Type}, or empty
    * @param policies the values of {@code Referrer-Policy}
@@ -31,11 +45,18 @@ public record HtmlDocument(Document tree, PageContext context) {
   public static HtmlDocument parse(
       byte[] body, String type, List<String> policies, RequestAddress address) {
     Optional<Charset> declared = marked(body).or(() -> WebCharsets.ofContentType(type));
-    Charset first = declared.orElseGet(() -> guess(body));
-    Document tree = parse(body, first, address);
-    Charset charset = declared.isPresent() ? first : ofMeta(tree).orElse(first);
+    boolean isXml = XML.matcher(type).lookingAt();
+    boolean isXhtml = XHTML.matcher(type).lookingAt();
+    Charset first = declared.orElseGet(() -> isXml ? ofDeclaration(body) : guess(body));
+    if (isXml && !isXhtml) {
+      org.w3c.dom.Document xml = Xml.parse(body, first);
+      PageContext context = new PageContext(address, "", UTF_8, ReferrerPolicy.lastOf(List.of()));
+      return new HtmlDocument(Xml.toJsoup(xml), context, Optional.of(xml));
+    }
+    Document tree = parse(body, first, isXhtml, address);
+    Charset charset = declared.isPresent() || isXhtml ? first : ofMeta(tree).orElse(first);
     if (!charset.equals(first)) {
-      tree = parse(body, charset, address);
+      tree = parse(body, charset, isXhtml, address);
     }
     List<String> named = new ArrayList<>(List.of(String.join(",", policies).split(",", -1)));
     named.addAll(tree.select("meta[name=referrer]").eachAttr("content"));
@@ -46,13 +67,21 @@ public record HtmlDocument(Document tree, PageContext context) {
             address,
             base == null ? "" : base.attr("href"),
             WebCharsets.forOutput(charset),
-            ReferrerPolicy.lastOf(named)));
+            ReferrerPolicy.lastOf(named)),
+        Optional.empty());
   }
 
-  private static Document parse(byte[] body, Charset charset, RequestAddress address) {
+  private static Document parse(
+      byte[] body, Charset charset, boolean isXhtml, RequestAddress address) {
+    Parser parser = Parser.htmlParser();
+    if (isXhtml) {
+      parser.tagSet().onNewTag(tag -> tag.set(Tag.SelfClose)); // as in <script src="a.js"/>
+    }
     String html = new String(body, charset);
     return Jsoup.parse(
-        html.startsWith(BYTE_ORDER_MARK) ? html.substring(1) : html, address.uri().toString());
+        html.startsWith(BYTE_ORDER_MARK) ? html.substring(1) : html,
+        address.uri().toString(),
+        parser);
   }
 
   private static Optional<Charset> marked(byte[] body) {
@@ -67,6 +96,14 @@ public record HtmlDocument(Document tree, PageContext context) {
     String text = new String(body, UTF_8);
     boolean isUtf8 = text.length() < body.length && text.indexOf('\uFFFD') < 0;
     return isUtf8 ? UTF_8 : WebCharsets.WINDOWS_1252;
+  }
+
+  private static Charset ofDeclaration(byte[] body) {
+    String start = new String(body, 0, Math.min(MAX_DECLARATION, body.length), ISO_8859_1);
+    Matcher encoding = XML_DECLARATION.matcher(start);
+    return encoding.lookingAt()
+        ? WebCharsets.of(encoding.group(1)).map(WebCharsets::forOutput).orElse(UTF_8)
+        : UTF_8;
   }
 
   private static Optional<Charset> ofMeta(Document tree) {
