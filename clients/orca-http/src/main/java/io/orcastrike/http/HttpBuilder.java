@@ -255,9 +255,12 @@ public final class HttpBuilder {
   }
 
   /**
-   * Fails every call that receives the {@linkplain HttpUser#mark mark} of another owner in this
-   * run. The client searches the headers of each response, including redirects, and each body that
-   * it keeps, whatever the status. It does not search a body that is streamed or discarded.
+   * Fails every call that receives the {@linkplain HttpUser#mark mark} of another owner. An
+   * account's mark counts whichever run stored it, and also if the receiver has no account. Any
+   * other mark counts only in its own run.
+   *
+   * <p>The client searches the headers of each response, including redirects, and each body that it
+   * keeps, whatever the status. It does not search a body that is streamed or discarded.
    *
    * <p>Each response counts in the check {@code no leaks}, and as a hit of the share {@code own
    * marks seen} if it holds the user's own mark. Give both a threshold. A call for a public page

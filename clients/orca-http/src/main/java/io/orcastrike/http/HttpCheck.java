@@ -162,7 +162,10 @@ public interface HttpCheck {
         "xpath " + expression,
         "\"" + expected + "\"",
         response -> first.apply(response).equals(Optional.of(expected)),
-        response -> BuiltInCheck.was(first.apply(response).map(value -> "\"" + value + "\"")));
+        response ->
+            BuiltInCheck.was(
+                expression.replace("/text()", ""),
+                first.apply(response).map(value -> "\"" + value + "\"")));
   }
 
   /** Returns a custom check. It fails if it reads the body as JSON or XML, and that is invalid. */

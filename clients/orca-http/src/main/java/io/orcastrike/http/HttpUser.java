@@ -161,8 +161,9 @@ public final class HttpUser {
   /**
    * Returns the text to put into this user's private data, so that {@link
    * HttpBuilder#requireNoLeaks} notices if anyone else receives it. A mark has 24 lower-case
-   * letters and digits. It stands for the run and an owner: this user of this workload, or else the
-   * account that the user {@linkplain #actAs acts as}.
+   * letters and digits. It stands for the account that the user {@linkplain #actAs acts as}, and is
+   * then the same in every run. Without an account, it stands for this user of this workload in
+   * this run.
    *
    * @throws UsageException if the session is unmeasured, or its client does not check for leaks
    */
@@ -179,11 +180,11 @@ public final class HttpUser {
 
   /**
    * Makes an account the owner of this user's {@linkplain #mark mark}, in all clients and for as
-   * long as its session lasts. All users of an account have the same mark. The user's previous mark
-   * now belongs to another owner. This method sends nothing, so call it just before the user logs
-   * in.
+   * long as its session lasts. All users of an account have the same mark, in every run. The user's
+   * previous mark now belongs to another owner. This method sends nothing, so call it just before
+   * the user logs in.
    *
-   * @param account any text that identifies the account; errors may show it
+   * @param account any text that identifies the account, the same in every run; errors may show it
    */
   public HttpUser actAs(String account) {
     if (session.isMeasured()) {

@@ -144,10 +144,6 @@ public final class Page {
     return Optional.ofNullable(document.selectFirst(unquoted(selector))).map(this::textOf);
   }
 
-  HtmlDocument html() {
-    return html;
-  }
-
   /**
    * Replaces the quotes in {@code :contains('text')} with escapes, as jsoup would search for them.
    */

@@ -26,6 +26,7 @@ import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.DocPage;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
@@ -101,6 +102,50 @@ class HttpRunTest {
         .singleElement()
         .asString()
         .contains("user 0 of \"a\"", "user 0 of \"b\"");
+  }
+
+  @Test
+  void countsTheLeaksOfAnAccountFromAnEarlierRunAsTheServerDoes() throws Exception {
+    AtomicLong leaked = new AtomicLong();
+    target.on(
+        "/notes",
+        exchange -> {
+          String cached = target.asked().getFirst().path(); // under a key that lacks the account
+          if (!cached.startsWith(exchange.getRequestURI().getPath() + "?")) {
+            leaked.incrementAndGet();
+          }
+          Target.answer(exchange, 200, cached);
+        });
+    class Load implements LoadTest {
+      @Override
+      public Plan plan(Parameters parameters) {
+        String account = parameters.text("account");
+        return Plan.named("http")
+            .load("notes", iterations(5))
+            .scenario(
+                "note",
+                it -> {
+                  HttpUser user = http.user(it).actAs(account);
+                  user.get("/notes/{account}?text={mark}", account, user.mark());
+                })
+            .build();
+      }
+
+      @Override
+      public void prepare(DroneContext drone) {
+        http = Http.to(target.url()).sharedConnections(1).requireNoLeaks().open(drone);
+      }
+    }
+    for (int i = 0; i < 2; i++) {
+      assertThat(run(Orca.test(Load::new).parameter("account", "ann")).errors()).isEmpty();
+    }
+    assertThat(leaked).hasValue(0);
+
+    RunReport report = run(Orca.test(Load::new).parameter("account", "bob"));
+
+    assertThat(leaked).hasValue(5);
+    assertThat(report.checks()).map(CheckResult::failed).containsExactly(leaked.get());
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
   }
 
   @Test

@@ -25,6 +25,7 @@ class LeaksTest {
   private final FakeDrone drone = new FakeDrone();
   private final FakeIteration it = new FakeIteration(1);
   private final FakeIteration other = new FakeIteration(2);
+  private final FakeIteration guest = new FakeIteration(3);
   private final HttpBuilder client =
       Protocol.to(target.url()).sharedConnections(1).requireNoLeaks();
   private final Http http = client.open(drone);
@@ -37,6 +38,7 @@ class LeaksTest {
   void close() {
     it.close();
     other.close();
+    guest.close();
     drone.close();
     target.close();
   }
@@ -84,15 +86,30 @@ class LeaksTest {
   }
 
   @Test
-  void ignoresTruncatedMarksAndThoseOfOtherRuns() throws Exception {
-    StringBuilder body = new StringBuilder(new Marks("run-0").of(other));
+  void ignoresTruncatedMarksAndThoseOfGuestsInOtherRuns() throws Exception {
+    StringBuilder body = new StringBuilder(new Marks("run-0").of(guest));
     for (int length = 1; length < 24; length++) {
       body.append(ann.mark(), 0, length).append("x".repeat(24));
+      body.append(http.user(guest).mark(), 0, length).append("x".repeat(24));
     }
     serve(200, body + bobs.substring(0, 23));
     ann.get("/me");
     assertThat(it.failedChecks()).isEmpty();
     assertThat(it.values("own marks seen")).containsOnly(0.0);
+  }
+
+  @Test
+  void findsTheMarkOfAnAccountFromAnotherRunWhoeverElseReceivesIt() throws Exception {
+    serve(200, new Marks("run-0").of(other));
+    http.user(other).get("/me");
+    assertThatThrownBy(() -> ann.get("/me")).isInstanceOf(LeakException.class);
+    assertThatThrownBy(() -> http.user(guest).get("/me")).isInstanceOf(LeakException.class);
+  }
+
+  @Test
+  void findsTheMarkOfAGuestInAResponseToAnAccount() {
+    serve(200, ann.mark() + http.user(guest).mark());
+    assertThatThrownBy(() -> ann.get("/me")).isInstanceOf(LeakException.class);
   }
 
   @Test

@@ -17,11 +17,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the marks of one run, and finds them in responses.
+ * Makes marks, and finds them in responses.
  *
- * <p>A mark has three parts, in base 36: the run, the owner and a checksum. The owner is {@code a}
- * and the digest of an account, or {@code u}, the digest of a workload and the number of a user.
- * Digests keep a mark short, and free of an account's name, which may be a secret. The checksum
+ * <p>A mark has three parts, in base 36: a prefix, the owner and a checksum. An account outlives a
+ * run, so its mark has a constant prefix, and the digest of its name as the owner. Any other mark
+ * has the digest of the run as its prefix, and the digest of a workload and the number of a user as
+ * the owner.
+ *
+ * <p>Digests keep a mark short, and free of an account's name, which may be a secret. The checksum
  * keeps a truncated mark and the text after it from looking like the mark of another owner.
  *
  * <p>Safe for use by many threads.
@@ -30,15 +33,17 @@ public final class Marks {
   public static final String CHECK = "no leaks";
   private static final String OWN_SEEN = "own marks seen";
 
+  private static final String ACCOUNT_PREFIX = "m0acct0q";
+
   private static final int RADIX = 36;
-  private static final int RUN = 8;
+  private static final int PREFIX = 8;
   private static final int OWNER = 12;
   private static final int WORKLOAD = 5;
   private static final int CHECKSUM = 4;
-  private static final int LENGTH = RUN + OWNER + CHECKSUM;
+  private static final int LENGTH = PREFIX + OWNER + CHECKSUM;
   private static final int MAX_NAMES = 10_000;
 
-  private final String run;
+  private final String runPrefix;
 
   /** The first accounts and workloads that this client has served, by digest; only for errors. */
   private final Map<String, String> names = new ConcurrentHashMap<>();
@@ -63,7 +68,7 @@ public final class Marks {
   }
 
   public Marks(String runId) {
-    this.run = "m" + digest(runId, RUN - 1);
+    this.runPrefix = "m" + digest(runId, PREFIX - 1);
   }
 
   /** Makes an account the owner of a user's mark, in all clients. */
@@ -82,12 +87,11 @@ public final class Marks {
   }
 
   private String compute(Iteration it, Optional<String> account) {
-    String owner =
-        account.isPresent()
-            ? key('a', account.get(), OWNER)
-            : key('u', ClientIteration.of(it).workload(), WORKLOAD)
-                + digits(it.user(), OWNER - WORKLOAD);
-    return markOf(owner);
+    if (account.isPresent()) {
+      return withChecksum(ACCOUNT_PREFIX + key(account.get(), OWNER));
+    }
+    String workload = key(ClientIteration.of(it).workload(), WORKLOAD);
+    return withChecksum(runPrefix + workload + digits(it.user(), OWNER - WORKLOAD));
   }
 
   /**
@@ -100,7 +104,8 @@ public final class Marks {
     String headers = head.toString();
     String text = (headers + textOf(body)).toLowerCase(Locale.ROOT);
     it.record(OWN_SEEN, text.contains(own));
-    int at = indexOfOther(text, own);
+    int account = indexOfOther(text, ACCOUNT_PREFIX, own);
+    int at = account >= 0 ? account : indexOfOther(text, runPrefix, own);
     if (it.check(CHECK, at < 0)) {
       return Optional.empty();
     }
@@ -122,14 +127,14 @@ public final class Marks {
     }
   }
 
-  private int indexOfOther(String text, String own) {
-    for (int at = text.indexOf(run);
+  private static int indexOfOther(String text, String prefix, String own) {
+    for (int at = text.indexOf(prefix);
         at >= 0 && at <= text.length() - LENGTH;
-        at = text.indexOf(run, at + 1)) {
+        at = text.indexOf(prefix, at + 1)) {
       if (!text.startsWith(own, at)) {
-        String owner = text.substring(at + RUN, at + RUN + OWNER);
+        String owner = text.substring(at + PREFIX, at + PREFIX + OWNER);
         if (owner.chars().allMatch(each -> Character.digit(each, RADIX) >= 0)
-            && text.startsWith(markOf(owner), at)) {
+            && text.startsWith(withChecksum(prefix + owner), at)) {
           return at;
         }
       }
@@ -137,12 +142,12 @@ public final class Marks {
     return -1;
   }
 
-  private String markOf(String owner) {
-    return run + owner + digest(run + owner, CHECKSUM);
+  private static String withChecksum(String start) {
+    return start + digest(start, CHECKSUM);
   }
 
-  private String key(char kind, String name, int length) {
-    String key = kind + digest(run + name, length - 1);
+  private String key(String name, int length) {
+    String key = digest(name, length);
     if (names.size() < MAX_NAMES) {
       names.putIfAbsent(key, name);
     }
@@ -151,8 +156,8 @@ public final class Marks {
 
   /** Where the name is not known, the mark stands in, since the target's data has it. */
   private String nameOf(String mark) {
-    String owner = mark.substring(RUN, RUN + OWNER);
-    if (owner.charAt(0) == 'a') {
+    String owner = mark.substring(PREFIX, PREFIX + OWNER);
+    if (mark.startsWith(ACCOUNT_PREFIX)) {
       String account = names.get(owner);
       return account == null ? "the account marked " + mark : "account \"" + account + "\"";
     }
