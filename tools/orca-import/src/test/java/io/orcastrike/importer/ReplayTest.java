@@ -222,6 +222,77 @@ class ReplayTest {
         """);
   }
 
+  @Test
+  void takesLinkForLinkAlthoughFormHasItsPath() throws Exception {
+    String search =
+        "<form action=/index.php><input name=search><input type=hidden name=title"
+            + " value=Search></form>";
+    String source =
+        replay(
+            """
+            GET /
+            200 | $HTML | %1$s<a href='/index.php?title=Tea&amp;action=edit'>Edit</a>
+            GET /index.php?title=Tea&action=edit
+            200 | $HTML | %1$s<a href='?search=milk&amp;title=Search#top'>Milk</a>
+            GET /index.php?search=milk&title=Search
+            200 | $HTML | %1$s
+            GET /index.php?title=Typed
+            200 | $HTML | %1$s
+            GET /index.php?search=sugar&title=Search
+            200
+            """
+                .formatted(search));
+
+    assertThat(source).containsOnlyOnce(".submit(").contains(".with(\"search\", \"sugar\")");
+  }
+
+  @Test
+  void readsLinkFromPageIfItsValuesMayChange() throws Exception {
+    String source =
+        replay(
+            """
+            GET /
+            200 | $HTML | <a href='/w?title=Milk&amp;rev=3'></a><a href='/w?title=Tea_(hot)&amp;rev=$N#top'></a>
+            GET /w?title=Tea_(hot)&rev=$N
+            200 | $HTML | <a href='./topic/$N;jsessionid=$S?page=2'></a><a href='./topic/$N?page=3'></a>
+            GET /topic/$N;jsessionid=$S?page=2
+            200 | $HTML | <a href='/out?token=t$N&amp;to=/home'></a>
+            GET /out?token=t$N&to=/home
+            200 | $HTML | <a href='/in?next=a&amp;n$S=1'></a>
+            GET /in?next=a&n$S=1
+            200
+            """);
+
+    assertThat(source).contains("step(\"GET /w\")").doesNotContain("recorded value");
+  }
+
+  @Test
+  void prefersCreatedIdToOnlyLinkOfList() throws Exception {
+    String source =
+        replay(
+            """
+            POST /notes
+            201 | $JSON | {"id": $N}
+            GET /notes
+            200 | $HTML | <a href='/notes/$N?tab=2'></a>
+            GET /notes/$N?tab=2
+            200
+            """);
+
+    assertThat(source).contains("\"/notes/{id}\", noteId");
+  }
+
+  @Test
+  void readsHiddenFieldThatScriptSends() throws Exception {
+    replay(
+        """
+        GET /
+        200 | $HTML | <form><input type=hidden name='page[rev]' value=$N></form>
+        POST /api | $FORM | page%5Brev%5D=$N&text=new
+        200
+        """);
+  }
+
   private String replay(String dialogue) throws Exception {
     Path har =
         Dialogue.recorded(dialogue).save(folder.resolve("visit.har"), "http://recorded.example");

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,9 +68,71 @@ class TestFromRecordingTest {
             "String orderId = createdOrder.json(\"/id\")",
             "String secondOrderId = secondCreatedOrder.json(\"/id\")",
             "\"/orders/{id}\", secondOrderId);\n"
+                + "    // recorded value, also in an earlier response:"
+                + " 2 (from the home page) in GET /users/2/orders/1\n"
                 + "    user.get(\"/users/{id}/orders/{id}\", \"2\", orderId)",
             "// recorded value, perhaps created by the visit: 1 in GET /bills/1",
             "// recorded value, not found in any response: 9 in GET /shops/9");
+  }
+
+  @Test
+  void listsWhatItHardCodesFromEarlierResponses() throws Exception {
+    record(
+        """
+        GET /shop
+        200 | $HTML | <a href=/items/7></a><a href=/items/8></a><p data-revision=32>No. 90817</p>
+        GET /items/7;jsessionid=$S
+        200 | $JSON | {"version": 1, "slug": "green-tea", "at": "2026-01-01 10:00"}
+        PUT /a | $JSON | {"version": 1, "slug": "green-tea", "base": 32, "since": "2026-01-01 10:00"}
+        200
+        PUT /b | Content-Type: text/xml | <a>for 90817</a>
+        200
+        GET /v2/no-90817
+        200
+        """,
+        "http://a");
+
+    assertThat(seenValues())
+        .containsExactly(
+            "7 (from the shop page) in GET /items/7",
+            "version (from the item response) of PUT /a",
+            "slug (from the item response) of PUT /a",
+            "base (from the shop page) of PUT /a",
+            "since (from the item response) of PUT /a",
+            "a value (from the shop page) in PUT /b",
+            "no-90817 (from the shop page) in GET /v2/no-90817");
+  }
+
+  @Test
+  void doesNotListCoincidencesOrWhatTheUserTyped() throws Exception {
+    record(
+        """
+        GET /?q=model3000
+        200 | $HTML | model3000, 12 hits, 2026 <img width=20><a href='/?page=2&new=1&sort=name'></a>
+        GET /?page=2&new=1&sort=name&q=model3000
+        200
+        POST /a | $JSON | {"quantity": 2, "age": 20, "street": 12, "floor": 2, "note": "in 2026"}
+        200
+        """,
+        "http://a");
+
+    assertThat(seenValues()).isEmpty();
+  }
+
+  @Test
+  void boundsEachListOfMarks() {
+    String source = "// recorded value, also in an earlier response: a\n".repeat(100);
+
+    assertThat(TestFromRecording.describeRecordedValues("A.java", source))
+        .hasSize(32)
+        .endsWith("  and 70 more, marked in A.java");
+  }
+
+  private Stream<String> seenValues() throws IOException {
+    return source(false)
+        .lines()
+        .filter(line -> line.contains("also in an earlier response"))
+        .map(line -> line.replaceFirst(".*?: ", ""));
   }
 
   @Test

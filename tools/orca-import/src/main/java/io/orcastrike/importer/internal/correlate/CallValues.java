@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides how one call supplies each recorded value: as a secret, a column of the test data, a
@@ -43,6 +44,8 @@ public final class CallValues {
   private static final Pattern ENCODED_UNIT =
       Pattern.compile("(?s)%[0-7]\\p{XDigit}|(?:%[89A-Fa-f]\\p{XDigit})++|.");
 
+  private static final int MAX_SHOWN_LENGTH = 60;
+
   private record Replacement(Span span, Expression value) {}
 
   private final int call;
@@ -52,6 +55,7 @@ public final class CallValues {
   private final Passwords passwords;
   private final Set<String> notFound = new LinkedHashSet<>();
   private final Set<String> ambiguous = new LinkedHashSet<>();
+  private final Set<String> seen = new LinkedHashSet<>();
 
   CallValues(
       int call,
@@ -79,6 +83,11 @@ public final class CallValues {
     return List.copyOf(ambiguous);
   }
 
+  /** Returns, worded likewise, the other literals so far that an earlier response had. */
+  public List<String> seen() {
+    return List.copyOf(seen);
+  }
+
   /** Tells whether one of these fields is a password. */
   public boolean hasPassword(List<Field> fields) {
     return fields.stream().map(Field::name).anyMatch(passwords::isPassword);
@@ -91,14 +100,22 @@ public final class CallValues {
    */
   public Expression value(Field field, boolean isLogin) {
     Expression value = choose(field, isLogin);
-    if (call > 0 && value instanceof Text) {
+    boolean isSeen = markSeen(field.name(), value, field.name(), "of");
+    if (call > 0 && value instanceof Text && !isSeen) {
       if (Tokens.isGenerated(field.value())) {
         notFound.add(field.name() + " of");
       } else if (Tokens.hasDigit(field.value())) {
-        mark(field, field.name() + " of");
+        markId(field, field.name() + " of");
       }
     }
     return value;
+  }
+
+  /** Returns a whole body or file, with variables as in {@link #embed}. */
+  public Expression content(String text) {
+    Expression content = embed(text);
+    markSeen("", content, "a value", "in");
+    return content;
   }
 
   /** Returns the {@link #value} of a field as a {@code String}. */
@@ -129,6 +146,7 @@ public final class CallValues {
         .inBase64(exchange, field)
         .or(() -> isUser ? variables.column(field) : Optional.empty())
         .or(() -> find(field))
+        .or(() -> correlator.hiddenField(call, field))
         .orElseGet(() -> isRepeatedSecret || Secrets.isKey(field) ? secret(field) : embed(field));
   }
 
@@ -254,8 +272,38 @@ public final class CallValues {
     return value;
   }
 
-  /** Notes an id that is sent as recorded, unless it was there before the visit. */
-  void mark(Field id, String description) {
+  /** Notes a segment of the path if an earlier response had it, and tells whether it did so. */
+  boolean markSeen(Field segment) {
+    return markSeen(segment.name(), text(segment.value()), segment.value(), "in");
+  }
+
+  /**
+   * Notes a value if an earlier response had one of its literals, and tells whether it did so. An
+   * id that the visit may have created is left to {@link #markId}, which says more about it.
+   */
+  private boolean markSeen(String name, Expression value, String label, String preposition) {
+    List<Expression> pieces = value instanceof Concatenation sum ? sum.operands() : List.of(value);
+    Optional<Exchange> source =
+        pieces.stream()
+            .flatMap(each -> each instanceof Text(String text) ? Stream.of(text) : Stream.empty())
+            .map(text -> new Field(name, text))
+            .filter(field -> !Tokens.hasDigit(field.value()) || trace(field) != NotFound.AMBIGUOUS)
+            .flatMap(field -> correlator.source(call, field).stream())
+            .findFirst();
+    if (source.isPresent()) {
+      String shown = Secrets.isKey(new Field("", label)) ? "a value" : clipped(label);
+      String from = clipped(Names.response(source.get()));
+      seen.add("%s (from the %s) %s".formatted(shown, from, preposition));
+    }
+    return source.isPresent();
+  }
+
+  private static String clipped(String text) {
+    return text.length() > MAX_SHOWN_LENGTH ? text.substring(0, MAX_SHOWN_LENGTH) + "…" : text;
+  }
+
+  /** Notes an id that the visit may have created, or that no response has. */
+  void markId(Field id, String description) {
     Provenance provenance = trace(id);
     if (provenance == NotFound.AMBIGUOUS) {
       ambiguous.add(description);

@@ -22,6 +22,7 @@ public final class Correlator {
   private final Passwords passwords;
   private final Ids ids;
   private final List<ValueFinder> finders;
+  private final SeenValues seen;
 
   /** A generated value is the same thing wherever it recurs, which a short id need not be. */
   private final Map<String, Local> generated = new HashMap<>();
@@ -33,6 +34,7 @@ public final class Correlator {
     this.passwords = new Passwords(exchanges, variables);
     this.ids = new Ids(exchanges, passwords.logins());
     this.finders = exchanges.stream().map(ValueFinder::new).toList();
+    this.seen = new SeenValues(exchanges);
   }
 
   /** Starts on the values of a call. Calls must be taken in order. */
@@ -65,6 +67,22 @@ public final class Correlator {
     return call > 0 && request.curl() == null
         ? ValueFinder.inCookies(request, value)
         : Optional.empty();
+  }
+
+  /** Returns the variable for a hidden field of an earlier page, which a write sends back. */
+  Optional<Expression> hiddenField(int call, Field field) {
+    for (int i = call - 1; i >= 0 && exchanges.get(call).isWrite(); i--) {
+      Optional<ValueFinder.Extractor> found = finders.get(i).inHiddenField(field);
+      if (found.isPresent()) {
+        return Optional.of(variables.extract(i, field.name(), found.get().fromResponse()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the earlier exchange whose response had a value that a call sends as recorded. */
+  Optional<Exchange> source(int call, Field field) {
+    return seen.source(call, field);
   }
 
   /** Returns the expression for a word or number within a text, where more may match by chance. */

@@ -28,6 +28,10 @@ public final class Names {
               + "|drop|archive|approve|reject|assign|complete|toggle|move|rename|publish");
   private static final String AMOUNTS =
       "(?i).*(page|count|quantity|qty|amount|price|total|limit|size|offset|version|forms|year|month|day).*";
+  private static final String CHOICES =
+      "(?i)(per_?)?page|page_?size|start|offset|limit|qty|quantity|.*(size|width|height)";
+  private static final String IDENTIFIERS =
+      ".* (\\w*id|slug|key|code|hash|etag|rev|revision|version)";
   private static final String ADD_TO = ".*\\d/add/?";
   private static final String NOT_PLURAL = "(?i).*(ss|us|is|news|settings|preferences|details)";
   private static final Map<String, String> SYNONYMS =
@@ -45,6 +49,16 @@ public final class Names {
   /** Tells whether a field is named like a number that identifies nothing. */
   static boolean isAmount(String name) {
     return name.matches(AMOUNTS) && !isId(name);
+  }
+
+  /** Tells whether a field is named like a number that the user or the browser chooses. */
+  static boolean isChoice(String name) {
+    return name.matches(CHOICES);
+  }
+
+  /** Tells whether a field is named like anything that tells things, or their versions, apart. */
+  static boolean identifies(String name) {
+    return isId(name) || Secrets.words(name).matches(IDENTIFIERS);
   }
 
   /** Returns the segments of a path, each named as if it were an id: 7 in /orders/7 is orderId. */
@@ -74,7 +88,8 @@ public final class Names {
 
   /** Describes a request for comments and messages: its method, and its path without keys. */
   public static String request(Exchange exchange) {
-    return exchange.method() + " " + Secrets.masked(exchange.uri().getRawPath());
+    String path = exchange.uri().getRawPath().replaceAll(";[^/]*", ""); // may hold a session
+    return exchange.method() + " " + Secrets.masked(path);
   }
 
   /** Returns what a field refers to, such as "order" for {@code orderId}; empty for {@code id}. */

@@ -35,9 +35,7 @@ final class Passwords {
   }
 
   private static List<Field> fields(Exchange request) {
-    return JsonScalars.parse(request.body())
-        .map(JsonScalars::fields)
-        .orElseGet(() -> Field.parse(request.sends("urlencoded") ? request.body() : ""));
+    return JsonScalars.parse(request.body()).map(JsonScalars::fields).orElseGet(request::form);
   }
 
   /** Returns the requests that have a password in their body. */

@@ -3,10 +3,15 @@ package io.orcastrike.importer.internal.correlate;
 import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
+import io.orcastrike.importer.internal.read.RecordedBody.Inline;
+import io.orcastrike.importer.internal.read.RecordedBody.Multipart;
+import io.orcastrike.importer.internal.read.RecordedBody.Part;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,6 +27,7 @@ import org.jsoup.nodes.FormElement;
  * @param button the label of the pressed button; empty: the first, or one among the filled fields
  * @param cleared names of fields that were not sent, or where the user changed what was selected
  * @param filled what the user, or a script, has changed
+ * @param files what the user has chosen to upload
  */
 public record RecordedForm(
     int page,
@@ -29,33 +35,41 @@ public record RecordedForm(
     Set<String> fields,
     String button,
     List<String> cleared,
-    List<Field> filled) {
+    List<Field> filled,
+    List<Part> files) {
   private static final String BUTTONS =
       "input[type=submit], input[type=image], button:not([type=button], [type=reset])";
   private static final String NOT_EDITABLE =
       ":not(input, select, textarea), [type~=(?i)^(hidden|submit|image|button|reset)$]";
 
-  /** Returns the form whose action is the request's URL; the best match if several. */
+  /** Returns the form that could have produced the request; the best match if several. */
   public static Optional<RecordedForm> find(List<Exchange> before, Exchange request) {
     boolean isGet = request.method().equals("GET");
-    List<Field> sent = isGet ? request.query() : Field.parse(request.body());
-    if (sent.isEmpty() || (!isGet && !request.sends("x-www-form-urlencoded"))) {
+    List<Field> sent =
+        (isGet ? request.query() : request.form()).stream().map(RecordedForm::withCrLf).toList();
+    if (sent.isEmpty()) {
       return Optional.empty();
     }
+    List<Part> parts = request.content() instanceof Multipart body ? body.parts() : List.of();
+    List<Part> files =
+        parts.stream()
+            .filter(part -> part.fileName() != null && !part.fileName().isEmpty())
+            .toList();
     List<RecordedForm> found = new ArrayList<>();
     for (int i = before.size() - 1; i >= 0 && found.isEmpty(); i--) {
       List<FormElement> forms = before.get(i).isPage() ? before.get(i).page().forms() : List.of();
       for (FormElement form : forms) {
         List<Element> submitters = submitters(form, request);
         Set<String> names = Set.copyOf(form.elements().eachAttr("name"));
-        if (!submitters.isEmpty() && sent.stream().map(Field::name).anyMatch(names::contains)) {
+        if (!submitters.isEmpty()
+            && (isGet ? yieldsQuery(form, names, sent) : yieldsBody(form, names, sent, parts))) {
           String button = unnamedButton(form, submitters, sent);
           List<Field> defaults = withoutCompanions(form, defaults(form, button.isEmpty()));
           List<Field> chosen = withoutCompanions(form, sent);
           List<String> cleared = cleared(form, defaults, chosen);
           found.add(
               new RecordedForm(
-                  i, form, names, button, cleared, changed(defaults, chosen, cleared)));
+                  i, form, names, button, cleared, changed(defaults, chosen, cleared), files));
         }
       }
     }
@@ -65,6 +79,28 @@ public record RecordedForm(
   /** Returns the selector by which the test finds this form on its page. */
   public Expression selector(CallValues values) {
     return FormSelector.of(element, values);
+  }
+
+  /** One path often serves many pages, so a query must have the form's fields and no others. */
+  private static boolean yieldsQuery(FormElement form, Set<String> names, List<Field> sent) {
+    return sent.stream().map(Field::name).allMatch(names::contains)
+        && form.elements().stream()
+            .filter(each -> each.is("[type=hidden][name]:not([disabled])"))
+            .allMatch(each -> sent.contains(field(each)));
+  }
+
+  /** A script may add fields to a body, but a form has no other parts than its files and texts. */
+  private static boolean yieldsBody(
+      FormElement form, Set<String> names, List<Field> sent, List<Part> parts) {
+    List<String> uploads = form.elements().select("input[type=file]").eachAttr("name");
+    return sent.stream().map(Field::name).anyMatch(names::contains)
+        && parts.stream()
+            .allMatch(
+                part -> part.fileName() == null ? isText(part) : uploads.contains(part.name()));
+  }
+
+  private static boolean isText(Part part) {
+    return part.type().isEmpty() && part.content() instanceof Inline text && text.isUtf8();
   }
 
   /** Returns the buttons that send the form to the request's URL, or else the form if it does. */
@@ -85,12 +121,18 @@ public record RecordedForm(
   private static boolean leadsTo(FormElement form, Element button, Exchange request) {
     String own = form.hasAttr("action") ? form.absUrl("action") : form.baseUri();
     String action = button.hasAttr("formaction") ? button.absUrl("formaction") : own;
-    String method = button.hasAttr("formmethod") ? button.attr("formmethod") : form.attr("method");
-    boolean isPost = method.equalsIgnoreCase("post");
+    boolean isPost = setting(form, button, "method").equalsIgnoreCase("post");
+    boolean isMultipart =
+        isPost && setting(form, button, "enctype").equalsIgnoreCase("multipart/form-data");
     String ignored = isPost ? "#.*" : "[?#].*";
     return request.method().equals(isPost ? "POST" : "GET")
+        && isMultipart == request.content() instanceof Multipart
         && Field.decode(action.replaceFirst(ignored, ""))
             .equals(Field.decode(request.uri().toString().replaceFirst(ignored, "")));
+  }
+
+  private static String setting(FormElement form, Element button, String name) {
+    return button.hasAttr("form" + name) ? button.attr("form" + name) : form.attr(name);
   }
 
   /** Returns the label of the pressed button if it sends no field and is not the first. */
@@ -118,12 +160,24 @@ public record RecordedForm(
   /** Returns what the form sends as the page has it. */
   private static List<Field> defaults(FormElement form, boolean withFirstButton) {
     List<Field> buttons = buttons(form).stream().map(RecordedForm::field).toList();
+    // jsoup trims the text of a text area, which browsers do not.
+    Map<Field, Field> untrimmed = new HashMap<>();
+    for (Element area : form.elements().select("textarea")) {
+      String name = area.attr("name");
+      untrimmed.put(new Field(name, area.val()), new Field(name, area.wholeText()));
+    }
     return Stream.concat(
             form.formData().stream()
                 .map(field -> new Field(field.key(), field.value()))
+                .map(field -> withCrLf(untrimmed.getOrDefault(field, field)))
                 .filter(field -> !buttons.contains(field)),
             buttons.stream().limit(withFirstButton ? 1 : 0).filter(each -> !each.name().isEmpty()))
         .toList();
+  }
+
+  /** Writes line breaks as a form sends them. */
+  private static Field withCrLf(Field field) {
+    return new Field(field.name(), field.value().replaceAll("\r\n?|\n", "\r\n"));
   }
 
   /** Leaves out hidden fields that share a name with a visible one, which a form always sends. */

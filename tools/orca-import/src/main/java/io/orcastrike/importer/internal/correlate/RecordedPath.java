@@ -9,6 +9,7 @@ import io.orcastrike.importer.internal.read.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The path of a call, with a placeholder for each id.
@@ -18,6 +19,9 @@ import java.util.Optional;
 public record RecordedPath(String path, List<Expression> arguments) {
   private static final String PLACEHOLDER = "{id}";
   private static final int MIN_ID_LENGTH = 12;
+
+  /** A single digit is usually part of a name, as in {@code v2} or {@code oauth2}. */
+  private static final Pattern NUMBER = Pattern.compile("\\d\\d");
 
   /** Slashes, path parameters, the colon in a Telegram bot's token, and an id's file extension. */
   private static final String DELIMITERS =
@@ -62,9 +66,14 @@ public record RecordedPath(String path, List<Expression> arguments) {
     String replaced = replaceWithin(piece, values, arguments);
     // A placeholder encodes its value anew, which must not change one that is sent as recorded.
     if (isId && replaced.equals(piece) && Field.percentEncode(id.value()).equals(piece)) {
-      values.mark(id, id.value() + " in");
+      if (!values.markSeen(id)) {
+        values.markId(id, id.value() + " in");
+      }
       arguments.add(text(id.value()));
       return PLACEHOLDER;
+    }
+    if (replaced.equals(piece) && NUMBER.matcher(id.value()).find()) {
+      values.markSeen(id);
     }
     return replaced;
   }

@@ -155,7 +155,8 @@ public final class Secrets {
                         || run.group().matches("(?=.*\\d)(?=.*\\D).{32,}"));
   }
 
-  private static String words(String name) {
+  /** Returns a name as lower-case words, each with a space before it. */
+  static String words(String name) {
     return (" " + name.replaceAll("(?<=[a-z])(?=[A-Z])|(?<=[A-Za-z])(?=\\d)", " "))
         .toLowerCase(Locale.ROOT)
         .replaceAll("[^a-z0-9]+", " ")

@@ -51,6 +51,9 @@ final class ValueFinder {
   /** The generated values of the page's attributes. */
   private final Set<String> attributes = new HashSet<>();
 
+  /** The values of the page's hidden fields, by their names. */
+  private final Map<String, Set<String>> hidden = new HashMap<>();
+
   ValueFinder(Exchange exchange) {
     this.exchange = exchange;
     JsonScalars.values(exchange.isJson() ? exchange.responseBody() : "")
@@ -66,6 +69,9 @@ final class ValueFinder {
           .map(Attribute::getValue)
           .filter(Tokens::isGenerated)
           .forEach(attributes::add);
+      for (Element input : exchange.page().select("input[type=hidden][name~=^[\\w.:$\\[\\]-]+$]")) {
+        hidden.computeIfAbsent(input.attr("name"), first -> new HashSet<>()).add(input.val());
+      }
     }
   }
 
@@ -77,6 +83,17 @@ final class ValueFinder {
         .or(() -> inPath(value))
         .or(() -> inAttributes(value))
         .or(() -> inText(exchange.responseBody(), value));
+  }
+
+  /** Finds a hidden field that a script has sent, unless its name has other values on the page. */
+  Optional<Extractor> inHiddenField(Field field) {
+    Expression selector = text("input[type=hidden][name='%s']".formatted(field.name()));
+    return Set.of(field.value()).equals(hidden.get(field.name()))
+        ? Optional.of(
+            new Extractor(
+                field.name(),
+                response -> response.invoke("page").invoke("attribute", selector, text("value"))))
+        : Optional.empty();
   }
 
   /** Returns the expression for a value that a script has copied from a cookie. */

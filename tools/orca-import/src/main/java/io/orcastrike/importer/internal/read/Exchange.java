@@ -2,7 +2,9 @@ package io.orcastrike.importer.internal.read;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.importer.internal.read.RecordedBody.InFile;
 import io.orcastrike.importer.internal.read.RecordedBody.Inline;
+import io.orcastrike.importer.internal.read.RecordedBody.Multipart;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -112,9 +114,18 @@ public record Exchange(
     return headers.getOrDefault(name, "");
   }
 
-  /** Returns the body of the request; empty unless it is text. */
+  /** Returns the body of the request as text. A multipart form is URL-encoded like any other. */
   public String body() {
-    return content instanceof Inline inline ? inline.text() : "";
+    return switch (content) {
+      case Inline inline -> inline.text();
+      case InFile file -> "";
+      case Multipart form -> form.urlEncoded();
+    };
+  }
+
+  /** Returns the fields of the form in the request's body; none if it has no form. */
+  public List<Field> form() {
+    return Field.parse(content instanceof Multipart || sends("urlencoded") ? body() : "");
   }
 
   /** Tells whether the request may change something. */
@@ -149,6 +160,19 @@ public record Exchange(
   /** Returns the response as HTML, which the caller must not change. */
   public Document page() {
     return responseContent.page();
+  }
+
+  /** Returns a link of the response that leads to an address, as the page has written it. */
+  public Optional<String> linkTo(URI address) {
+    return isPage()
+        ? Optional.ofNullable(responseContent.links().get(comparable(address.toString())))
+        : Optional.empty();
+  }
+
+  /** Returns a URL decoded and without its fragment, so that its spellings are equal. */
+  public static String comparable(String url) {
+    int fragment = url.indexOf('#');
+    return Field.decode(fragment < 0 ? url : url.substring(0, fragment));
   }
 
   /** Returns the names of the fields in which the response asks for a password. */

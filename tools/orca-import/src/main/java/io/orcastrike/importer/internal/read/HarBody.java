@@ -37,12 +37,16 @@ final class HarBody {
       headers.putIfAbsent("Content-Type", data.path("mimeType").asText());
     }
     String type = headers.getOrDefault("Content-Type", "");
-    if (hasParams && type.toLowerCase(Locale.ROOT).startsWith("multipart/form-data")) {
-      return parts(data.path("params"));
-    }
     String length = headers.getOrDefault("Content-Length", "");
     boolean isBase64 =
         data.path("encoding").asText(data.path("_encoding").asText()).equals("base64");
+    // Recorders leave out the text of a multipart form, or cut it off before the last boundary.
+    boolean isComplete = !text.isEmpty() && (isBase64 || text.stripTrailing().endsWith("--"));
+    if (type.toLowerCase(Locale.ROOT).startsWith("multipart/form-data")
+        && !isComplete
+        && !data.path("params").isEmpty()) {
+      return parts(data.path("params"));
+    }
     String bytes =
         isBase64
             ? new String(Base64.getMimeDecoder().decode(text), ISO_8859_1)
@@ -101,13 +105,16 @@ final class HarBody {
   private static RecordedBody parts(JsonNode params) {
     List<Part> parts = new ArrayList<>();
     for (JsonNode param : params) {
+      String name = param.path("name").asText();
       String value = param.path("value").asText("");
+      // Chrome writes this in place of a file, and may not give its name.
+      boolean isLeftOut = value.equals("(binary)");
       parts.add(
           Multipart.recorded(
-              param.path("name").asText(),
-              param.path("fileName").textValue(),
+              name,
+              param.path("fileName").asText(isLeftOut ? name : null),
               param.path("contentType").asText(""),
-              new Inline(param.has("fileName") && value.equals("(binary)") ? "" : value, true)));
+              new Inline(isLeftOut ? "" : value, true)));
     }
     return new Multipart(parts);
   }

@@ -2,6 +2,7 @@ package io.orcastrike.importer.internal.read;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,7 +50,12 @@ public sealed interface RecordedBody {
    * @param fileName null for a field
    * @param type empty if it has none
    */
-  record Part(String name, @Nullable String fileName, String type, Content content) {}
+  record Part(String name, @Nullable String fileName, String type, Content content) {
+    /** Returns the text of a field; empty for a file. */
+    String value() {
+      return fileName == null && content instanceof Inline inline ? inline.text() : "";
+    }
+  }
 
   /** A form of type {@code multipart/form-data}. */
   record Multipart(List<Part> parts) implements RecordedBody {
@@ -59,6 +65,12 @@ public sealed interface RecordedBody {
         Pattern.compile(
             "(?is)\r\ncontent-disposition: form-data; name=\"([^\"]*)\"(?:; filename=\"([^\"]*)\")?"
                 + "(?:\r\ncontent-type: ([^\r]*))?\r\n\r\n(.*)");
+
+    String urlEncoded() {
+      return parts.stream()
+          .map(part -> Field.formEncode(part.name()) + "=" + Field.formEncode(part.value()))
+          .collect(joining("&"));
+    }
 
     /** Returns no parts unless they describe the whole body, which is then sent as it is. */
     private static List<Part> parse(String bytes, String type) {

@@ -2,8 +2,12 @@ package io.orcastrike.importer.internal.read;
 
 import java.lang.ref.SoftReference;
 import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
 
 /** The body of a recorded response. Used by one thread. */
 public final class ResponseBody {
@@ -12,6 +16,8 @@ public final class ResponseBody {
 
   /** Soft, since a parsed page is many times as large as its text. */
   private SoftReference<Document> page = new SoftReference<>(null);
+
+  private @Nullable Map<String, String> links;
 
   /**
    * Creates a body.
@@ -35,5 +41,16 @@ public final class ResponseBody {
       page = new SoftReference<>(parsed);
     }
     return parsed;
+  }
+
+  /** Returns the page's links as they are written, by the URLs that they lead to. */
+  Map<String, String> links() {
+    if (links == null) {
+      links = new HashMap<>();
+      for (Element link : page().select("a[href]:not([href^=#])")) {
+        links.putIfAbsent(Exchange.comparable(link.absUrl("href")), link.attr("href"));
+      }
+    }
+    return links;
   }
 }

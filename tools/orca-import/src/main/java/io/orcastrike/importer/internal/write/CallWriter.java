@@ -17,6 +17,7 @@ import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.correlate.CallValues;
 import io.orcastrike.importer.internal.correlate.Names;
 import io.orcastrike.importer.internal.correlate.RecordedForm;
+import io.orcastrike.importer.internal.correlate.RecordedLink;
 import io.orcastrike.importer.internal.correlate.RecordedPath;
 import io.orcastrike.importer.internal.correlate.Variables;
 import io.orcastrike.importer.internal.read.CurlSettings;
@@ -70,12 +71,15 @@ final class CallWriter {
     if (withResources && exchange.isPage()) {
       options.add(call("withResources"));
     }
-    Optional<RecordedForm> form = RecordedForm.find(visit.exchanges().subList(0, index), exchange);
+    List<Exchange> before = visit.exchanges().subList(0, index);
+    Optional<RecordedLink> link = RecordedLink.find(before, exchange);
+    Optional<RecordedForm> form =
+        link.isPresent() ? Optional.empty() : RecordedForm.find(before, exchange);
     require(form).ifPresent(options::add);
     Expression once =
-        form.isPresent()
-            ? submit(form.get(), action, ownHeaders, options)
-            : send(action, ownHeaders, options);
+        form.map(each -> submit(each, action, ownHeaders, options))
+            .or(() -> link.flatMap(each -> follow(each, action, ownHeaders, options)))
+            .orElseGet(() -> send(action, ownHeaders, options));
     Poll poll = exchange.poll();
     return poll == null ? once : repeat(once, poll);
   }
@@ -123,9 +127,7 @@ final class CallWriter {
 
   private Expression submit(
       RecordedForm form, Optional<String> action, List<Call> ownHeaders, List<Call> options) {
-    // The URL comes from the page, and its id may change each time.
-    String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
-    String route = exchange.method() + " " + origin + RecordedPath.route(exchange, values);
+    String route = route();
     boolean isLogin =
         values.hasPassword(form.filled())
             && !route.matches("(?i).*(regist|sign.?up|join|passw|new|add).*");
@@ -133,6 +135,26 @@ final class CallWriter {
     calls.addAll(options);
     calls.add(call("submit", request.filledIn(form)));
     return new Chain(step(isLogin ? "log in" : action.orElse(route)), calls, Wrap.IF_LONG);
+  }
+
+  /** Reads a link from its page; empty if the recorded URL will do. */
+  private Optional<Expression> follow(
+      RecordedLink link, Optional<String> action, List<Call> ownHeaders, List<Call> options) {
+    Optional<String> selector = link.selector(values);
+    if (selector.isEmpty()) {
+      return Optional.empty();
+    }
+    Expression page = variables.response(link.page()).invoke("page");
+    List<Call> calls = new ArrayList<>(ownHeaders);
+    calls.addAll(options);
+    calls.add(call("get", page.invoke("attribute", text(selector.get()), text("href"))));
+    return Optional.of(new Chain(step(action.orElseGet(this::route)), calls, Wrap.IF_LONG));
+  }
+
+  /** Names a step whose URL comes from a page, and may have another id each time. */
+  private String route() {
+    String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
+    return exchange.method() + " " + origin + RecordedPath.route(exchange, values);
   }
 
   private Expression send(Optional<String> action, List<Call> ownHeaders, List<Call> options) {

@@ -3,6 +3,7 @@ package io.orcastrike.importer.internal.write;
 import io.orcastrike.importer.internal.code.Escaping;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The reasons why a test may send a wrong value. Comments in the test's source mark such values for
@@ -14,9 +15,14 @@ public enum Mark {
   AMBIGUOUS(
       "recorded value, perhaps created by the visit",
       "hard-coded ids (perhaps created by the visit)"),
+  SEEN(
+      "recorded value, also in an earlier response",
+      "hard-coded values (also in an earlier response)"),
   GUESSED(
       "newest of a list, perhaps of another visit",
       "ids taken from a list (right only while visits do not overlap)");
+
+  private static final int MAX_LISTED = 30;
 
   private final String reason;
   private final String heading;
@@ -52,6 +58,11 @@ public enum Mark {
       if (line.startsWith(start)) {
         lines.add("  %s:%s  %s".formatted(file, number, line.substring(start.length())));
       }
+    }
+    if (lines.size() > MAX_LISTED) {
+      int more = lines.size() - MAX_LISTED;
+      lines.subList(MAX_LISTED, lines.size()).clear();
+      lines.add(String.format(Locale.ROOT, "  and %,d more, marked in %s", more, file));
     }
     if (!lines.isEmpty()) {
       lines.addFirst(heading);

@@ -131,6 +131,9 @@ final class RequestWriter {
       String method = unfilled.remove(field.name()) ? "with" : "add";
       changes.add(call(method, values.embed(field.name()), values.value(field, isLogin)));
     }
+    if (!form.files().isEmpty()) {
+      changes.add(call("attach", form.files().stream().map(file -> part(file, isLogin)).toList()));
+    }
     return new Chain(blank, changes, Wrap.IF_LONG);
   }
 
@@ -165,7 +168,7 @@ final class RequestWriter {
       return type.equals(Field.FORM) ? List.of(content) : List.of(header, content);
     }
     return List.of(
-        body(bytes(isForm ? values.encodedFields(text) : values.embed(text), body), type));
+        body(bytes(isForm ? values.encodedFields(text) : values.content(text), body), type));
   }
 
   /** Writes JSON as a format, with a placeholder for each key and value that varies. */
@@ -227,7 +230,7 @@ final class RequestWriter {
           Symbol.PART.invoke("file", name, text(String.valueOf(fileName)), path(file), type);
       case Inline content when fileName != null ->
           Symbol.PART.invoke(
-              "file", name, text(fileName), bytes(values.embed(content.text()), content), type);
+              "file", name, text(fileName), bytes(values.content(content.text()), content), type);
       case Inline content -> {
         Field field = new Field(part.name(), content.text());
         yield part.type().isEmpty() && content.isUtf8()

@@ -83,6 +83,7 @@ final class VisitWriter {
       step.pause().ifPresent(pause -> lines.append(printer.print(pause)).append(";\n"));
       lines.append(marks(Mark.NOT_FOUND, step.values().notFound(), step.exchange()));
       lines.append(marks(Mark.AMBIGUOUS, step.values().ambiguous(), step.exchange()));
+      lines.append(marks(Mark.SEEN, step.values().seen(), step.exchange()));
       if (variables.keepsResponse(i)) {
         lines.append("Response ").append(printer.print(variables.response(i))).append(" = ");
       }
