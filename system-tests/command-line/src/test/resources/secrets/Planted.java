@@ -113,6 +113,7 @@ public class Planted implements LoadTest {
       Login login = (me, refreshToken) -> Grant.of(me.request().require(HttpCheck.json("/sid", 1)).post(path));
       ignoreFailure(() -> http.token(path, login).value(it));
     }
+    sendTokens(it, user);
     ignoreFailure(
         () ->
             Stomp.connect(
@@ -120,6 +121,33 @@ public class Planted implements LoadTest {
                 "passcode",
                 secret("stomp")));
     throw exception("iteration");
+  }
+
+  /** These are no secrets of the test: the server issues them, and quotes them when it rejects them. */
+  private void sendTokens(Iteration it, HttpUser user) {
+    ignoreFailure(() -> user.step("a").header("X-Pass", token(it, "inheader")).get("/denied"));
+    ignoreFailure(() -> user.step("b").query("pass", token(it, "inquery")).get("/denied"));
+    ignoreFailure(() -> user.get("/denied?pass=" + token(it, "astext").value(it)));
+    ignoreFailure(() -> user.step("c").bearer(ownLogin(user, "ownbearer")).get("/denied"));
+    ignoreFailure(() -> user.step("d").header("X-Auth-Token", ownLogin(user, "ownheader")).get("/denied"));
+    ignoreFailure(() -> it.step("e", () -> user.post("/issue/pointer").json("/id", String.class)));
+    ignoreFailure(() -> user.step("f").require(HttpCheck.json("/token", 1)).post("/issue/required"));
+    ignoreFailure(
+        () ->
+            it.step(
+                "g",
+                () -> {
+                  throw new IllegalStateException(user.post("/issue/thrown").text());
+                }));
+  }
+
+  private AccessToken token(Iteration it, String place) {
+    return http.token(
+        it, place, (me, refreshToken) -> Grant.of(ownLogin(me, place), Duration.ofHours(1)));
+  }
+
+  private static String ownLogin(HttpUser user, String place) throws Exception {
+    return user.post("/issue/{place}", place).json("/token", String.class);
   }
 
   @Override

@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
  * receives, and quotes it in its errors as a careless server would.
  */
 final class EchoServer implements AutoCloseable {
+  private static final String ISSUE = "/issue/";
+
   private final ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
 
@@ -66,6 +68,11 @@ final class EchoServer implements AutoCloseable {
       OutputStream out = client.getOutputStream();
       Request request = read(in);
       requests.add(request);
+      if (request.path().startsWith(ISSUE)) {
+        String token = Markers.of(request.path().substring(ISSUE.length())) + "/+=";
+        answer(out, 200, "application/json", "{\"token\": \"%s\"}".formatted(token));
+        return;
+      }
       switch (request.path()) {
         case "/stomp" -> rejectLogin(request, in, out);
         case "/metrics" -> answer(out, 200, "text/plain", "process_cpu_usage 0.5\n");

@@ -110,6 +110,7 @@ class SecretsTest {
       assertThat(Markers.in(server.received() + elasticsearch.authorizations()))
           .contains("header", "query", "path", "bearer", "basic", "form", "proxy", "resource")
           .contains("json", "oauth", "socket", "stomp")
+          .contains("inheader", "inquery", "astext", "ownbearer", "ownheader")
           .contains("elasticsearch", "metrics", "metricsquery", "otlp", "otlpquery");
       for (String name :
           List.of(
@@ -157,7 +158,8 @@ class SecretsTest {
     outputs.put("again", run("check Planted.java --from out --iteration load:1 -v"));
     Markers.assertNoneIn(outputs);
     assertThat(outputs.get("out/result.json"))
-        .contains("POST /login/plain", "POST /login/quote", "(not shown for a login)");
+        .contains("POST /login/plain", "POST /login/quote", "(not shown for a login)")
+        .contains("GET /denied?pass=***", "no JSON value at");
     assertThat(outputs)
         .anySatisfy(
             (name, text) -> {
