@@ -2,6 +2,7 @@ package shop
 
 import io.orcastrike.api.*
 import io.orcastrike.http.*
+import java.time.Duration
 
 data class Order(val item: String, val isGift: Boolean)
 data class Receipt(val id: Int, val isPaid: Boolean, val note: String = "none")
@@ -25,7 +26,9 @@ class Orders : LoadTest {
 
   private fun order(iteration: Iteration) {
     val user = http.user(iteration)
-    val token = iteration.userState<String, Exception>("login") { user.post("/login").text() }
+    val token = http.token(iteration, "login") { me, _ ->
+      Grant.of(me.post("/login").text(), Duration.ofMinutes(15))
+    }
     val receipt = iteration.step<Receipt>("checkout") {
       user.request().bearer(token).json(Order("tea", isGift = true)).post("/orders").json(Receipt::class.java)
     }
