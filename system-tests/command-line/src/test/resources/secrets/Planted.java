@@ -120,6 +120,9 @@ public class Planted implements LoadTest {
                 sockets.open(user, "/stomp?key=" + encoded("socket")),
                 "passcode",
                 secret("stomp")));
+    if (it.number() == 1) {
+      it.leave(secret("reason"));
+    }
     throw exception("iteration");
   }
 

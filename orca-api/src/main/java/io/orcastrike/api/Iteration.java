@@ -40,10 +40,10 @@ public interface Iteration {
 
   /**
    * Tells whether the load goes on for this user. It becomes false at the end of the workload, when
-   * a ramp down removes the user, and when the run is stopped. For fixed iterations, it also
-   * becomes false when the last workload with a duration has ended. A loop that asks can end
-   * normally, and what follows it is measured, within the {@linkplain LoadProfile#grace grace
-   * period}.
+   * a ramp down removes the user, when the user has left, and when the run is stopped. For fixed
+   * iterations, it also becomes false when the last workload with a duration has ended. A loop that
+   * asks can end normally, and what follows it is measured, within the {@linkplain
+   * LoadProfile#grace grace period}.
    *
    * <pre>{@code
    * user.post("/login");
@@ -234,6 +234,26 @@ public interface Iteration {
       throw new RequirementException(name);
     }
   }
+
+  /**
+   * Ends the iteration as failed, and makes its user leave for good, as after a failed login. The
+   * user's state is closed, and it starts no further iteration, even if the load rises again. The
+   * rest of its time counts as {@link Metric#failedTime}. An arrival has only this iteration, which
+   * simply fails. Leaving counts as one failed request only if the iteration had no other.
+   *
+   * <pre>{@code
+   * if (user.request().continueOnFailure().post("/login").failed()) {
+   *   it.leave("the login failed");
+   * }
+   * }</pre>
+   *
+   * <p>This method never returns: it throws an unchecked exception. If the body catches that,
+   * {@link #isActive} is false from then on, the iteration still fails, and the user still leaves.
+   *
+   * @param reason why, in a few words for the result
+   */
+  @Experimental
+  void leave(String reason);
 
   /**
    * Waits to simulate think time, which is excluded from the times of the scenario and of the steps

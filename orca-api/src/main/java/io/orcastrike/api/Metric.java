@@ -128,10 +128,10 @@ public sealed interface Metric permits AbstractMetric {
   }
 
   /**
-   * Returns the share of the users' time, 0 to 1, that a workload spent in failed requests and in
-   * the {@linkplain Users waits after failures}. A user who waits for a timeout starts nothing
-   * else, so the error rate alone understates a hang. Only available for the whole run, and not for
-   * an arrival rate.
+   * Returns the share of the users' time, 0 to 1, that a workload spent in failed requests, in the
+   * {@linkplain Users waits after failures}, and away after {@code Iteration.leave}. A user who
+   * waits for a timeout starts nothing else, so the error rate alone understates a hang. Only
+   * available for the whole run, and not for an arrival rate.
    */
   static WithMaximum failedTime(String workload) {
     return new WithMaximum(Definition.of(Kind.FAILED_TIME, "failedTime").named(workload));

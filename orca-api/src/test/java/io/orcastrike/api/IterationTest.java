@@ -225,6 +225,11 @@ class IterationTest {
     }
 
     @Override
+    public void leave(String reason) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public void resetUserState(Object key) {}
 
     @Override

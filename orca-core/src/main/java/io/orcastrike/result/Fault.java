@@ -265,6 +265,23 @@ public sealed interface Fault {
   record PaceMissed(String workload, long started, long planned, Duration pacing)
       implements Fault {}
 
+  /**
+   * Users left for good. The counts include the warm-up.
+   *
+   * @param total the workload's peak number of users
+   * @param reason the reason that one of them gave
+   */
+  @Experimental
+  record UsersLeft(String workload, long left, long total, String reason) implements Fault {}
+
+  /**
+   * All users of a workload left for good, or some did and its fixed iterations were not finished.
+   *
+   * @param remaining how many of a fixed number of iterations never started
+   */
+  @Experimental
+  record WorkloadAbandoned(UsersLeft users, long remaining) implements Decisive {}
+
   /** Some drones used up their share of the rows, while others had rows left. */
   @Experimental
   record RowsUsedUp(String workload, List<String> drones) implements Fault {

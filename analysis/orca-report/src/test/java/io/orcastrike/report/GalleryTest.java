@@ -152,6 +152,40 @@ class GalleryTest {
     assertAnswer("passed-with-missed-pace", report());
   }
 
+  @ParameterizedTest
+  @CsvSource({"passed-with-users-who-left, 1", "failed-users-left, 8", "failed-all-users-left, 20"})
+  void countsTheUsersWhoLeft(String name, int refused) throws Exception {
+    plan.load("clerks", users(20).hold(ofSeconds(30)))
+        .scenario(
+            "work",
+            it -> {
+              try {
+                call(it, "log in", 90, it.user() < refused ? 401 : 200);
+              } catch (Refusal e) {
+                it.leave("the login failed");
+              }
+              call(it, "search", 200);
+              it.pause(ofSeconds(1));
+            });
+
+    assertAnswer(name, report());
+  }
+
+  @Test
+  void failsIfAllUsersLeftWithinTheLimits() throws Exception {
+    plan.load("clerks", users(5).hold(ofSeconds(30)))
+        .scenario(
+            "work",
+            it -> {
+              call(it, "search", 200);
+              if (run.millis() > 28_000) {
+                it.leave("the shop no longer shows the name of the user");
+              }
+            });
+
+    assertAnswer("failed-abandoned", report());
+  }
+
   @Test
   void failsOnTime() throws Exception {
     plan.load("customers", users(1).rampTo(40, ofSeconds(40)))

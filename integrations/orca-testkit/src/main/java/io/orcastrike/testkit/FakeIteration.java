@@ -245,6 +245,12 @@ public final class FakeIteration implements Iteration, AutoCloseable {
     return real.check(name, passed);
   }
 
+  @Experimental
+  @Override
+  public void leave(String reason) {
+    real.leave(reason);
+  }
+
   @Override
   public void pause(Duration duration) {
     standalone.skip(duration);

@@ -37,6 +37,13 @@ class FakesTest {
   }
 
   @Test
+  void leavingThrowsAndEndsLoops() {
+    assertThatThrownBy(() -> it.leave("no account")).hasMessageContaining("no account");
+
+    assertThat(it.isActive()).isFalse();
+  }
+
+  @Test
   void droneKeepsRecordedValuesInOrder() {
     try (FakeDrone drone = new FakeDrone()) {
       drone.record("delay", 7);

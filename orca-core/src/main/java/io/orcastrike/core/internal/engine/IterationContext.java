@@ -11,6 +11,7 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.StepRecorder;
+import io.orcastrike.core.internal.recorder.UserLeftException;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.util.HashMap;
@@ -81,8 +82,11 @@ final class IterationContext implements Iteration {
   public boolean isActive() {
     long now = steps.now();
     state.beginLap(now);
-    return listener.isActive(
-        !state.hasEnded() && !workload.loadEnd().isOver() && workload.isActive(state.user(), now));
+    return state.departure() == null
+        && listener.isActive(
+            !state.hasEnded()
+                && !workload.loadEnd().isOver()
+                && workload.isActive(state.user(), now));
   }
 
   @Override
@@ -168,6 +172,15 @@ final class IterationContext implements Iteration {
   public boolean check(String name, boolean passed) {
     client.check(name, passed, () -> "");
     return passed;
+  }
+
+  @Override
+  public void leave(String reason) {
+    UserLeftException departure = new UserLeftException(reason, steps.lastRequestError());
+    if (state.leave(departure) && !workload.schedule().hasArrivals()) {
+      workload.counts().left(reason);
+    }
+    throw departure;
   }
 
   @Override

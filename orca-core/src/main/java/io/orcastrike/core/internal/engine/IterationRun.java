@@ -73,9 +73,10 @@ public final class IterationRun implements RunningIteration {
   }
 
   private @Nullable Throwable runScenario() {
-    Throwable failure = null;
+    Throwable failure;
     try {
       state.scenario().body().run(context);
+      failure = state.departure(); // the body may have caught it
     } catch (Throwable e) {
       // Anything test code throws is the iteration's result.
       failure = e;
@@ -197,6 +198,10 @@ public final class IterationRun implements RunningIteration {
   @Override
   public long due() {
     return due;
+  }
+
+  boolean hasUserLeft() {
+    return state.departure() != null;
   }
 
   ThinkTime thinkTime() {

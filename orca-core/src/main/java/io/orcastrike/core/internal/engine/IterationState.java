@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.WeightedScenario;
+import io.orcastrike.core.internal.recorder.UserLeftException;
 import io.orcastrike.spi.Clock;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,6 +46,8 @@ final class IterationState {
   /** Whether a client has asked for the end of the load. */
   private volatile boolean holds;
 
+  private volatile @Nullable UserLeftException departure;
+
   /** Whether a step or pause has thrown since the iteration was cut off. Confined to its thread. */
   private boolean isUnwinding;
 
@@ -80,6 +83,20 @@ final class IterationState {
     boolean wasRunning = state.compareAndSet(State.RUNNING, State.ABORTED);
     state.compareAndSet(State.CUT_OFF, State.ABORTED);
     return wasRunning;
+  }
+
+  /** Notes that the user leaves; false if it has left already, or the iteration has ended. */
+  synchronized boolean leave(UserLeftException thrown) {
+    if (hasEnded() || departure != null) {
+      return false;
+    }
+    departure = thrown;
+    return true;
+  }
+
+  /** Returns what {@link Iteration#leave} threw; null unless the user has left. */
+  @Nullable UserLeftException departure() {
+    return departure;
   }
 
   void beginLap(long now) {

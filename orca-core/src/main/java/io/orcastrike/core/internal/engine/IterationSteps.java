@@ -47,7 +47,7 @@ final class IterationSteps {
 
   private volatile boolean hasMeasuredRequest;
   private volatile boolean hasWarmUpRequest;
-  private volatile boolean hasFailedRequest;
+  private volatile @Nullable Throwable lastRequestError;
   private volatile boolean hasConnection;
 
   /** The trace id; empty if the iteration is not traced, and null until a client has asked. */
@@ -85,6 +85,11 @@ final class IterationSteps {
   /** Tells whether no pause followed the last error. An exception counts where it is first seen. */
   boolean hasFailedSincePause() {
     return hasFailedSincePause;
+  }
+
+  /** Returns why a request last failed; null if none has. */
+  @Nullable Throwable lastRequestError() {
+    return lastRequestError;
   }
 
   OptionalLong failedAt() {
@@ -180,7 +185,7 @@ final class IterationSteps {
       recordRequest(null, iteration);
     }
     if ((!warm && !hasMeasuredRequest && (hasConnection || !hasWarmUpRequest))
-        || (iteration.outcome() == IterationOutcome.FAILED && !hasFailedRequest)) {
+        || (iteration.outcome() == IterationOutcome.FAILED && lastRequestError == null)) {
       recordUntimed(null, iteration, warm);
     }
   }
@@ -244,7 +249,7 @@ final class IterationSteps {
     }
     Throwable failure = call.failure();
     if (failure != null && call.outcome() == IterationOutcome.FAILED) {
-      hasFailedRequest = true;
+      lastRequestError = failure;
       if (group != null) {
         group.failedInside(failure);
       }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Has each user run one iteration after another, on a virtual thread of its own while it is active.
  * A user who starts an iteration takes the next of the drone's numbers. The load ends when its time
- * is over, or when the numbers are used up and the last user has finished.
+ * is over, or when the numbers are used up and the last user has finished. Fixed iterations also
+ * end when all users have left for good.
  */
 final class UserDriver implements WorkloadDriver, Runnable {
   /** How often the curve is looked at. */
@@ -24,6 +25,9 @@ final class UserDriver implements WorkloadDriver, Runnable {
 
   /** How often a flat curve restarts users that were still leaving when it rose again. */
   private static final long POLL_NANOS = 1_000_000_000L;
+
+  /** How often the time of a user who has left for good is counted. */
+  private static final long ABSENCE_NANOS = 1_000_000_000L;
 
   private final WorkloadRun run;
   private final UserCurve curve;
@@ -38,6 +42,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
   private final AtomicLong spare;
 
   private final AtomicInteger living = new AtomicInteger();
+  private final AtomicInteger leftForGood = new AtomicInteger();
   private final AtomicBoolean stopping = new AtomicBoolean();
   private final Thread thread;
 
@@ -171,7 +176,12 @@ final class UserDriver implements WorkloadDriver, Runnable {
         .start(
             () -> {
               try {
-                live(slot, first);
+                if (!slot.hasLeftForGood()) {
+                  live(slot, first);
+                }
+                if (slot.hasLeftForGood()) {
+                  stayAway(slot);
+                }
               } finally {
                 // First, since closing the user's state is no part of the load.
                 if (living.decrementAndGet() == 0 && !hasNumbers()) {
@@ -193,6 +203,13 @@ final class UserDriver implements WorkloadDriver, Runnable {
         return;
       }
       boolean skippedPause = iteration.run(now) != null && iteration.steps().hasFailedSincePause();
+      if (iteration.hasUserLeft()) {
+        slot.setLeftForGood();
+        if (leftForGood.incrementAndGet() == slots.size() && isFixed) {
+          stop(); // nobody would take the remaining numbers
+        }
+        return;
+      }
       if (iteration.wasCutOff()) {
         return;
       }
@@ -212,6 +229,17 @@ final class UserDriver implements WorkloadDriver, Runnable {
           next = end + iteration.thinkTime().rest(end - now);
         }
       }
+    }
+  }
+
+  /** Ends a user who has left for good, and counts the time in which it would still be active. */
+  private void stayAway(UserSlot slot) {
+    long now = run.clock().nanos();
+    run.inFlight().leave(slot.user());
+    Thread.currentThread().setName("orca-absent-" + slot.user().number());
+    while (goesOn(slot, now)) {
+      waitAfterFailure(slot, ABSENCE_NANOS);
+      now = run.clock().nanos();
     }
   }
 

@@ -11,6 +11,7 @@ final class UserSlot {
   private final User user;
   private volatile boolean isTaken;
   private volatile boolean hasStarted;
+  private volatile boolean hasLeftForGood;
 
   /** The user's thread, while it waits between two iterations. */
   private @Nullable Thread waiting;
@@ -38,6 +39,14 @@ final class UserSlot {
 
   void setStarted() {
     hasStarted = true;
+  }
+
+  boolean hasLeftForGood() {
+    return hasLeftForGood;
+  }
+
+  void setLeftForGood() {
+    hasLeftForGood = true;
   }
 
   /** Lets {@link #wake} interrupt the calling thread. */

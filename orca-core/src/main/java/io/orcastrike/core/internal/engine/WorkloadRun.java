@@ -116,8 +116,8 @@ public final class WorkloadRun {
   }
 
   /**
-   * Counts the time between two instants that a user spent in a failed request, or waiting after a
-   * failure.
+   * Counts the time between two instants that a user spent in a failed request, waiting after a
+   * failure, or away for good.
    */
   void lostToFailure(long begin, long end) {
     counts.lostToFailure(measured.overlap(begin, end));

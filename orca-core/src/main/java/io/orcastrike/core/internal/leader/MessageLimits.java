@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.ledger.Writes;
+import io.orcastrike.core.internal.metrics.Departures;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -245,6 +246,12 @@ final class MessageLimits {
     errors.worst().forEach(each -> sum("errors of a user", each.user(), each.errors()));
   }
 
+  private void check(String workload, Departures departures) {
+    names.requireWorkload(workload);
+    count("users who left", departures.users());
+    text("reason for leaving", departures.reason(), MAX_TEXT_LENGTH);
+  }
+
   private void check(MetricsSnapshot.DroneStats generator) {
     longest("delay", generator.lag());
     longest("delay", generator.wakeUpLag());
@@ -253,6 +260,7 @@ final class MessageLimits {
     part("merged names", generator.mergedNames().size(), MetricLimits.MAX_EXAMPLES);
     generator.mergedNames().forEach(name -> text("merged name", name, MAX_NAME_LENGTH));
     generator.userErrors().forEach(this::check);
+    generator.departures().forEach(this::check);
     generator.stoppedMicros().keySet().forEach(names::requireWorkload);
     generator.stoppedMicros().values().forEach(stopped -> micros("stoppedMicros", stopped));
     generator.shortages().values().forEach(times -> count("shortages", times));

@@ -151,6 +151,7 @@ public record MetricsSnapshot(
    * @param pauses by workload, up to then
    * @param stoppedMicros when each workload that has stopped starting iterations did so
    * @param userErrors by workload, only in the last snapshot
+   * @param departures by workload, up to then
    * @param mergedNames a few of the names that the drone could not keep apart so far
    */
   @RecordBuilder
@@ -165,6 +166,7 @@ public record MetricsSnapshot(
       Map<String, PauseSums> pauses,
       Map<String, Long> stoppedMicros,
       Map<String, UserErrors> userErrors,
+      Map<String, Departures> departures,
       List<String> mergedNames) {
     /** Nothing known. */
     public static final DroneStats UNKNOWN = inFlight(0);
@@ -175,6 +177,7 @@ public record MetricsSnapshot(
       pauses = Map.copyOf(pauses);
       stoppedMicros = Map.copyOf(stoppedMicros);
       userErrors = Map.copyOf(userErrors);
+      departures = Map.copyOf(departures);
       mergedNames = List.copyOf(mergedNames);
     }
 

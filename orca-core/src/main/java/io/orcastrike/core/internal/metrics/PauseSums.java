@@ -9,8 +9,8 @@ import java.time.Duration;
  * <p>Immutable.
  *
  * @param lateMillis by how much they ended late, in total
- * @param failedMillis the part of the measured load that users spent in failed requests, and in the
- *     waits after failures
+ * @param failedMillis the part of the measured load that users spent in failed requests, in the
+ *     waits after failures, and away for good
  */
 public record PauseSums(long count, long lateMillis, long failedMillis) {
   /** No pauses. */

@@ -161,6 +161,7 @@ public final class ErrorReader {
         error instanceof RequirementException
             || error instanceof UsageException
             || error instanceof StuckException
+            || error instanceof UserLeftException
             || error instanceof ResponseDetails;
     return message.isEmpty() || !isPlain
         ? nameOf(error) + (message.isEmpty() ? "" : ": " + message)

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.metrics.ConnectionAggregator;
 import io.orcastrike.core.internal.metrics.ConnectionLimit;
+import io.orcastrike.core.internal.metrics.Departures;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -119,7 +120,7 @@ public final class MetricsRecorder {
 
   /** Returns the recorder for a workload. */
   public WorkloadRecorder workload(String name) {
-    return workloads.computeIfAbsent(name, key -> new WorkloadRecorder(key, t0));
+    return workloads.computeIfAbsent(name, key -> new WorkloadRecorder(key, t0, reader));
   }
 
   /** Returns the recorder for a scenario. Callers should cache it. */
@@ -241,6 +242,7 @@ public final class MetricsRecorder {
                     .pauses(pauses())
                     .stoppedMicros(stoppedMicros)
                     .userErrors(all ? userErrors() : Map.of())
+                    .departures(departures())
                     .mergedNames(mergedNames())
                     .build())
             .build();
@@ -265,6 +267,13 @@ public final class MetricsRecorder {
     workloads.forEach((name, workload) -> pauses.put(name, workload.pauses()));
     pauses.values().removeIf(PauseSums.NONE::equals);
     return pauses;
+  }
+
+  private Map<String, Departures> departures() {
+    Map<String, Departures> departures = new HashMap<>();
+    workloads.forEach((name, workload) -> departures.put(name, workload.departures()));
+    departures.values().removeIf(Departures.NONE::equals);
+    return departures;
   }
 
   private Map<String, UserErrors> userErrors() {

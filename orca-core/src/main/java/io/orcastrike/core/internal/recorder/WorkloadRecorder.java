@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.core.internal.metrics.Departures;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.UserErrors;
@@ -8,6 +9,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -29,12 +31,14 @@ public final class WorkloadRecorder {
 
   private final String workload;
   private final long t0;
+  private final ErrorReader reader;
   private final Counts judged = new Counts();
   private final Counts warmUp = new Counts();
   private final LongAdder pauses = new LongAdder();
   private final LongAdder lateMicros = new LongAdder();
   private final LongAdder failedMicros = new LongAdder();
   private final Map<Long, Long> errorsByUser = new ConcurrentHashMap<>();
+  private final AtomicReference<Departures> departures = new AtomicReference<>(Departures.NONE);
 
   private static final class Counts {
     private final SecondCounter planned = new SecondCounter();
@@ -52,9 +56,10 @@ public final class WorkloadRecorder {
     }
   }
 
-  WorkloadRecorder(String workload, long t0) {
+  WorkloadRecorder(String workload, long t0, ErrorReader reader) {
     this.workload = workload;
     this.t0 = t0;
+    this.reader = reader;
   }
 
   /** Counts an iteration that was due. */
@@ -86,6 +91,15 @@ public final class WorkloadRecorder {
   /** Counts an error of a user who runs one iteration after another. */
   public void error(long user) {
     errorsByUser.merge(user, 1L, Long::sum);
+  }
+
+  /** Counts a user who has left for good. */
+  public void left(String reason) {
+    departures.accumulateAndGet(new Departures(1, reader.clipped(reason)), Departures::plus);
+  }
+
+  Departures departures() {
+    return departures.get();
   }
 
   UserErrors userErrors() {

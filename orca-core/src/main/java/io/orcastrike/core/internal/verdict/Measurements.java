@@ -7,6 +7,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.Departures;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.IndexedStats;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
@@ -20,8 +21,10 @@ import io.orcastrike.result.Stats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What is known of a run, at its end or while it is in progress.
@@ -70,6 +73,15 @@ public record Measurements(
   /** Returns the pauses of each drone, by workload. */
   List<Map<String, PauseSums>> pauses() {
     return drones.stream().map(drone -> drone.last().pauses()).toList();
+  }
+
+  /** Returns the users of a workload who left for good; empty if none did. */
+  Optional<Fault.UsersLeft> usersLeft(Schedule workload) {
+    String name = workload.workload().name();
+    return drones.stream()
+        .flatMap(drone -> Stream.ofNullable(drone.last().departures().get(name)))
+        .reduce(Departures::plus)
+        .map(all -> new Fault.UsersLeft(name, all.users(), workload.users(), all.reason()));
   }
 
   /** Returns the share of its users' time that a workload lost because pauses ended late. */

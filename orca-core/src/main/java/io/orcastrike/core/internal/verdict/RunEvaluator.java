@@ -79,6 +79,7 @@ public final class RunEvaluator {
     VerdictRules rules = new VerdictRules(check, end, judged.results());
     List<Fault> faults = new ArrayList<>(rules.faults());
     faults.addAll(end.reported());
+    faults.addAll(rules.usersLeft());
     faults.addAll(judged.warnings());
     faults.addAll(stalls.faults(run, judged.results()));
     if (rules.isValid() && !stalls.hasStalled(run)) {

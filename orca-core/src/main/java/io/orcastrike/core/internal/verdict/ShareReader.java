@@ -178,8 +178,11 @@ sealed interface ShareReader extends MetricReader {
 
     @Override
     public Optional<Sample> whole(Measurements run) {
-      double seconds = run.periods().userSeconds(run.plan().schedule(workload));
-      return Optional.of(sample(run.pauses(), seconds, run.whole()));
+      Schedule users = run.plan().schedule(workload);
+      Sample all = sample(run.pauses(), run.periods().userSeconds(users), run.whole());
+      // A user who left is more than one unlucky request, and may have left in the warm-up.
+      run.usersLeft(users).ifPresent(any -> all.badCases += Measurements.MIN_CASES);
+      return Optional.of(all);
     }
   }
 

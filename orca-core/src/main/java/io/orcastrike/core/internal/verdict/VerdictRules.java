@@ -39,6 +39,9 @@ final class VerdictRules {
   /** The drops at Orca's default limit, which make a run invalid unless it has failed. */
   private final List<Fault> limited;
 
+  /** The workloads that their users left undone. */
+  private final List<Fault> abandoned = new ArrayList<>();
+
   private final Verdict verdict;
 
   VerdictRules(ValidityCheck check, RunEnd end, List<ThresholdResult> thresholds) {
@@ -50,7 +53,9 @@ final class VerdictRules {
     this.limited = check.dropsAtDefaultLimit();
     end.failure().map(Fault.LoadFailed::new).ifPresent(notCompleted::add);
     if (end.isRegular()) {
-      run.plan().schedules().forEach(this::checkTime);
+      for (Schedule workload : run.plan().schedules()) {
+        abandonment(workload).ifPresentOrElse(abandoned::add, () -> checkTime(workload));
+      }
     }
     end.endless()
         .forEach(
@@ -66,15 +71,32 @@ final class VerdictRules {
     this.verdict = decide();
   }
 
+  /** A workload is abandoned if all its users left, or some did and iterations remained. */
+  private Optional<Fault> abandonment(Schedule workload) {
+    long remaining = remaining(workload);
+    return run.usersLeft(workload)
+        .filter(users -> users.left() >= users.total() || remaining > 0)
+        .map(users -> new Fault.WorkloadAbandoned(users, remaining));
+  }
+
+  /** Returns how many of a workload's fixed iterations should have started, but did not. */
+  private long remaining(Schedule workload) {
+    return workload.profile() instanceof Iterations && !end.isTrial()
+        ? totals(workload).notReached()
+        : 0;
+  }
+
+  private IterationTotals totals(Schedule workload) {
+    return end.workloads().getOrDefault(workload.workload().name(), IterationTotals.ZERO);
+  }
+
   /** Fixed iterations that run out of time make the run invalid if the drones are the cause. */
   private void checkTime(Schedule workload) {
     String name = workload.workload().name();
-    IterationTotals totals = end.workloads().getOrDefault(name, IterationTotals.ZERO);
+    IterationTotals totals = totals(workload);
     if (!workload.starts()) {
       notCompleted.add(new Fault.WorkloadNotStarted(name));
-    } else if (workload.profile() instanceof Iterations
-        && totals.notReached() > 0
-        && !end.isTrial()) {
+    } else if (remaining(workload) > 0) {
       if (invalid.isEmpty()) {
         check
             .explainShortfall(workload, (double) totals.notReached() / totals.planned())
@@ -101,7 +123,11 @@ final class VerdictRules {
     if (!invalid.isEmpty()) {
       return Verdict.INVALID;
     }
-    if (end.ending().isPresent() || !wasMeasured() || any(State.FAILED) || any(State.NO_DATA)) {
+    if (end.ending().isPresent()
+        || !wasMeasured()
+        || !abandoned.isEmpty()
+        || any(State.FAILED)
+        || any(State.NO_DATA)) {
       return Verdict.FAILED;
     }
     if (!limited.isEmpty() || any(State.UNDECIDED)) {
@@ -168,7 +194,17 @@ final class VerdictRules {
   private static boolean altersLoad(Fault fault) {
     return fault instanceof Fault.PaceMissed
         || fault instanceof Fault.RowsUsedUp
+        || fault instanceof Fault.UsersLeft
+        || fault instanceof Fault.WorkloadAbandoned
         || fault instanceof Fault.PausesScaled;
+  }
+
+  /** Returns a warning for each workload that some users left, unless they abandoned it. */
+  List<Fault> usersLeft() {
+    return run.plan().schedules().stream()
+        .filter(each -> !end.isRegular() || abandonment(each).isEmpty())
+        .<Fault>flatMap(each -> run.usersLeft(each).stream())
+        .toList();
   }
 
   /** Returns the lag that did not make the run invalid only because the run ignores it. */
@@ -188,6 +224,7 @@ final class VerdictRules {
       // A failed run names the drones' problems last, since solving them would not make it pass.
       faults.addAll(verdict == Verdict.FAILED ? List.of() : invalid);
       faults.addAll(limited);
+      faults.addAll(abandoned);
       lostDrones().ifPresent(faults::add);
       if (faults.isEmpty()
           && !wasMeasured()

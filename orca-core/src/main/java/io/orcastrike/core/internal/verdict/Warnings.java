@@ -79,13 +79,14 @@ record Warnings(Measurements run) {
     return faults;
   }
 
-  /** Finds the workloads whose users reached less than 80% of their pace. */
+  /** Finds the workloads whose users all stayed, but reached less than 80% of their pace. */
   List<Fault> missedPace() {
     List<Fault> faults = new ArrayList<>();
     for (Schedule workload : run.plan().schedules()) {
       double planned = workload.pacing() == 0 ? 0 : run.planned(workload);
       long started = run.totals(workload).started();
-      if (started < Math.min(MIN_PACE * planned, planned - STARTS_BY_CHANCE)) {
+      if (started < Math.min(MIN_PACE * planned, planned - STARTS_BY_CHANCE)
+          && run.usersLeft(workload).isEmpty()) {
         faults.add(
             new Fault.PaceMissed(
                 workload.workload().name(),

@@ -212,6 +212,8 @@ public record FaultWording(int drones) {
                   of(it.started(), it.planned()),
                   Formats.duration(it.pacing()))
               .advising("add users and lengthen the pacing");
+      case Fault.UsersLeft it -> usersLeft(it, 0);
+      case Fault.WorkloadAbandoned it -> usersLeft(it.users(), it.remaining());
       case Fault.RowsUsedUp it ->
           say(
                   Kind.LOAD,
@@ -348,6 +350,17 @@ public record FaultWording(int drones) {
                 ? " in the middle of a lap"
                 : ", so any later steps were not tested")
         .advising(advice);
+  }
+
+  private static Words usersLeft(Fault.UsersLeft fault, long remaining) {
+    return say(
+        Kind.LOAD,
+        "%s users of %s left (%s%s)%s",
+        of(fault.left(), fault.total()),
+        workload(fault.workload()),
+        fault.left() == 1 ? "reason: " : "one reason: ",
+        fault.reason(),
+        remaining == 0 ? "" : ", and %s never started".formatted(plural(remaining, "iteration")));
   }
 
   private static Words lostDrones(Fault.DronesLost fault) {

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.internal.ledger.Writes;
+import io.orcastrike.core.internal.metrics.Departures;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
@@ -173,6 +174,10 @@ final class HostileDrone {
                     Map.of(
                         name("shoppers"),
                         new UserErrors(any(9), some(() -> new UserErrors.Count(any(1), any(9))))))
+                .departures(
+                    lies()
+                        ? Map.of(name("shoppers"), new Departures(any(1), "no login"))
+                        : Map.of())
                 .oldestMicros(any(1))
                 .shortages(Map.of(Shortage.NAME, any(0)))
                 .mergedNames(lies() ? List.of("GET /items/7") : List.of())

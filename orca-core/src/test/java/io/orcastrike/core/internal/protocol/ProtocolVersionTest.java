@@ -30,7 +30,8 @@ class ProtocolVersionTest {
           entry(15, "8fe3cc73351fc86b"),
           entry(16, "1e048fcfe1d3fdf4"),
           entry(17, "bc311aa913b7f465"),
-          entry(18, "ca9896cb551086b8"));
+          entry(18, "ca9896cb551086b8"),
+          entry(19, "b67eb493b65e7c04"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -66,6 +66,8 @@ class FaultWordingTest {
           new Fault.IterationsInterrupted("load", "a", 9, 15, Fault.Journey.USER, false),
           new Fault.ArrivalsDropped("load", 9, 15, 9, Optional.empty(), false),
           new Fault.PaceMissed("load", 9, 15, TIME),
+          new Fault.UsersLeft("load", 9, 15, "the login failed"),
+          new Fault.WorkloadAbandoned(new Fault.UsersLeft("load", 1, 15, "the login failed"), 9),
           new Fault.RowsUsedUp("load", List.of("north")),
           new Fault.PausesScaled(0.5),
           new Fault.FewUsersFailed("load", List.of(3L, 7L), 20, 9, 15),

@@ -80,7 +80,9 @@ final class Cause {
   }
 
   private static boolean isOfErrors(Fault fault) {
-    return fault instanceof Fault.FewUsersFailed || fault instanceof Fault.OneDroneFailed;
+    return fault instanceof Fault.FewUsersFailed
+        || fault instanceof Fault.UsersLeft
+        || fault instanceof Fault.OneDroneFailed;
   }
 
   private boolean hasErrors() {

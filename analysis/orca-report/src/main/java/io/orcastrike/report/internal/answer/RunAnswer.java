@@ -102,7 +102,7 @@ public final class RunAnswer {
     return switch (report.verdict()) {
       case PASSED -> passed();
       case FAILED ->
-          breaches.isEmpty() ? because(none, "nothing was measured") : Breach.headline(breaches);
+          breaches.isEmpty() ? because(none, withoutBreach()) : Breach.headline(breaches);
       case INVALID -> none + ": " + trust.shortfall();
       case INCONCLUSIVE -> none + ": data is missing that could change the verdict";
       case NO_QUORUM -> because(none, "too few drones joined");
@@ -113,6 +113,13 @@ public final class RunAnswer {
       case NOT_COMPLETED, INTERRUPTED, TERMINATED ->
           because(report.measured().count() > 0 ? partial : none, "the run ended early");
     };
+  }
+
+  /** Says how a run failed without breaking a limit. */
+  private String withoutBreach() {
+    return report.faults(Fault.WorkloadAbandoned.class).isEmpty()
+        ? "nothing was measured"
+        : "users left before the load was complete";
   }
 
   private String because(String lead, String general) {
