@@ -10,6 +10,7 @@ import {WebSocketServer} from 'ws';
 
 const log = (...parts) => fs.writeSync(1, parts.filter(Boolean).join(' ') + '\n');
 const readers = [];
+const rejected = new Set();
 let tokens = 0;
 let polls = 0;
 
@@ -29,6 +30,7 @@ const server = http.createServer(async (request, response) => {
     case 'POST /session':
       return response.writeHead(303, {Location: '/account', 'Set-Cookie': 'user=' + form.get('username')}).end();
     case 'POST /login':
+      if (form.get('name') === 'locked') return response.writeHead(403).end();
       if (form.has('name')) response.setHeader('Set-Cookie', 'user=' + form.get('name'));
       return json({token: 'token-' + ++tokens});
     case 'POST /token':
@@ -40,6 +42,14 @@ const server = http.createServer(async (request, response) => {
       return json('added');
     case 'GET /items/7':
       return json({id: 7, price: 3});
+    case 'GET /offers':
+      return response.writeHead(503).end();
+    case 'GET /rooms':
+      return json({rooms: [{id: 1, free: 0}, {id: 2, free: 4}, {id: 3, free: 1}]});
+    case 'POST /bookings': // rejects every other attempt of a user
+      if (rejected.delete(headers.cookie)) return json({});
+      rejected.add(headers.cookie);
+      return response.writeHead(409).end();
     case 'GET /export':
       return json({state: ++polls < 2 ? 'running' : 'done'});
     case 'GET /prices':

@@ -18,6 +18,7 @@ import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.redis.RedisServer;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -219,6 +220,27 @@ class RecipesTest {
   }
 
   @Test
+  void portOfGatlingSimulationGoesOnRetriesAndLeaves() throws Exception {
+    Files.writeString(
+        folder.resolve("accounts.csv"),
+        IntStream.range(0, 19)
+            .mapToObj(i -> "u" + i)
+            .collect(joining("\n", "name\nlocked\n", "\n")));
+
+    RunReport report =
+        runWithErrors("BookingTest", guide("migration").block("class BookingTest"), SHORT);
+
+    assertThat(received(".*locked")).containsExactly("POST /login name=locked");
+    assertThat(report.faults(Fault.UsersLeft.class)).singleElement().matches(it -> it.left() == 1);
+    String lap = "GET /offers\nGET /rooms\n(POST /bookings room=2\n){2}(GET /export\n)+";
+    assertThat(
+            received(".*=u0\\b.*").stream()
+                .map(line -> line.replace(" user=u0", "") + "\n")
+                .collect(joining()))
+        .matches("POST /login name=u0\n(" + lap + ")+");
+  }
+
+  @Test
   void readsServerSentEvents() throws Exception {
     RunReport report =
         call("sse", "iterations(1)", "new Prices().watch(user, it);", "class Prices");
@@ -256,6 +278,19 @@ class RecipesTest {
 
     assertThat(received("open /chat")).hasSize(iterations(report));
     assertThat(received("hello")).hasSize(iterations(report));
+  }
+
+  @Test
+  void sendsAndReadsJsonOverWebSocket() throws Exception {
+    RunReport report =
+        call(
+            "websocket",
+            "iterations(1)",
+            "bid(sockets.open(user, \"/chat\"), drone);",
+            "void bid(");
+
+    assertThat(received()).containsExactly("open /chat", "{\"joined\":\"ann\"}", "{\"bid\":7}");
+    assertThat(report.counters()).containsEntry("joined", 1L);
   }
 
   @Test
@@ -404,8 +439,21 @@ class RecipesTest {
     return run("Recipe", FRAME.formatted(page.imports(), load, scenario, page.members(names)));
   }
 
-  /** Runs a test with a tenth of its pauses, and requires that nothing but a threshold fails. */
+  /** Runs a test, and requires that nothing but a threshold fails. */
   private RunReport run(String name, String source, String... options) throws IOException {
+    RunReport report = runWithErrors(name, source, options);
+    assertThat(report.errors()).isEmpty();
+    assertThat(report.checks()).allMatch(check -> check.failed() == 0);
+    assertThat(report.iterationTotals().succeeded())
+        .as("%s", report.reasons())
+        .isPositive()
+        .isEqualTo(report.iterationTotals().started());
+    return report;
+  }
+
+  /** Runs a test to its end with a tenth of its pauses. */
+  private RunReport runWithErrors(String name, String source, String... options)
+      throws IOException {
     String here = source.replace("localhost:8080", "127.0.0.1:" + log().getFirst());
     Files.writeString(folder.resolve(name + ".java"), here);
     List<String> command =
@@ -416,16 +464,8 @@ class RecipesTest {
 
     int exitCode = console.run(command.toArray(String[]::new));
 
-    String output = console.out() + console.err();
-    assertThat(exitCode).as(output).isIn(0, 98, 99);
-    RunReport report = ResultJson.read(folder.resolve("out/result.json"));
-    assertThat(report.errors()).as(output).isEmpty();
-    assertThat(report.checks()).as(output).allMatch(check -> check.failed() == 0);
-    assertThat(report.iterationTotals().succeeded())
-        .as(output)
-        .isPositive()
-        .isEqualTo(report.iterationTotals().started());
-    return report;
+    assertThat(exitCode).as(console.out() + console.err()).isIn(0, 98, 99);
+    return ResultJson.read(folder.resolve("out/result.json"));
   }
 
   private static int iterations(RunReport report) {
