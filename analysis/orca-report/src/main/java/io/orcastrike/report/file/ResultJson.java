@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time.
  */
 public final class ResultJson implements OutcomeSink {
-  private static final String SCHEMA = "orca.result/8";
+  private static final String SCHEMA = "orca.result/9";
 
   private static final String DELIVERIES = "deliveries";
 
