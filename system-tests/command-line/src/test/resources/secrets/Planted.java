@@ -3,6 +3,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.*;
 import io.orcastrike.http.*;
 import io.orcastrike.http.websocket.*;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,6 +191,13 @@ public class Planted implements LoadTest {
   private void failIf(String method) {
     if (fails(method)) {
       throw exception("method");
+    }
+    if (fails(method + "Login")) {
+      try (Http own = Http.to(parameters.text("url")).sharedConnections(1).open()) {
+        throw new IllegalStateException(own.unmeasured().post("/issue/outside").text());
+      } catch (IOException | InterruptedException e) {
+        throw new AssertionError(e);
+      }
     }
   }
 

@@ -7,7 +7,6 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
@@ -403,19 +402,19 @@ public record DebugRun(
   private static IterationEvent withoutSecrets(IterationEvent event, SecretMask mask) {
     return switch (event) {
       case IterationEvent.Exchange exchange ->
-          new IterationEvent.Exchange(() -> Tokens.mask(mask.apply(exchange.text().get())));
+          new IterationEvent.Exchange(() -> mask.quote(exchange.text().get()));
       case IterationEvent.Step step ->
           new IterationEvent.Step(
               mask.apply(step.name()),
               step.duration(),
               step.failure().map(mask::exception),
-              mask.apply(step.note()),
+              mask.quote(step.note()),
               step.phase());
       case IterationEvent.Check check ->
           new IterationEvent.Check(
               mask.apply(check.name()),
               check.passed(),
-              TextClipper.text(mask.apply(check.note()), MAX_NOTE_LENGTH));
+              TextClipper.text(mask.quote(check.note()), MAX_NOTE_LENGTH));
       case IterationEvent.Count count ->
           new IterationEvent.Count(mask.apply(count.name()), count.amount());
       case IterationEvent.Value value ->
@@ -425,7 +424,7 @@ public record DebugRun(
           new IterationEvent.Connection(
               mask.apply(connection.protocol()),
               connection.state(),
-              mask.apply(connection.reason()));
+              mask.quote(connection.reason()));
       case IterationEvent.Pause pause -> pause;
       case IterationEvent.Write write -> write;
     };

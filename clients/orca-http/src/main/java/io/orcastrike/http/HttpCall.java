@@ -62,6 +62,10 @@ public final class HttpCall {
   private final BuiltCall built;
   private List<HeaderField> headers = List.of();
   private List<TokenUse> tokens = List.of();
+
+  /** The tokens with which the page of a form was loaded. Its action may have them too. */
+  private List<String> pageTokens = List.of();
+
   private @Nullable StringBuilder query;
   private @Nullable CallBody body;
   private List<Integer> accepted = List.of();
@@ -371,7 +375,8 @@ public final class HttpCall {
    * Also loads the page's styles, scripts, images and icons within the step, if they are on the
    * client's target and not {@linkplain HttpBuilder#excludeResources excluded}. Each user caches
    * and revalidates them as a browser does. If any fails to load, the step still succeeds, but the
-   * check {@code resources loaded} fails, and an error of the phase {@code resources} names it.
+   * check {@code resources loaded} fails, and an error of the phase {@code resources} names it. An
+   * {@linkplain Http#unmeasured unmeasured} call throws that error.
    */
   public HttpCall withResources() {
     resources = true;
@@ -512,7 +517,8 @@ public final class HttpCall {
   public Response submit(Form form) throws IOException, InterruptedException {
     RequestAddress address = form.action();
     String path = RequestAddress.withoutQuery(address.target());
-    form.page().referer(address).ifPresent(page -> headerIfAbsent("Referer", page));
+    pageTokens = form.page().tokens();
+    TokenMask.referer(form.page(), address).ifPresent(page -> headerIfAbsent("Referer", page));
     if (form.isGet()) { // replaces the action's query; browsers send "?" even without fields
       StringBuilder fields = new StringBuilder(form.urlEncoded());
       query = query == null ? fields : fields.isEmpty() ? query : query.append('&').append(fields);
@@ -532,7 +538,7 @@ public final class HttpCall {
 
   private Response run(Route route, String target) throws IOException, InterruptedException {
     Call call = build(route, target, false);
-    Receiver receiver = receiver(route);
+    Receiver receiver = receiver(call.request());
     if (!session.isMeasured()) {
       return new Response(call.sendUnmeasured(session, receiver), defaults.json(), null);
     }
@@ -576,6 +582,9 @@ public final class HttpCall {
     for (IssuedToken token : session.issuedTokens()) {
       mask = mask.and(token.text());
     }
+    for (String token : pageTokens) {
+      mask = mask.and(token);
+    }
     RedirectStep hop = route.hop(target, body != null);
     Upgrade upgrade = reader instanceof Upgrade to ? to : null;
     return new Request(route, hop, List.copyOf(headers), body, timeouts, upgrade, mask);
@@ -600,7 +609,7 @@ public final class HttpCall {
     return takesDefaults && defaults.resources() ? Reply::isHtml : page -> false;
   }
 
-  private Receiver receiver(Route route) {
+  private Receiver receiver(Request request) {
     BodyReader streamed = reader;
     if (streamed instanceof Upgrade upgrade) {
       Iteration iteration = session.iteration();
@@ -611,7 +620,7 @@ public final class HttpCall {
     }
     if (streamed != null) {
       return response -> {
-        try (InputStream decoded = new DecodedBody(response, route.call()).decoded()) {
+        try (InputStream decoded = new DecodedBody(response, request.call()).decoded()) {
           streamed.read(decoded);
         }
         return null;
@@ -623,7 +632,7 @@ public final class HttpCall {
         return null;
       };
     }
-    return response -> new DecodedBody(response, route.call()).keep(session.settings().maxBody());
+    return response -> new DecodedBody(response, request.call()).keep(session.settings().maxBody());
   }
 
   private void headerIfAbsent(String name, String value) {

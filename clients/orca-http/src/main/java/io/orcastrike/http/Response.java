@@ -150,7 +150,7 @@ public final class Response extends JsonText implements ResponseDetails {
               Locale.ROOT,
               "no match for %s in the response from %s (%,d characters)",
               HeaderField.quoted(expression),
-              reply.request().route().call(),
+              reply.request().call(),
               text().length()));
     }
     return value(found);

@@ -20,7 +20,8 @@ class FormTest {
       """;
 
   static Page page(byte[] html, String url) {
-    return new Page(HtmlDocument.parse(html, "text/html", List.of(), RequestAddress.of(url)));
+    return new Page(
+        HtmlDocument.parse(html, "text/html", List.of(), RequestAddress.of(url), List.of()));
   }
 
   private static Form form(String html) {

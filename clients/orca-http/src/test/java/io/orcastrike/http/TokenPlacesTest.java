@@ -148,7 +148,7 @@ class TokenPlacesTest {
   }
 
   @Test
-  void keepsATokenInThePathOutOfTheName() throws Exception {
+  void keepsATokenInTheQueryOutOfTheName() throws Exception {
     user.get("/a?pass=" + token.value(it));
     user.get("/b?access_token=hush&next=1");
     user.get("/c?page_token={page}", 2);
@@ -168,6 +168,36 @@ class TokenPlacesTest {
     assertThat(target.asked().subList(1, 3))
         .map(asked -> asked.header("Referer"))
         .containsOnly(target.url() + "/page?x=1");
+  }
+
+  @Test
+  void submitsAFormWithoutAnActionToTheWholeAddressOfItsPage() throws Exception {
+    target.on("/page", each -> Target.answer(each, 200, "<form method=post></form>"));
+    Form form = call("query").get("/page?id_token=a").page().form("form");
+    target.on("/page", TokenPlacesTest::quote);
+
+    assertThatThrownBy(() -> user.submit(form))
+        .isInstanceOfSatisfying(
+            HttpStatusException.class, e -> assertThat(e.responseText()).doesNotContain(SECRET));
+
+    assertThat(target.last().path()).isEqualTo("/page?id_token=a&pass=hush%2F%2B%3D1");
+    assertThat(target.last().header("Referer")).isEqualTo(target.url() + "/page");
+  }
+
+  @Test
+  void keepsATokenInThePathOutOfErrors() {
+    assertThatThrownBy(() -> user.get("/quote/" + token.value(it)))
+        .hasMessage("http 403 from GET /quote/***");
+  }
+
+  @Test
+  void doesNotBacktrackOverTheStartOfAToken() {
+    String start = "ab+".repeat(100);
+    target.on("/start", each -> Target.answer(each, 403, start));
+
+    assertThatThrownBy(() -> user.request().bearer(start + "end").get("/start"))
+        .isInstanceOfSatisfying(
+            HttpStatusException.class, e -> assertThat(e.responseText()).endsWith(start));
   }
 
   @Test

@@ -67,6 +67,15 @@ class UnmeasuredCallTest {
   }
 
   @Test
+  void throwsForAResourceThatCannotBeLoaded() {
+    target.on("/page", exchange -> Target.answer(exchange, 200, "<img src=/gone>"));
+    target.on("/gone", exchange -> Target.answer(exchange, 404, ""));
+
+    assertThatThrownBy(() -> http.unmeasured().request().withResources().get("/page"))
+        .hasMessageStartingWith("cannot load /gone (http 404)");
+  }
+
+  @Test
   void refusesAnEventStreamWithoutSendingIt() {
     assertThatThrownBy(() -> http.unmeasured().request().events("GET", "/news"))
         .isInstanceOf(UsageException.class)

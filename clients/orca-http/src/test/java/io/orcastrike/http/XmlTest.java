@@ -197,6 +197,7 @@ class XmlTest {
   @ValueSource(
       strings = {
         "<!DOCTYPE a SYSTEM 'URL'>",
+        "<!-- by <a@b.c> --><!DOCTYPE a SYSTEM 'URL'>",
         "<?xml version='1.0'?>\n<!-- a --><!DOCTYPE a PUBLIC 'b'\n'URL'>",
         "<!DOCTYPE a [<!ENTITY e SYSTEM 'URL'>]>",
         "<!DOCTYPE a [<!ENTITY % p SYSTEM 'URL'> %p;]>",

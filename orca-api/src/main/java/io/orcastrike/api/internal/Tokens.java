@@ -29,6 +29,9 @@ public final class Tokens {
               // XML
               "(<[\\w:.-]{0,60}?NAME(?:\\s[^<>]{0,500})?(?<!/)>\\s*+(?:<!\\[CDATA\\[)?)"
                   + "([^\\s<\\]]++)(?=\\s*+(?:<|]|\\z))",
+              // a field or a meta element of HTML, and a part of a multipart form
+              "(NAME[\"']?\\s[^<>]{0,100}?(?:value|content)=[\"'])([^\\s\"'<>]++)(?=[\"']|\\z)",
+              "(NAME\"\\r\\n\\r\\n)(\\S++)(?=\\r\\n--|\\z)",
               // a query, a form, a cookie or an attribute, but not the {placeholder} of a path
               "(NAME(?:=[\"']?|%3D))([^\\s\"'&<>;{}]++)",
               "((?<![A-Za-z])|(?<=%\\w\\w))(eyJ[\\w.-]++)")

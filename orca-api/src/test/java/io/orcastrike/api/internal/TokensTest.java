@@ -23,6 +23,9 @@ class TokensTest {
         "Set-Cookie: token=X; Path=/\nDate: today",
         "token=X has expired",
         "<user token=\"X\"/>",
+        "<input name=\"csrf_token\" type=\"hidden\" value=\"X\">",
+        "<meta name='api-token' content='X'>",
+        "form-data; name=\"token\"\r\n\r\nX\r\n--edge",
         "Login{token=X}"
       })
   void masksOnlyTheToken(String text) {

@@ -179,6 +179,8 @@ class SecretsTest {
     "check, name, a name in the plan contains a secret",
     "run, threshold, in a threshold write *** for the secret",
     "run, setUp, setUp failed: IllegalStateException: with ***",
+    "run, setUpLogin, 'setUp failed: IllegalStateException: {\"token\": \"***\"}'",
+    "check --once, prepareLogin, 'IllegalStateException: {\"token\": \"***\"}'",
     "run, value, setUp returned a secret",
     "run, prepare, prepare failed: IllegalStateException: with ***"
   })

@@ -6,6 +6,7 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.Tokens;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.Base64;
@@ -121,6 +122,11 @@ public final class SecretMask implements UnaryOperator<String> {
     return credentials.mask(maskSecrets(text));
   }
 
+  /** Masks what a server or an exception has said, which may also hold tokens. */
+  public String quote(String text) {
+    return Tokens.mask(apply(text));
+  }
+
   private String maskSecrets(String text) {
     Set<Secret> revealed = requested.get();
     if (revealed.isEmpty()) {
@@ -145,10 +151,10 @@ public final class SecretMask implements UnaryOperator<String> {
 
   /**
    * Returns the exception itself, or a masked stand-in if it, a cause or a suppressed exception
-   * quotes a secret.
+   * quotes a secret or a token.
    */
   public Throwable exception(Throwable thrown) {
-    MaskedException masked = MaskedException.of(thrown, this);
+    MaskedException masked = MaskedException.of(thrown, this::quote);
     return masked.differs() ? masked : thrown;
   }
 

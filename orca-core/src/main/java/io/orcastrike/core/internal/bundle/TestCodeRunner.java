@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.bundle;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.text.TextClipper;
 import java.time.Duration;
@@ -100,7 +101,7 @@ public final class TestCodeRunner {
     String line = AuthorCode.calledIn(thrown).place(List.of(thrown));
     String place = line.isEmpty() ? "" : " (" + line + ")";
     Throwable reason = reason(thrown);
-    String text = mask.apply(reason.getClass().getSimpleName() + message(reason));
+    String text = Tokens.mask(mask.apply(reason.getClass().getSimpleName() + message(reason)));
     return TextClipper.clip(text, MAX_LENGTH) + place;
   }
 

@@ -87,8 +87,7 @@ public record Call(
         response ->
             checks.accepts(response.status())
                 ? handler.read(response)
-                : new DecodedBody(response, request.route().call())
-                    .ofFailed(session.settings().maxBody()));
+                : new DecodedBody(response, request.call()).ofFailed(session.settings().maxBody()));
   }
 
   /** Sends the call outside the load. Whatever would be counted as a failure is thrown. */

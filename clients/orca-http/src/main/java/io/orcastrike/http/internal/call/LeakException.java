@@ -13,8 +13,7 @@ public final class LeakException extends RequirementException implements Respons
   private final transient Reply reply;
 
   LeakException(Marks.Leak leak, Reply reply) {
-    super(
-        "%s, but %s (%s)".formatted(Marks.CHECK, leak.describe(), reply.request().route().call()));
+    super("%s, but %s (%s)".formatted(Marks.CHECK, leak.describe(), reply.request().call()));
     this.leak = leak;
     this.reply = reply;
   }

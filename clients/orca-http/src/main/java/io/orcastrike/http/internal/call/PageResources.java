@@ -209,8 +209,7 @@ final class PageResources {
   private Reply send(RequestAddress address, @Nullable StoredResponse stored)
       throws IOException, InterruptedException {
     List<HeaderField> headers = new ArrayList<>();
-    page.context()
-        .referer(address)
+    TokenMask.referer(page.context(), address)
         .ifPresent(from -> headers.add(new HeaderField("Referer", from)));
     if (stored != null) {
       stored.conditions((name, value) -> headers.add(new HeaderField(name, value)));
@@ -224,7 +223,7 @@ final class PageResources {
     requests.incrementAndGet();
     try {
       return LeakCheck.around(new Network(session, timings), session)
-          .send(request, response -> read(response, route));
+          .send(request, response -> read(response, request));
     } catch (LeakException e) {
       throw new IOException(e.leak().describe(), e);
     } finally {
@@ -234,9 +233,9 @@ final class PageResources {
   }
 
   /** Keeps only the body of an error, for the log. */
-  private @Nullable KeptBody read(WireResponse response, Route route) throws IOException {
+  private @Nullable KeptBody read(WireResponse response, Request request) throws IOException {
     if (response.status() >= 400) {
-      return new DecodedBody(response, route.call()).ofFailed(session.settings().maxBody());
+      return new DecodedBody(response, request.call()).ofFailed(session.settings().maxBody());
     }
     response.discard();
     return null;

@@ -47,7 +47,7 @@ record Redirects(Exchange next, Call call, HttpSettings settings) implements Exc
                 .formatted(
                     reply.request().mask().apply(url),
                     describe(redirect.obstacle().get()),
-                    request.route().call()));
+                    request.call()));
       }
       request = reply.request().redirectedTo(redirect.to());
     }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * A token of a call, and its place in the request.
  *
- * <p>Immutable.
+ * <p>Used by one thread at a time.
  */
 public sealed interface TokenUse {
   TokenSource source();
@@ -50,7 +50,17 @@ public sealed interface TokenUse {
   }
 
   /** A token that the test has put into the address, the call's headers or the user's as text. */
-  record AsText(IssuedToken issued) implements TokenUse {
+  final class AsText implements TokenUse {
+    private final IssuedToken issued;
+
+    /** An event stream sends its call again and again. */
+    private volatile Token latest;
+
+    public AsText(IssuedToken issued) {
+      this.issued = issued;
+      this.latest = issued.token();
+    }
+
     /**
      * Tells whether a request has the token. One of an earlier iteration does not count, since its
      * login may use that iteration.
@@ -71,7 +81,7 @@ public sealed interface TokenUse {
 
     @Override
     public Token first(Session session, Duration maxWait) {
-      return issued.token();
+      return latest;
     }
 
     @Override
@@ -79,7 +89,8 @@ public sealed interface TokenUse {
         throws IOException, InterruptedException {
       Token token = source().current(session, maxWait);
       session.remember(source(), token);
-      session.state().changeHeaders(headers -> headers.replacing(issued.text(), token.text()));
+      session.state().changeHeaders(headers -> headers.replacing(latest.text(), token.text()));
+      latest = token;
       return token;
     }
 

@@ -10,13 +10,15 @@ import java.util.stream.Stream;
 
 /**
  * A path with placeholders, such as {@code /items/{item}?sort={order}}. Braces around anything but
- * a name, as in JSON, are text. So are {@code {}} and {@code {0}}, unless there are values.
+ * a name, as in JSON, are text. In a query, so are {@code {}} and {@code {0}}, unless there are
+ * values.
  *
  * <p>Immutable.
  */
 public final class PathTemplate {
-  /** A UUID in braces is too long for a name. */
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{[\\p{L}\\p{N}_ .-]{0,32}}");
+  /** A UUID in braces is no name. */
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("\\{(?!\\p{XDigit}{8}-\\p{XDigit}{4}-)[\\p{L}\\p{N}_ .-]*+}");
 
   private static final Pattern NAMED = Pattern.compile("\\{ *[\\p{L}_]");
 
@@ -34,7 +36,11 @@ public final class PathTemplate {
     this.text = text;
     this.literals = Stream.of(PLACEHOLDER.split(text, -1)).map(PathTemplate::encoded).toList();
     this.needsValues =
-        PLACEHOLDER.matcher(text).results().anyMatch(each -> NAMED.matcher(each.group()).find());
+        PLACEHOLDER.matcher(RequestAddress.withoutQuery(text)).find()
+            || PLACEHOLDER
+                .matcher(text)
+                .results()
+                .anyMatch(each -> NAMED.matcher(each.group()).find());
   }
 
   /**
@@ -74,7 +80,7 @@ public final class PathTemplate {
     return PercentEncoding.encodeIllegal(literal, UTF_8);
   }
 
-  /** Tells whether a placeholder has a name, so that the path cannot be sent as it is. */
+  /** Tells whether the path cannot be sent without values. */
   public boolean needsValues() {
     return needsValues;
   }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.PageSummary;
-import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import java.io.IOException;
@@ -74,7 +73,7 @@ public record Reply(
     if (body == null) {
       throw new IllegalStateException(
           "response body was streamed or discarded: remove streaming(...) or discardBody() (%s)"
-              .formatted(request.route().call()));
+              .formatted(request.call()));
     }
     try {
       return body.bytes();
@@ -83,14 +82,11 @@ public record Reply(
     }
   }
 
-  /** Parses the body. The page's address has no token that a {@code Referer} could pass on. */
+  /** Parses the body. */
   public HtmlDocument document() {
-    String target = request.mask().withoutTokenParameters(request.target());
+    String type = header("Content-Type").orElse("");
     return HtmlDocument.parse(
-        bytes(),
-        header("Content-Type").orElse(""),
-        headers("Referrer-Policy"),
-        new RequestAddress(hop().origin(), target));
+        bytes(), type, headers("Referrer-Policy"), hop().address(), request.mask().known());
   }
 
   /** Returns the charset of {@code Content-Type}, or else UTF-8. */
@@ -147,7 +143,7 @@ public record Reply(
   /** Describes the call, its status, and where it was redirected to. */
   @Override
   public String toString() {
-    String call = request.route().call();
+    String call = request.call();
     String text =
         head == null ? "no response from " + call : "http %s from %s".formatted(status, call);
     String server = hop().isCrossOrigin() ? hop().origin().authority() : "";

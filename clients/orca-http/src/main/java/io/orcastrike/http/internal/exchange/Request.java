@@ -31,6 +31,11 @@ public record Request(
     return hop.address().target();
   }
 
+  /** Returns the method and the path as the author wrote them, for messages. */
+  public String call() {
+    return mask.withoutKnown(route.call());
+  }
+
   /** Returns the value of a header; null if there is none. */
   public @Nullable String header(String name) {
     return DefaultHeaders.first(headers, name);

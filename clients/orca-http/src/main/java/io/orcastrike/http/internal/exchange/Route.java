@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Route {
   /** A fragment is never sent. A variable of Gatling is left for the template to reject. */
-  private static final Pattern FRAGMENT = Pattern.compile("(?s)#(?!\\{[\\p{L}_}]).*");
+  private static final Pattern FRAGMENT = Pattern.compile("(?s)#(?!\\{[^\"]).*");
 
   private final String name;
   private final String method;
@@ -96,7 +96,7 @@ public final class Route {
   }
 
   /** Returns the name for messages, without the query, which may hold a secret. */
-  public String call() {
+  String call() {
     return RequestAddress.withoutQuery(name);
   }
 

@@ -6,14 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.html.PageContext;
 import io.orcastrike.http.internal.wire.WireRequest;
 import java.net.URLDecoder;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +34,11 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
   /** A shorter token, as of a stub, would match too much other text. */
   private static final int MIN_LENGTH = 6;
 
-  /** How much of a token is compared, and how much of a request's body is searched. */
+  /** How much of a token is compared. */
   private static final int MAX_LENGTH = 1_000;
+
+  /** How much of a request's body is searched for tokens. */
+  private static final int MAX_SEARCHED = 4_000;
 
   private static final Pattern SPECIAL = Pattern.compile("[^\\w.-]");
 
@@ -74,24 +78,30 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
         && (text.contains(token) || text.contains(PercentEncoding.encode(token)));
   }
 
-  /** Returns a path and its query, without the parameters that hold a known token. */
-  String withoutTokenParameters(String target) {
-    String path = RequestAddress.withoutQuery(target);
-    if (!findsKnown(target.substring(path.length()))) {
-      return target;
+  /** Returns the {@code Referer} from a page to an address, without parameters that are tokens. */
+  public static Optional<String> referer(PageContext page, RequestAddress to) {
+    TokenMask mask = new TokenMask(page.tokens(), List.of(), false);
+    return Optional.ofNullable(page.policy().referer(page.address(), to.origin()))
+        .map(mask::withoutTokenParameters);
+  }
+
+  private String withoutTokenParameters(String url) {
+    String path = RequestAddress.withoutQuery(url);
+    if (path.equals(url)) {
+      return url;
     }
-    String query =
-        Stream.of(target.substring(path.length() + 1).split("&", -1))
-            .filter(parameter -> !findsKnown(parameter))
-            .collect(Collectors.joining("&"));
-    return query.isEmpty() ? path : path + "?" + query;
+    List<String> others =
+        Stream.of(url.substring(path.length() + 1).split("&", -1))
+            .filter(each -> !findsKnown(each) && !Tokens.isName(each.split("=", 2)[0]))
+            .toList();
+    return others.isEmpty() ? path : path + "?" + String.join("&", others);
   }
 
   private static Stream<String> tokensOf(WireRequest request) {
     String text = new String(request.head(), ISO_8859_1);
     Stream<String> inHeaders = Transcript.credentials(text);
-    if (request.body() instanceof CallBody.Bytes(byte[] body) && body.length <= MAX_LENGTH) {
-      text += new String(body, UTF_8);
+    if (request.body() instanceof CallBody.Bytes(byte[] body)) {
+      text += new String(body, 0, Math.min(body.length, MAX_SEARCHED), UTF_8);
     }
     return Stream.concat(inHeaders, Tokens.find(text).map(TokenMask::decoded));
   }
@@ -107,10 +117,18 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
   /** Replaces the longest first, in case one token contains another. */
   private static String replace(Stream<String> tokens, String text) {
     return tokens
-        .filter(token -> token.length() >= MIN_LENGTH)
+        .filter(token -> token.length() >= MIN_LENGTH && text.contains(plainStart(token)))
         .distinct()
         .sorted(Comparator.comparingInt(String::length).reversed())
-        .reduce(text, (rest, token) -> pattern(token).matcher(rest).replaceAll(Tokens.MASK));
+        .reduce(
+            text,
+            (rest, token) ->
+                pattern(token).matcher(rest.replace(token, Tokens.MASK)).replaceAll(Tokens.MASK));
+  }
+
+  /** Returns the first few characters that no escaping changes, which are cheap to look for. */
+  private static String plainStart(String token) {
+    return SPECIAL.split(token.substring(0, MIN_LENGTH), 2)[0];
   }
 
   /** Matches a token whose special characters may be escaped for a URL, JSON or HTML. */
@@ -120,9 +138,10 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
     return Pattern.compile(start.equals(token) ? escaped : escaped + "[^\\s\"'&<]*+");
   }
 
+  /** The group is atomic, or each plus sign would double the work. */
   private static String encodings(MatchResult special) {
     String hex = Integer.toHexString(special.group().codePointAt(0));
     return Matcher.quoteReplacement(
-        "(?i:%(?:25)?HEX|\\\\u0*HEX|&#?\\w+;|\\\\?\\x{HEX}|[ +])".replace("HEX", hex));
+        "(?>(?i)%(?:25)?HEX|\\\\u0*HEX|&#?\\w+;|\\\\?\\x{HEX}|[ +])".replace("HEX", hex));
   }
 }

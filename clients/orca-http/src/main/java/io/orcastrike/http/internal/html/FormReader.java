@@ -100,7 +100,8 @@ final class FormReader {
   private PageContext page() {
     PageContext page = document.context();
     return List.of(SPACE.split(lower(form.attr("rel")), -1)).contains("noreferrer")
-        ? new PageContext(page.address(), page.base(), page.charset(), ReferrerPolicy.NO_REFERRER)
+        ? new PageContext(
+            page.address(), page.base(), page.charset(), ReferrerPolicy.NO_REFERRER, page.tokens())
         : page;
   }
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import java.nio.charset.Charset;
-import java.util.Optional;
+import java.util.List;
 
 /**
  * What a page contributes to the requests that it causes.
@@ -14,9 +14,14 @@ import java.util.Optional;
  *
  * @param base the {@code href} of its base element, or empty
  * @param charset the charset of queries, and by default of forms
+ * @param tokens those with which the page was loaded
  */
 public record PageContext(
-    RequestAddress address, String base, Charset charset, ReferrerPolicy policy) {
+    RequestAddress address,
+    String base,
+    Charset charset,
+    ReferrerPolicy policy,
+    List<String> tokens) {
 
   /**
    * Resolves a URL that is written in the page.
@@ -25,11 +30,6 @@ public record PageContext(
    */
   public RequestAddress resolve(String url) {
     return baseAddress().resolve(bytes(url));
-  }
-
-  /** Returns the {@code Referer} that a browser would send from the page to an address. */
-  public Optional<String> referer(RequestAddress to) {
-    return Optional.ofNullable(policy.referer(address, to.origin()));
   }
 
   private RequestAddress baseAddress() {

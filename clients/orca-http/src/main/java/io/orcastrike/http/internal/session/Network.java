@@ -128,7 +128,7 @@ public final class Network implements Exchange {
     if (!settings.allows(origin)) {
       throw new IOException(
           "call to %s://%s refused: add it to restrictTo(...) if it may get load (%s)"
-              .formatted(origin.scheme(), origin.authority(), request.route().call()));
+              .formatted(origin.scheme(), origin.authority(), request.call()));
     }
   }
 

@@ -178,7 +178,7 @@ final class EventCall implements Receiver {
       reader = new EventReader(reply.detach(), maxBytes, lastId, listener);
       return null;
     }
-    DecodedBody body = new DecodedBody(reply, call.request().route().call());
+    DecodedBody body = new DecodedBody(reply, call.request().call());
     return call.checks().expects(reply.status()) ? body.keep(maxBytes) : body.firstPiece();
   }
 

@@ -104,7 +104,7 @@ public final class EventSource<E> implements EventReader.Listener {
         new ConversationState<>(
             iteration,
             "sse",
-            "event stream of " + call.request().route().call(),
+            "event stream of " + call.request().call(),
             new MessageBuffer<>(
                 Integer.MAX_VALUE, Math.max(session.settings().maxBody(), MIN_BUFFER)));
     this.connection = new EventCall(call, session.client(), state, this);

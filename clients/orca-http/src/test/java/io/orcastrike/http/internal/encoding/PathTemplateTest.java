@@ -80,6 +80,12 @@ class PathTemplateTest {
   }
 
   @Test
+  void rejectsAPlaceholderWithoutANameOutsideOfTheQuery() {
+    assertThatThrownBy(() -> PathTemplate.of("/items/{}").with())
+        .hasMessageStartingWith("path needs a value");
+  }
+
+  @Test
   void rejectsAValueThatHasNoText() {
     assertThatThrownBy(() -> PathTemplate.of("/{ids}").with(new int[] {1, 2}))
         .isInstanceOf(UsageException.class)
