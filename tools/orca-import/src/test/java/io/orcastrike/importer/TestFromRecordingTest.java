@@ -104,6 +104,39 @@ class TestFromRecordingTest {
   }
 
   @Test
+  void listsAVersionOfZero() throws Exception {
+    record(
+        """
+        GET /item
+        200 | $JSON | {"version": 0, "hidden": 0}
+        PUT /a | $JSON | {"version": 0, "hidden": 0}
+        200
+        """,
+        "http://a");
+
+    assertThat(seenValues()).containsExactly("version (from the item response) of PUT /a");
+  }
+
+  @Test
+  void marksTheIdOfALinkUnlessItIsThatOfItsPage() throws Exception {
+    record(
+        """
+        GET /items
+        200 | $HTML | <a href=/items/42/edit></a>
+        GET /items/42/edit
+        200 | $HTML | <a href=/items/42/delete></a>
+        GET /items/42/delete
+        200
+        """,
+        "http://a");
+
+    assertThat(source(false).lines().filter(line -> line.contains("newest of a list")))
+        .singleElement()
+        .asString()
+        .endsWith("42 in GET /items/42/edit");
+  }
+
+  @Test
   void doesNotListCoincidencesOrWhatTheUserTyped() throws Exception {
     record(
         """

@@ -56,6 +56,7 @@ public final class CallValues {
   private final Set<String> notFound = new LinkedHashSet<>();
   private final Set<String> ambiguous = new LinkedHashSet<>();
   private final Set<String> seen = new LinkedHashSet<>();
+  private final Set<String> guessed = new LinkedHashSet<>();
 
   CallValues(
       int call,
@@ -86,6 +87,16 @@ public final class CallValues {
   /** Returns, worded likewise, the other literals so far that an earlier response had. */
   public List<String> seen() {
     return List.copyOf(seen);
+  }
+
+  /** Returns, worded likewise, the ids of a link that may be the only entry of a list. */
+  public List<String> guessed() {
+    return List.copyOf(guessed);
+  }
+
+  /** Notes an id in a link that the test takes from a page. */
+  public void markGuessed(String id) {
+    guessed.add(id + " in");
   }
 
   /** Tells whether one of these fields is a password. */

@@ -50,7 +50,7 @@ public record RecordedLink(int page, Exchange from, String href, Exchange reques
     if (href.length() > MAX_LENGTH
         || fields.stream().noneMatch(each -> mayChange(each) && !isFound(each, values))
         || request.query().stream().map(Field::name).anyMatch(Tokens::isGenerated)
-        || mayBeInList(fields, values)) {
+        || mayBeInList(values)) {
       return Optional.empty();
     }
     String selector = "a[href~=%s]".formatted(shape());
@@ -68,12 +68,28 @@ public record RecordedLink(int page, Exchange from, String href, Exchange reques
    * Tells whether the link leads away from its page to something that the visit may have created.
    * Under load, the links of other visits will stand beside it.
    */
-  private boolean mayBeInList(List<Field> fields, CallValues values) {
-    List<String> ofPage = fields(from.finalUri()).stream().map(Field::value).toList();
-    return fields.stream()
-        .filter(each -> !ofPage.contains(each.value()))
+  private boolean mayBeInList(CallValues values) {
+    return foreignFields()
         .flatMap(each -> Stream.concat(Stream.of(each), Tokens.of(each).stream().map(Span::field)))
         .anyMatch(each -> mayBeCreated(each, values));
+  }
+
+  /**
+   * Returns the numeric ids that the selector leaves open, and that are not the page's own. The
+   * link may then be the only entry of a list.
+   */
+  public List<String> guessedIds() {
+    return foreignFields()
+        .filter(each -> Names.isId(each.name()) && mayChange(each))
+        .map(Field::value)
+        .filter(value -> value.matches("\\d+"))
+        .toList();
+  }
+
+  /** Returns the fields of the link whose values are not in the address of its page. */
+  private Stream<Field> foreignFields() {
+    List<String> ofPage = fields(from.finalUri()).stream().map(Field::value).toList();
+    return fields(request.uri()).stream().filter(each -> !ofPage.contains(each.value()));
   }
 
   private static boolean mayBeCreated(Field field, CallValues values) {

@@ -76,8 +76,7 @@ final class SeenValues {
   /** Tells whether a field is the user's choice, or a switch. */
   private static boolean isTrivial(Field field) {
     return Names.isChoice(field.name())
-        || field.value().equals("0")
-        || (field.value().equals("1") && !Names.identifies(field.name()));
+        || (field.value().matches("[01]") && !Names.identifies(field.name()));
   }
 
   private static boolean isSameThing(Field sent, String nameInResponse) {

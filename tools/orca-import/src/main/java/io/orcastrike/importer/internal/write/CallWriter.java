@@ -144,6 +144,7 @@ final class CallWriter {
     if (selector.isEmpty()) {
       return Optional.empty();
     }
+    link.guessedIds().forEach(values::markGuessed);
     Expression page = variables.response(link.page()).invoke("page");
     List<Call> calls = new ArrayList<>(ownHeaders);
     calls.addAll(options);

@@ -84,6 +84,7 @@ final class VisitWriter {
       lines.append(marks(Mark.NOT_FOUND, step.values().notFound(), step.exchange()));
       lines.append(marks(Mark.AMBIGUOUS, step.values().ambiguous(), step.exchange()));
       lines.append(marks(Mark.SEEN, step.values().seen(), step.exchange()));
+      lines.append(marks(Mark.GUESSED, step.values().guessed(), step.exchange()));
       if (variables.keepsResponse(i)) {
         lines.append("Response ").append(printer.print(variables.response(i))).append(" = ");
       }
