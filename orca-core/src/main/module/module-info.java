@@ -51,8 +51,6 @@ module io.orcastrike.core {
       io.orcastrike.redis;
   exports io.orcastrike.core.internal.protocol to
       io.orcastrike.report, io.orcastrike.testkit;
-  exports io.orcastrike.core.internal.recorder to
-      io.orcastrike.report;
   exports io.orcastrike.core.internal.text to
       io.orcastrike.elasticsearch, io.orcastrike.junit, io.orcastrike.probes, io.orcastrike.report;
   exports io.orcastrike.core.internal.time to

@@ -3,11 +3,11 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.text.ForeignText;
+import io.orcastrike.result.internal.RunInfoData;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The first few services that a test's clients called.
@@ -38,16 +38,7 @@ public final class CalledTargets {
 
   /** Returns the host and port of each origin that has them. */
   public List<Target> addresses() {
-    return origins.stream().flatMap(CalledTargets::address).toList();
-  }
-
-  /** Returns the host and port of an origin, if it has them. */
-  public static Stream<Target> address(String origin) {
-    try {
-      return Stream.of(Target.of(origin));
-    } catch (IllegalArgumentException e) {
-      return Stream.empty(); // masked, or not an address
-    }
+    return origins.stream().flatMap(RunInfoData::address).toList();
   }
 
   /** Returns the origins in the order of their first calls, safe to print. */

@@ -2,11 +2,11 @@ package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.internal.recorder.CalledTargets;
 import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.internal.RunInfoData;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -78,7 +78,7 @@ public record NextSteps(RunInfo info) {
     // Of several, Orca cannot tell which was slow, and a hostile drone could have added one.
     Optional<Target> service =
         info.targets().size() == 1
-            ? CalledTargets.address(info.targets().getFirst()).findFirst()
+            ? RunInfoData.address(info.targets().getFirst()).findFirst()
             : Optional.empty();
     if (service.isEmpty()) {
       return say(
