@@ -239,7 +239,7 @@ public interface Iteration {
    * Ends the iteration as failed, and makes its user leave for good, as after a failed login. The
    * user's state is closed, and it starts no further iteration, even if the load rises again. The
    * rest of its time counts as {@link Metric#failedTime}. An arrival has only this iteration, which
-   * simply fails. Leaving counts as one failed request only if the iteration had no other.
+   * simply fails. The report lists the reason among the errors.
    *
    * <pre>{@code
    * if (user.request().continueOnFailure().post("/login").failed()) {
@@ -247,8 +247,9 @@ public interface Iteration {
    * }
    * }</pre>
    *
-   * <p>This method never returns: it throws an unchecked exception. If the body catches that,
-   * {@link #isActive} is false from then on, the iteration still fails, and the user still leaves.
+   * <p>This method never returns: it throws an unchecked exception, which fails the steps around it
+   * like any other. If the body catches that, {@link #isActive} is false from then on, and the user
+   * still leaves. The iteration still fails, unless it goes on until Orca interrupts it.
    *
    * @param reason why, in a few words for the result
    */

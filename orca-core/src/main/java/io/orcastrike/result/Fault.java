@@ -275,7 +275,8 @@ public sealed interface Fault {
   record UsersLeft(String workload, long left, long total, String reason) implements Fault {}
 
   /**
-   * All users of a workload left for good, or some did and its fixed iterations were not finished.
+   * All users of a workload left for good, or all those of one drone did and its fixed iterations
+   * were not finished.
    *
    * @param remaining how many of a fixed number of iterations never started
    */

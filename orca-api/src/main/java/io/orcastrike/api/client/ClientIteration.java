@@ -51,8 +51,8 @@ public interface ClientIteration {
 
   /**
    * Logs a request and its response for debugging. {@code orca check --once -v} shows the text, and
-   * {@code orca run --http-log} writes it to a file for the first iterations and the first requests
-   * that fail.
+   * {@code orca run --http-log} writes it to a file for the first iterations and the first
+   * failures.
    *
    * <p>The text belongs to the request that is {@linkplain ClientRequest#run running} on the
    * calling thread, which may have several. For a request that is {@linkplain ClientRequest#record

@@ -140,6 +140,7 @@ class HttpLogTest {
                 client.exchange(() -> "> PING");
                 client.request("ping").record(begin, System.nanoTime(), new Exception("no pong"));
               }
+              case 18 -> call.post("/").json("/id", int.class);
               default -> call.post("/");
             }
             """);
@@ -155,7 +156,8 @@ class HttpLogTest {
             broken -> assertThat(broken).contains("POST /broken HTTP", "n=14"),
             lenient -> assertThat(lenient).contains("lenient=yes").doesNotContain("n=15"),
             parallel -> assertThat(parallel).contains("n=16").doesNotContain("/quote"),
-            recorded -> assertThat(recorded).endsWith("no pong\n> PING"));
+            recorded -> assertThat(recorded).endsWith("no pong\n> PING"),
+            unread -> assertThat(unread).containsSubsequence("iteration 18", "FAILED", "n=18"));
   }
 
   private static List<String> failures(List<String> log) {

@@ -176,7 +176,7 @@ final class IterationContext implements Iteration {
 
   @Override
   public void leave(String reason) {
-    UserLeftException departure = new UserLeftException(reason, steps.lastRequestError());
+    UserLeftException departure = new UserLeftException(reason);
     if (state.leave(departure) && !workload.schedule().hasArrivals()) {
       workload.counts().left(reason);
     }

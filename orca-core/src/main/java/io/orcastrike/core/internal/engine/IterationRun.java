@@ -172,6 +172,7 @@ public final class IterationRun implements RunningIteration {
       recorder.keepIfSlow(number(), state.user().number(), call, steps.trace(), steps.trail());
     }
     steps.recordError(null, failure);
+    steps.recordError(null, state.departure()); // the body may have caught it, and ended otherwise
     return call;
   }
 

@@ -47,7 +47,7 @@ final class IterationSteps {
 
   private volatile boolean hasMeasuredRequest;
   private volatile boolean hasWarmUpRequest;
-  private volatile @Nullable Throwable lastRequestError;
+  private volatile boolean hasFailedRequest;
   private volatile boolean hasConnection;
 
   /** The trace id; empty if the iteration is not traced, and null until a client has asked. */
@@ -85,11 +85,6 @@ final class IterationSteps {
   /** Tells whether no pause followed the last error. An exception counts where it is first seen. */
   boolean hasFailedSincePause() {
     return hasFailedSincePause;
-  }
-
-  /** Returns why a request last failed; null if none has. */
-  @Nullable Throwable lastRequestError() {
-    return lastRequestError;
   }
 
   OptionalLong failedAt() {
@@ -185,7 +180,7 @@ final class IterationSteps {
       recordRequest(null, iteration);
     }
     if ((!warm && !hasMeasuredRequest && (hasConnection || !hasWarmUpRequest))
-        || (iteration.outcome() == IterationOutcome.FAILED && lastRequestError == null)) {
+        || (iteration.outcome() == IterationOutcome.FAILED && !hasFailedRequest)) {
       recordUntimed(null, iteration, warm);
     }
   }
@@ -249,7 +244,7 @@ final class IterationSteps {
     }
     Throwable failure = call.failure();
     if (failure != null && call.outcome() == IterationOutcome.FAILED) {
-      lastRequestError = failure;
+      hasFailedRequest = true;
       if (group != null) {
         group.failedInside(failure);
       }
@@ -313,6 +308,9 @@ final class IterationSteps {
       workload.counts().error(state.user().number());
     }
     recorder.error(step, failure, trace(), state.number(), state.user().number());
+    if (step == null && recorder.logsExchanges()) {
+      recorder.logFailure(state.number(), failure);
+    }
   }
 
   Optional<String> traceparent() {

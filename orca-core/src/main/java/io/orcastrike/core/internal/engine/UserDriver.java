@@ -234,13 +234,18 @@ final class UserDriver implements WorkloadDriver, Runnable {
 
   /** Ends a user who has left for good, and counts the time in which it would still be active. */
   private void stayAway(UserSlot slot) {
-    long now = run.clock().nanos();
+    long since = run.clock().nanos();
     run.inFlight().leave(slot.user());
     Thread.currentThread().setName("orca-absent-" + slot.user().number());
-    while (goesOn(slot, now)) {
-      waitAfterFailure(slot, ABSENCE_NANOS);
-      now = run.clock().nanos();
+    run.inFlight().pausing().incrementAndGet(); // the load is not done before this is recorded
+    boolean isMissed = true;
+    while (isMissed) {
+      isMissed = awaitTurn(slot, since + ABSENCE_NANOS);
+      long now = run.clock().nanos();
+      run.lostToFailure(since, now);
+      since = now;
     }
+    run.inFlight().pausing().decrementAndGet();
   }
 
   /** The wait counts as a pause, so that the load is not done before it has been recorded. */
@@ -259,7 +264,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
       slot.beginWait();
       try {
         if (goesOn(slot, run.clock().nanos())) { // a wake-up may just have been missed
-          run.pause(now, turn - now);
+          sleep(slot, now, turn);
         }
       } catch (InterruptedException e) {
         // woken to leave
@@ -269,6 +274,15 @@ final class UserDriver implements WorkloadDriver, Runnable {
       now = run.clock().nanos();
     }
     return goesOn(slot, now);
+  }
+
+  /** A user who has left delays no load by waking late, so its wait is no pause. */
+  private void sleep(UserSlot slot, long now, long until) throws InterruptedException {
+    if (slot.hasLeftForGood()) {
+      run.clock().sleepUntil(until);
+    } else {
+      run.pause(now, until - now);
+    }
   }
 
   private boolean goesOn(UserSlot slot, long now) {

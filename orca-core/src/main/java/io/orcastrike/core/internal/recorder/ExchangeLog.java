@@ -6,13 +6,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Logs what one drone sends and receives, if trace logging is on: everything of the first
- * iterations, and the first requests that fail.
+ * iterations, and the first failures.
  *
  * <p>Whether a request fails is known only at its end. So each thread holds its exchanges, not yet
  * formatted, and a request that ends takes those that its thread has added since it began.
@@ -33,7 +34,11 @@ final class ExchangeLog {
   @SuppressWarnings("ThreadLocalUsage") // drones in one process must not share it
   private final ThreadLocal<Deque<Exchange>> held = ThreadLocal.withInitial(ArrayDeque::new);
 
-  private record Exchange(long at, Supplier<String> text) {}
+  /** Outlasts its request, since the test may fail only when it reads the response. */
+  @SuppressWarnings("ThreadLocalUsage")
+  private final ThreadLocal<@Nullable Exchange> latest = new ThreadLocal<>();
+
+  private record Exchange(Source source, long at, Supplier<String> text) {}
 
   /** The iteration that an entry belongs to. */
   record Source(String workload, String scenario, long number) {
@@ -72,24 +77,38 @@ final class ExchangeLog {
       } else if (own.size() == MAX_HELD) {
         own.removeFirst();
       }
-      own.addLast(new Exchange(nanos, text));
+      own.addLast(new Exchange(source, nanos, text));
+      latest.set(own.getLast());
     } else {
       held.remove();
+      latest.remove();
     }
   }
 
   /** Lets go of the exchanges of a step that has ended, and logs them if it is an early failure. */
   void ended(Source source, String step, long beginNanos, @Nullable Throwable failure) {
     List<Exchange> exchanges = takeSince(beginNanos);
-    if (failure == null
-        || (failures.incrementAndGet() > LOGGED_FAILURES && !source.isAmongFirst())) {
+    if (failure != null) {
+      log(source, '"' + step + '"', failure, exchanges);
+    }
+  }
+
+  /** Logs an early error outside any step, with the last exchange of its iteration and thread. */
+  void failed(Source source, Throwable failure) {
+    List<Exchange> last =
+        Stream.ofNullable(latest.get()).filter(each -> each.source().equals(source)).toList();
+    log(source, "the test's code", failure, last);
+  }
+
+  private void log(Source source, String what, Throwable failure, List<Exchange> exchanges) {
+    if (failures.incrementAndGet() > LOGGED_FAILURES && !source.isAmongFirst()) {
       return;
     }
     StringBuilder text = new StringBuilder();
     for (Exchange each : exchanges) {
       text.append('\n').append(reader.quoted(each.text().get()).stripTrailing()).append('\n');
     }
-    LOG.trace("{}: \"{}\" FAILED: {}{}", source, step, reader.message(failure), text);
+    LOG.trace("{}: {} FAILED: {}{}", source, what, reader.message(failure), text);
   }
 
   private List<Exchange> takeSince(long nanos) {

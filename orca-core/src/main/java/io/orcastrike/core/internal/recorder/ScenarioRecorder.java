@@ -378,6 +378,11 @@ public final class ScenarioRecorder {
             hasFailed ? call.failure : null);
   }
 
+  /** Tells the log of an error outside any step. */
+  public void logFailure(long number, Throwable failure) {
+    recorder.exchanges().failed(new ExchangeLog.Source(workload, scenario, number), failure);
+  }
+
   /**
    * Records an error of a step, or of the iteration if the step is null.
    *

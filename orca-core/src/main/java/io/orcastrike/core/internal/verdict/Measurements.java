@@ -5,6 +5,7 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
+import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Departures;
@@ -82,6 +83,17 @@ public record Measurements(
         .flatMap(drone -> Stream.ofNullable(drone.last().departures().get(name)))
         .reduce(Departures::plus)
         .map(all -> new Fault.UsersLeft(name, all.users(), workload.users(), all.reason()));
+  }
+
+  /** Tells whether all the users that some drone has of a workload left for good. */
+  boolean hasDesertedDrone(Schedule workload) {
+    for (int i = 0; i < drones.size(); i++) {
+      Departures left = drones.get(i).last().departures().get(workload.workload().name());
+      if (left != null && left.users() >= workload.share(new Partition(i, drones.size())).users()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the share of its users' time that a workload lost because pauses ended late. */

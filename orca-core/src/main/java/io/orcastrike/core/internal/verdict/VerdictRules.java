@@ -71,11 +71,15 @@ final class VerdictRules {
     this.verdict = decide();
   }
 
-  /** A workload is abandoned if all its users left, or some did and iterations remained. */
+  /**
+   * A workload is abandoned if all its users left, or all those of a drone and iterations remained.
+   */
   private Optional<Fault> abandonment(Schedule workload) {
     long remaining = remaining(workload);
     return run.usersLeft(workload)
-        .filter(users -> users.left() >= users.total() || remaining > 0)
+        .filter(
+            users ->
+                users.left() >= users.total() || (remaining > 0 && run.hasDesertedDrone(workload)))
         .map(users -> new Fault.WorkloadAbandoned(users, remaining));
   }
 

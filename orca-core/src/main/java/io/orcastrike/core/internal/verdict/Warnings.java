@@ -79,14 +79,13 @@ record Warnings(Measurements run) {
     return faults;
   }
 
-  /** Finds the workloads whose users all stayed, but reached less than 80% of their pace. */
+  /** Finds the workloads whose users reached less than 80% of their pace. */
   List<Fault> missedPace() {
     List<Fault> faults = new ArrayList<>();
     for (Schedule workload : run.plan().schedules()) {
-      double planned = workload.pacing() == 0 ? 0 : run.planned(workload);
+      double planned = workload.pacing() == 0 ? 0 : plannedForStaying(workload);
       long started = run.totals(workload).started();
-      if (started < Math.min(MIN_PACE * planned, planned - STARTS_BY_CHANCE)
-          && run.usersLeft(workload).isEmpty()) {
+      if (started < Math.min(MIN_PACE * planned, planned - STARTS_BY_CHANCE)) {
         faults.add(
             new Fault.PaceMissed(
                 workload.workload().name(),
@@ -96,6 +95,13 @@ record Warnings(Measurements run) {
       }
     }
     return faults;
+  }
+
+  /** Returns the planned starts of paced users, as if those who left had never been there. */
+  private double plannedForStaying(Schedule workload) {
+    long left = run.usersLeft(workload).map(Fault.UsersLeft::left).orElse(0L);
+    double ofOneUser = run.periods().seconds(workload) * 1e9 / workload.pacing();
+    return run.planned(workload) - left * ofOneUser;
   }
 
   /** Returns a warning for each workload in which some drones used up their rows, but not all. */

@@ -75,7 +75,7 @@ public final class RunCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "Write the requests and responses of each workload's first 10 iterations, and each"
-              + " drone's first 10 failed requests, to a file, with secrets masked.")
+              + " drone's first 10 failures, to a file, with secrets masked.")
   private @Nullable Path httpLog;
 
   @Option(names = "--request-log", paramLabel = "DIR", description = REQUEST_LOG)

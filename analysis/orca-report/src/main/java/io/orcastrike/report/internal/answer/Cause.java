@@ -43,7 +43,9 @@ final class Cause {
   }
 
   Cause(TrialRun failure) {
-    this(failure.report(), failure.report().verdict() == Verdict.PASSED);
+    this(
+        failure.report(),
+        failure.report().verdict() == Verdict.PASSED && !onlyLostUsers(failure.report()));
   }
 
   private Cause(RunReport report, boolean fellBehind) {
@@ -66,12 +68,22 @@ final class Cause {
 
   /** Like {@link #lines}, for the trial that failed at a load. */
   List<Line> linesAt(Load load) {
+    if (failed.isEmpty() && onlyLostUsers(report)) {
+      return List.of(); // the trial's reason says why they left
+    }
     if (ofErrors().isEmpty() && (!isSlow() || knownSlowness().isEmpty())) {
       String reason = isSlow() ? ": " + whyUnknown() : "";
       return List.of(Line.sentence("why %s failed is not known%s".formatted(load, reason)));
     }
     Line title = Line.text("Why %s failed:".formatted(load));
     return Stream.concat(Stream.of(title), lines().stream()).toList();
+  }
+
+  /** Tells whether users left, while any others kept their pace. */
+  private static boolean onlyLostUsers(RunReport report) {
+    return report.faults(Fault.PaceMissed.class).isEmpty()
+        && report.faults().stream()
+            .anyMatch(it -> it instanceof Fault.UsersLeft || it instanceof Fault.WorkloadAbandoned);
   }
 
   /** Tells whether {@link #lines} has a warning in it. */
@@ -262,7 +274,9 @@ final class Cause {
       case CHECK_RATE ->
           worst.limit().observed().orElse(0) == 0 // else one iteration could pass by chance
               ? steps.once("see whether the check fails without load too")
-              : NextSteps.say("to get a failed iteration to repeat, change it.check to it.require");
+              : NextSteps.say(
+                  "use require instead of check, so that Orca names an iteration that you can"
+                      + " repeat");
       case LOST_CONNECTIONS ->
           NextSteps.say(
               "look in the service's log for a restart, a timeout or a limit on connections");

@@ -75,7 +75,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   /** Returns the trial at a load, or empty if the run did not take place as planned. */
   public Optional<Trial> of(double load, RunReport report) {
-    List<Notice> behind = Stream.concat(dropsAtLimit(report), missedPaces(report)).toList();
+    List<Notice> behind = Stream.concat(dropsAtLimit(report), shortfallsOfUsers(report)).toList();
     return switch (report.verdict()) {
       case PASSED ->
           Optional.of(
@@ -111,16 +111,18 @@ public record TrialEvaluator(Plan plan, Journey journey) {
     return Optional.of(new EarlyEnd(report, Verdict.NOT_COMPLETED, Optional.of(reason)));
   }
 
-  /** Users who fall behind their pace have not passed at that load. */
-  private Stream<Notice> missedPaces(RunReport report) {
+  /** Users who fall behind their pace, or who leave, have not passed at that load. */
+  private Stream<Notice> shortfallsOfUsers(RunReport report) {
     return report.warnings().stream()
-        .filter(
-            warning ->
-                warning.faults().stream()
-                    .anyMatch(
-                        it ->
-                            it instanceof Fault.PaceMissed missed
-                                && searched().contains(missed.workload())));
+        .filter(warning -> warning.faults().stream().anyMatch(this::isShortfall));
+  }
+
+  private boolean isShortfall(Fault fault) {
+    return switch (fault) {
+      case Fault.PaceMissed it -> searched().contains(it.workload());
+      case Fault.UsersLeft it -> searched().contains(it.workload());
+      default -> false;
+    };
   }
 
   /** Returns what a run shows of the iterations. An overload distorts the length of a visit. */
@@ -162,6 +164,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
     boolean isUnfinished =
         report.verdict() == Verdict.FAILED
             && report.faults(Fault.LoadNotGenerated.class).isEmpty()
+            && report.faults(Fault.WorkloadAbandoned.class).isEmpty()
             && failures(report).allMatch(NEED_TIME::contains);
     return (report.verdict() == Verdict.PASSED || isUnfinished)
         && dropsAtLimit(report).findAny().isEmpty();

@@ -1,11 +1,13 @@
 package io.orcastrike.report.internal.capacity;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.EarlyEnd;
@@ -24,6 +26,8 @@ import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TrialEvaluatorTest {
   private static final TrialEvaluator EVALUATOR =
@@ -72,6 +76,30 @@ class TrialEvaluatorTest {
     assertThat(EVALUATOR.outlasted(run(610, cutOff).build()).map(EarlyEnd::verdict))
         .contains(Verdict.NOT_COMPLETED);
     assertThat(EVALUATOR.outlasted(run(11, cutOff).build())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, PASSED", "1, FAILED", "10, FAILED"})
+  void failsTrialThatUsersLeftAndGoesOnWithLessLoad(int leaving, Outcome outcome) throws Exception {
+    SimulatedRun run = new SimulatedRun();
+    Plan plan =
+        Plan.named("shop")
+            .load("clerks", users(10).hold(ofSeconds(20)))
+            .scenario(
+                "work",
+                it -> {
+                  it.step("page", () -> run.sleep(100));
+                  if (it.user() < leaving && run.millis() > 19_000) {
+                    it.leave("no account");
+                  }
+                })
+            .build();
+    TrialEvaluator evaluator = new TrialEvaluator(plan, Journey.BRIEF);
+
+    RunReport report = run.run(plan, 1);
+
+    assertThat(evaluator.of(10, report).map(Trial::outcome)).contains(outcome);
+    assertThat(evaluator.lacksData(report)).isFalse();
   }
 
   private static Trial trial(RunReport report) {

@@ -2,8 +2,10 @@ package io.orcastrike.core.internal.verdict.cases;
 
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.Iteration;
@@ -12,6 +14,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.Users;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
@@ -39,7 +42,10 @@ class LeavingUsersTest extends Cases {
     assertThat(report.iterationTotals().failed()).isEqualTo(4);
     assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.measured().failed()).isEqualTo(4);
-    assertThat(report.errors()).singleElement().matches(error -> error.count() == 4);
+    assertThat(report.errors())
+        .extracting(ErrorGroup::message, ErrorGroup::count)
+        .containsExactlyInAnyOrder(
+            tuple("IOException: refused", 4L), tuple("the user left: " + REASON, 4L));
   }
 
   @Case
@@ -81,6 +87,48 @@ class LeavingUsersTest extends Cases {
 
     assertThat(assertFails(drones, Kind.FAILED_TIME).faults(Fault.PaceMissed.class)).isEmpty();
     assertThat(refusedUsers).hasSize(4);
+  }
+
+  @Case
+  void checksThePaceOfThoseWhoStay(int drones) throws Exception {
+    refuseLogins(TEN.pacing(ofMillis(400)), 1);
+
+    assertThat(assertVerdict(drones, Verdict.PASSED).faults(Fault.PaceMissed.class))
+        .extracting(Fault.PaceMissed::planned)
+        .containsExactly(9 * 50L);
+  }
+
+  @Case
+  void runsOutOfTimeAlthoughAUserLeft(int drones) throws Exception {
+    refuseLogins(iterations(10_000).users(12).maxDuration(ofSeconds(10)), 1);
+
+    RunReport report = assertVerdict(drones, Verdict.NOT_COMPLETED);
+
+    assertThat(report.faults(Fault.OutOfTime.class)).hasSize(1);
+    assertThat(report.faults(Fault.UsersLeft.class)).containsExactly(left(1, 12));
+  }
+
+  @Case
+  void losesNoLoadToLagOnceUsersHaveLeft(int drones) throws Exception {
+    run.throttle(ofMillis(600), ofMillis(100), ofSeconds(20));
+    refuseLogins(TEN, 10);
+
+    RunReport report = assertVerdict(drones, Verdict.FAILED);
+
+    assertFailedTime(report, 1);
+  }
+
+  @Case
+  void countsTheTimeOfClosingTheStateAsFailed(int drones) throws Exception {
+    plan.load("staff", TEN)
+        .scenario(
+            "work",
+            it -> {
+              it.<AutoCloseable, RuntimeException>userState("cart", () -> () -> run.sleep(5_000));
+              it.leave(REASON);
+            });
+
+    assertFailedTime(assertFails(drones, Kind.FAILED_TIME), 1);
   }
 
   @Case
@@ -137,6 +185,7 @@ class LeavingUsersTest extends Cases {
 
     assertThat(report.iterationTotals().failed()).isEqualTo(2);
     assertThat(report.iterationTotals().succeeded()).isEqualTo(98);
+    assertThat(report.errors()).anyMatch(error -> error.message().contains(REASON));
   }
 
   @Case
