@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.http.internal.session.Client;
 import io.orcastrike.http.internal.session.TokenSource;
 import java.io.IOException;
 
@@ -14,8 +15,8 @@ import java.io.IOException;
  * recorded.
  *
  * <p>If the target answers 401, the token is renewed, once for all users who share it, and the call
- * is sent once more. A streamed body or a write that was already redirected is not sent again.
- * Then, and if the new token is rejected too, a 401 causes no renewal for 5 seconds.
+ * is sent once more. A streamed body or a write that a redirect has turned into a GET is not sent
+ * again. Then, and if the new token is rejected too, a 401 causes no renewal for 5 seconds.
  *
  * <p>Safe for use by many threads.
  */
@@ -37,7 +38,10 @@ public final class AccessToken {
    * @throws IOException if the login gives none in time, and the last one has expired
    */
   public String value(Iteration iteration) throws IOException, InterruptedException {
-    return source.issue(iteration);
+    Client client = source.client();
+    return source
+        .current(client.user(iteration), client.settings().wire().timeouts().longest())
+        .text();
   }
 
   TokenSource source() {

@@ -25,13 +25,11 @@ import io.orcastrike.http.internal.exchange.RedirectStep;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.exchange.Route;
-import io.orcastrike.http.internal.exchange.TokenMask;
 import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.json.JsonTemplate;
 import io.orcastrike.http.internal.session.HttpSettings;
-import io.orcastrike.http.internal.session.IssuedToken;
+import io.orcastrike.http.internal.session.RecentToken;
 import io.orcastrike.http.internal.session.Session;
-import io.orcastrike.http.internal.token.ClientTokens;
 import io.orcastrike.http.internal.upgrade.Upgrade;
 import io.orcastrike.http.internal.wire.Timeouts;
 import java.io.IOException;
@@ -62,9 +60,6 @@ public final class HttpCall {
   private final BuiltCall built;
   private List<HeaderField> headers = List.of();
   private List<TokenUse> tokens = List.of();
-
-  /** The tokens with which the page of a form was loaded. Its action may have them too. */
-  private List<String> pageTokens = List.of();
 
   private @Nullable StringBuilder query;
   private @Nullable CallBody body;
@@ -517,8 +512,7 @@ public final class HttpCall {
   public Response submit(Form form) throws IOException, InterruptedException {
     RequestAddress address = form.action();
     String path = RequestAddress.withoutQuery(address.target());
-    pageTokens = form.page().tokens();
-    TokenMask.referer(form.page(), address).ifPresent(page -> headerIfAbsent("Referer", page));
+    session.mask().referer(form.page(), address).ifPresent(page -> headerIfAbsent("Referer", page));
     if (form.isGet()) { // replaces the action's query; browsers send "?" even without fields
       StringBuilder fields = new StringBuilder(form.urlEncoded());
       query = query == null ? fields : fields.isEmpty() ? query : query.append('&').append(fields);
@@ -543,6 +537,9 @@ public final class HttpCall {
       return new Response(call.sendUnmeasured(session, receiver), defaults.json(), null);
     }
     HttpStep.Outcome outcome = new HttpStep(call, session, receiver).run();
+    if (reader instanceof Upgrade upgrade) {
+      upgrade.maskWith(outcome.reply().request().mask()::apply);
+    }
     return new Response(outcome.reply(), defaults.json(), outcome.failure());
   }
 
@@ -578,22 +575,16 @@ public final class HttpCall {
   }
 
   private Request request(Route route, String target) {
-    TokenMask mask = ClientTokens.mask();
-    for (IssuedToken token : session.issuedTokens()) {
-      mask = mask.and(token.text());
-    }
-    for (String token : pageTokens) {
-      mask = mask.and(token);
-    }
+
     RedirectStep hop = route.hop(target, body != null);
     Upgrade upgrade = reader instanceof Upgrade to ? to : null;
-    return new Request(route, hop, List.copyOf(headers), body, timeouts, upgrade, mask);
+    return new Request(route, hop, List.copyOf(headers), body, timeouts, upgrade, session.mask());
   }
 
-  /** Returns the tokens that the call was given, and those that the test has put in as text. */
+  /** Returns the tokens that the call was given, and those that it has as text. */
   private List<TokenUse> tokensOf(Request request) {
     List<TokenUse> all = List.copyOf(tokens);
-    for (IssuedToken token : session.issuedTokens()) {
+    for (RecentToken token : session.recentTokens()) {
       TokenUse.AsText use = new TokenUse.AsText(token);
       if (use.isIn(request, session)) {
         all = Stream.concat(all.stream(), Stream.of(use)).toList();

@@ -175,7 +175,10 @@ public final class Page {
       return element.attributes().get(name);
     }
     boolean isAddress = List.of("href", "src", "action").contains(name);
-    return isAddress ? element.absUrl(name) : element.attr(name);
+    // A link has no placeholders, so its braces are encoded.
+    return isAddress
+        ? element.absUrl(name).replace("{", "%7B").replace("}", "%7D")
+        : element.attr(name);
   }
 
   private Element first(String selector) {

@@ -20,8 +20,7 @@ class FormTest {
       """;
 
   static Page page(byte[] html, String url) {
-    return new Page(
-        HtmlDocument.parse(html, "text/html", List.of(), RequestAddress.of(url), List.of()));
+    return new Page(HtmlDocument.parse(html, "text/html", List.of(), RequestAddress.of(url)));
   }
 
   private static Form form(String html) {

@@ -107,6 +107,20 @@ class TemplatesTest {
   }
 
   @Test
+  void takesNoNameInTheLinkOfAPageForAPlaceholder() throws Exception {
+    target.on("/page", each -> Target.answer(each, 200, "<a href='/a?q={user{id}}'>"));
+
+    user.get(user.get("/page").page().attribute("a", "href"));
+
+    assertThat(target.last().path()).isEqualTo("/a?q=%7Buser%7Bid%7D%7D");
+  }
+
+  @Test
+  void rejectsAUriTemplate() {
+    assertThatThrownBy(() -> user.get("/posts{?page,size}")).hasMessageContaining("URI template");
+  }
+
+  @Test
   void fillsAPlaceholderWithoutANameOnlyIfThereIsAValue() throws Exception {
     user.get("/a?f={}");
     user.get("/a?f={}", 7);

@@ -110,7 +110,10 @@ class TokenPlacesTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Iteration.class},
-                (proxy, method, arguments) -> method.invoke(it, arguments));
+                (proxy, method, arguments) ->
+                    method.getName().equals("equals")
+                        ? proxy == arguments[0]
+                        : method.invoke(it, arguments));
 
     assertThatThrownBy(() -> http.user(next).get("/api")).isInstanceOf(HttpStatusException.class);
     assertThat(granted).hasValue(1);
@@ -182,6 +185,28 @@ class TokenPlacesTest {
 
     assertThat(target.last().path()).isEqualTo("/page?id_token=a&pass=hush%2F%2B%3D1");
     assertThat(target.last().header("Referer")).isEqualTo(target.url() + "/page");
+  }
+
+  @Test
+  void recognisesItsTokenInALinkOfTheServer() throws Exception {
+    target.on(
+        "/list", each -> Target.answer(each, 200, "/api?" + each.getRequestURI().getRawQuery()));
+
+    user.get(call("query").get("/list").text());
+
+    assertThat(target.last().path()).isEqualTo("/api?pass=hush%2F%2B%3D2");
+    assertThat(it.stepsWithoutPhases()).containsExactly("GET /list", "GET /api?pass=***");
+  }
+
+  @Test
+  void repeatsAWriteWhoseRedirectKeptItsMethod() throws Exception {
+    target.on("/moved", each -> Target.answer(each, 307, "", "Location", "/api"));
+
+    call("header").json("{}").post("/moved");
+
+    assertThat(target.asked())
+        .map(Target.Asked::path)
+        .containsExactly("/moved", "/api", "/moved", "/api");
   }
 
   @Test

@@ -26,6 +26,7 @@ class TokensTest {
         "<input name=\"csrf_token\" type=\"hidden\" value=\"X\">",
         "<meta name='api-token' content='X'>",
         "form-data; name=\"token\"\r\n\r\nX\r\n--edge",
+        "{\"accessToken\": {\"value\": \"X\"}, \"idToken\": [\"X\"]}",
         "Login{token=X}"
       })
   void masksOnlyTheToken(String text) {

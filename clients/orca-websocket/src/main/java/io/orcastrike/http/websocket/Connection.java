@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class Connection implements WebSocketChannel.Events {
   private static final int FIRST_APPLICATION_CODE = 3000;
   private static final End CLOSED = new End(Kind.ASKED_FOR, NORMAL, "", "is closed");
+
+  /** Takes the tokens of the handshake out of what the server says. */
+  final UnaryOperator<String> mask;
 
   final Settings settings;
   final WebSocketChannel channel;
@@ -92,15 +96,17 @@ final class Connection implements WebSocketChannel.Events {
   /** Creates a connection that is in the given set from its start to its end. */
   Connection(
       String name,
+      UnaryOperator<String> mask,
       WebSocketChannel channel,
       Settings settings,
       Iteration iteration,
       Set<Connection> open) {
+    this.mask = mask;
     this.channel = channel;
     this.settings = settings;
     this.open = open;
     var buffer = new MessageBuffer<Object>(settings.bufferMessages(), settings.bufferBytes());
-    this.state = new ConversationState<>(iteration, "websocket", name, buffer);
+    this.state = new ConversationState<>(iteration, "websocket", mask.apply(name), buffer);
   }
 
   void start() {
@@ -388,7 +394,10 @@ final class Connection implements WebSocketChannel.Events {
 
   private WebSocketException error(End reason) {
     return new WebSocketException(
-        state.name() + " " + reason.message(), reason.code(), reason.received(), reason.cause());
+        state.name() + " " + mask.apply(reason.message()),
+        reason.code(),
+        mask.apply(reason.received()),
+        reason.cause());
   }
 
   private String timeout() {

@@ -21,6 +21,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ final class Handshake implements BodyReader, Upgrade {
   private final String key;
   private List<String> offered = List.of();
   private @Nullable Result result;
+  private UnaryOperator<String> mask = UnaryOperator.identity();
 
   /** An upgraded connection, and what was agreed for it. */
   record Result(
@@ -60,6 +62,16 @@ final class Handshake implements BodyReader, Upgrade {
   /** Returns null if the handshake has not succeeded. */
   @Nullable Result result() {
     return result;
+  }
+
+  /** Returns what takes the tokens of the handshake out of a text. */
+  UnaryOperator<String> mask() {
+    return mask;
+  }
+
+  @Override
+  public void maskWith(UnaryOperator<String> ofCall) {
+    mask = ofCall;
   }
 
   @Override

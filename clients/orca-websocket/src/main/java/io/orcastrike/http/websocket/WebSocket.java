@@ -95,7 +95,9 @@ public final class WebSocket implements Conversation<String> {
   private void showSent(@Nullable Iteration iteration, Object shown) {
     if (iteration != null) {
       ClientIteration.of(iteration)
-          .exchange(() -> "sent to " + connection.state.name() + "\n" + show(shown));
+          .exchange(
+              () ->
+                  "sent to " + connection.state.name() + "\n" + connection.mask.apply(show(shown)));
     }
   }
 
@@ -271,7 +273,7 @@ public final class WebSocket implements Conversation<String> {
 
     private Step(String name) {
       wait =
-          new MessageWait<>(connection.state, name, WebSocket::show)
+          new MessageWait<>(connection.state, name, message -> connection.mask.apply(show(message)))
               .timeout(connection.settings.timeout());
     }
 

@@ -88,7 +88,8 @@ public final class WebSockets implements AutoCloseable {
           WebSocketChannel.open(
               engine, agreed.transport(), agreed.deflate(), settings.maxMessage());
       Connection connection =
-          new Connection(agreed.name(), channel, settings, agreed.iteration(), connections);
+          new Connection(
+              agreed.name(), upgrade.mask(), channel, settings, agreed.iteration(), connections);
       connection.start();
       if (closed) {
         connection.abort();

@@ -487,6 +487,19 @@ class BrokenServerTest {
   }
 
   @Test
+  void masksTheTokenOfTheHandshakeInMessagesAndInTheCloseReason() throws Exception {
+    String token = HexFormat.of().formatHex("hush-7".getBytes(ISO_8859_1));
+    try (Client client = new Client(serve("8106" + token + "88080fa1" + token))) {
+      WebSocket socket = client.sockets.open(client.user.request().bearer("hush-7"), "/");
+
+      assertThat(socket.step("echo").await(text -> true)).isEqualTo("hush-7");
+      assertThatThrownBy(() -> socket.step("more").await(text -> true))
+          .hasMessageContaining("code 4001: ***");
+      assertThat(client.transcript()).noneMatch(text -> text.contains("hush"));
+    }
+  }
+
+  @Test
   void closesSocketWithItsIteration() throws Exception {
     try (Client client = new Client(serve("880203f3"))) {
       WebSocket socket = client.open("/");

@@ -66,7 +66,8 @@ final class Authorization implements Exchange {
     Request result = request;
     for (int i = 0; i < tokens.size(); i++) {
       String token = tokens.get(i).text();
-      result = call.tokens().get(i).placeIn(result, token).withMask(result.mask().and(token));
+      result =
+          call.tokens().get(i).placeIn(result, token).withMask(result.mask().and(List.of(token)));
     }
     return result;
   }
@@ -76,11 +77,11 @@ final class Authorization implements Exchange {
     return reply.status() == 401 && !call.checks().accepts(401) && !reply.hop().isCrossOrigin();
   }
 
-  /** A write that was redirected may have been carried out. */
+  /** A write that a redirect has turned into a GET may have been carried out. */
   private static boolean isRepeatable(Request request, Reply rejected) {
     CallBody body = request.body();
     return (body == null || body.isRepeatable())
-        && (request.hop().method().equals("GET") || !rejected.hop().isRedirected());
+        && request.hop().method().equals(rejected.hop().method());
   }
 
   /** Reports that the target has rejected the tokens, and tells whether others are available. */

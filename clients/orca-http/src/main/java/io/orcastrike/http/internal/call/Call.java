@@ -53,7 +53,7 @@ public record Call(
     for (TokenUse use : tokens) {
       valid.add(use.first(session, request.timeouts().longest()));
     }
-    return valid;
+    return List.copyOf(valid);
   }
 
   /**

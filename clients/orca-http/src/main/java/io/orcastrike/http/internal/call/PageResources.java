@@ -209,7 +209,7 @@ final class PageResources {
   private Reply send(RequestAddress address, @Nullable StoredResponse stored)
       throws IOException, InterruptedException {
     List<HeaderField> headers = new ArrayList<>();
-    TokenMask.referer(page.context(), address)
+    mask.referer(page.context(), address)
         .ifPresent(from -> headers.add(new HeaderField("Referer", from)));
     if (stored != null) {
       stored.conditions((name, value) -> headers.add(new HeaderField(name, value)));

@@ -3,7 +3,7 @@ package io.orcastrike.http.internal.call;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.exchange.TokenMask;
-import io.orcastrike.http.internal.session.IssuedToken;
+import io.orcastrike.http.internal.session.RecentToken;
 import io.orcastrike.http.internal.session.Session;
 import io.orcastrike.http.internal.session.TokenSource;
 import io.orcastrike.http.internal.token.Token;
@@ -49,16 +49,16 @@ public sealed interface TokenUse {
     }
   }
 
-  /** A token that the test has put into the address, the call's headers or the user's as text. */
+  /** A token that is in the address, the call's headers or the user's as text, as from a link. */
   final class AsText implements TokenUse {
-    private final IssuedToken issued;
+    private final RecentToken recent;
 
     /** An event stream sends its call again and again. */
     private volatile Token latest;
 
-    public AsText(IssuedToken issued) {
-      this.issued = issued;
-      this.latest = issued.token();
+    public AsText(RecentToken recent) {
+      this.recent = recent;
+      this.latest = recent.token();
     }
 
     /**
@@ -66,17 +66,17 @@ public sealed interface TokenUse {
      * login may use that iteration.
      */
     public boolean isIn(Request request, Session session) {
-      return issued.iteration().equals(session.iteration())
+      return session.hasAskedFor(recent)
           && Stream.concat(
                   Stream.of(request.target()),
                   Stream.concat(request.headers().stream(), session.headers().fields().stream())
                       .map(HeaderField::value))
-              .anyMatch(text -> TokenMask.holds(text, issued.text()));
+              .anyMatch(text -> TokenMask.holds(text, recent.text()));
     }
 
     @Override
     public TokenSource source() {
-      return issued.source();
+      return recent.source();
     }
 
     @Override
@@ -88,7 +88,7 @@ public sealed interface TokenUse {
     public Token renewed(Session session, Duration maxWait)
         throws IOException, InterruptedException {
       Token token = source().current(session, maxWait);
-      session.remember(source(), token);
+
       session.state().changeHeaders(headers -> headers.replacing(latest.text(), token.text()));
       latest = token;
       return token;
@@ -96,7 +96,7 @@ public sealed interface TokenUse {
 
     @Override
     public Request placeIn(Request request, String token) {
-      return request.replacing(issued.text(), token);
+      return request.replacing(recent.text(), token);
     }
   }
 }

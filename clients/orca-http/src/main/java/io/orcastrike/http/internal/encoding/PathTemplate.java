@@ -61,6 +61,9 @@ public final class PathTemplate {
               .formatted(sign, sign == '$' ? "$" : "%23"),
           text);
     }
+    if (text.contains("{?") || text.contains("{&")) {
+      throw invalid("is a URI template; remove its {?...}, and use query(...)", text);
+    }
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c < ' ' || c == 0x7f || c == '#') {
@@ -96,8 +99,11 @@ public final class PathTemplate {
     }
     if (values.length != literals.size() - 1) {
       throw invalid(
-          "needs a value for each of its %s placeholders, got %s"
-              .formatted(literals.size() - 1, values.length),
+          "needs a value for each of its %s placeholders, got %s%s"
+              .formatted(
+                  literals.size() - 1,
+                  values.length,
+                  values.length == 0 ? "; to send braces, write %7B and %7D" : ""),
           text);
     }
     StringBuilder path = new StringBuilder(text.length() + 16).append(literals.get(0));

@@ -85,8 +85,7 @@ public record Reply(
   /** Parses the body. */
   public HtmlDocument document() {
     String type = header("Content-Type").orElse("");
-    return HtmlDocument.parse(
-        bytes(), type, headers("Referrer-Policy"), hop().address(), request.mask().known());
+    return HtmlDocument.parse(bytes(), type, headers("Referrer-Policy"), hop().address());
   }
 
   /** Returns the charset of {@code Content-Type}, or else UTF-8. */

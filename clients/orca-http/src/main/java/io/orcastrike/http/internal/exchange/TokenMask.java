@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <p>Immutable.
  *
- * @param known the tokens that Orca obtained itself, which may be sent under any name
+ * @param known the tokens that Orca has obtained for the user, which may be sent under any name
  * @param sent the call's requests so far; they are searched for tokens only when a text is masked
  * @param isLogin whether a login makes the call
  */
@@ -42,18 +42,18 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
 
   private static final Pattern SPECIAL = Pattern.compile("[^\\w.-]");
 
-  /** Returns a copy that knows one more token. */
-  public TokenMask and(String token) {
-    return new TokenMask(plus(known, token), sent, isLogin);
+  /** Returns a copy that knows more tokens. */
+  public TokenMask and(List<String> tokens) {
+    return new TokenMask(join(known, tokens), sent, isLogin);
   }
 
   /** Returns a copy that also masks the tokens in a request. */
   public TokenMask and(WireRequest request) {
-    return new TokenMask(known, plus(sent, request), isLogin);
+    return new TokenMask(known, join(sent, List.of(request)), isLogin);
   }
 
-  private static <T> List<T> plus(List<T> list, T more) {
-    return list.isEmpty() ? List.of(more) : Stream.concat(list.stream(), Stream.of(more)).toList();
+  private static <T> List<T> join(List<T> list, List<T> more) {
+    return list.isEmpty() ? more : Stream.concat(list.stream(), more.stream()).toList();
   }
 
   /** Returns a text with all tokens masked. */
@@ -74,15 +74,14 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
 
   /** Tells whether a text holds a token, as it is or percent-encoded. */
   public static boolean holds(String text, String token) {
-    return token.length() >= MIN_LENGTH
+    return mayHold(text, token)
         && (text.contains(token) || text.contains(PercentEncoding.encode(token)));
   }
 
   /** Returns the {@code Referer} from a page to an address, without parameters that are tokens. */
-  public static Optional<String> referer(PageContext page, RequestAddress to) {
-    TokenMask mask = new TokenMask(page.tokens(), List.of(), false);
+  public Optional<String> referer(PageContext page, RequestAddress to) {
     return Optional.ofNullable(page.policy().referer(page.address(), to.origin()))
-        .map(mask::withoutTokenParameters);
+        .map(this::withoutTokenParameters);
   }
 
   private String withoutTokenParameters(String url) {
@@ -117,7 +116,7 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
   /** Replaces the longest first, in case one token contains another. */
   private static String replace(Stream<String> tokens, String text) {
     return tokens
-        .filter(token -> token.length() >= MIN_LENGTH && text.contains(plainStart(token)))
+        .filter(token -> mayHold(text, token))
         .distinct()
         .sorted(Comparator.comparingInt(String::length).reversed())
         .reduce(
@@ -126,9 +125,11 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
                 pattern(token).matcher(rest.replace(token, Tokens.MASK)).replaceAll(Tokens.MASK));
   }
 
-  /** Returns the first few characters that no escaping changes, which are cheap to look for. */
-  private static String plainStart(String token) {
-    return SPECIAL.split(token.substring(0, MIN_LENGTH), 2)[0];
+  /** A cheap test: the text is long enough, and has the start that no escaping changes. */
+  private static boolean mayHold(String text, String token) {
+    return token.length() >= MIN_LENGTH
+        && text.length() >= Math.min(token.length(), MAX_LENGTH)
+        && text.contains(SPECIAL.split(token.substring(0, MIN_LENGTH), 2)[0]);
   }
 
   /** Matches a token whose special characters may be escaped for a URL, JSON or HTML. */

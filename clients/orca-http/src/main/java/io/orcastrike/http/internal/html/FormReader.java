@@ -100,8 +100,7 @@ final class FormReader {
   private PageContext page() {
     PageContext page = document.context();
     return List.of(SPACE.split(lower(form.attr("rel")), -1)).contains("noreferrer")
-        ? new PageContext(
-            page.address(), page.base(), page.charset(), ReferrerPolicy.NO_REFERRER, page.tokens())
+        ? new PageContext(page.address(), page.base(), page.charset(), ReferrerPolicy.NO_REFERRER)
         : page;
   }
 

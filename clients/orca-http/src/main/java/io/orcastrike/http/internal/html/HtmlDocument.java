@@ -41,22 +41,16 @@ public record HtmlDocument(Document tree, PageContext context, Optional<org.w3c.
    *
    * @param type the {@code Content-Type}, or empty
    * @param policies the values of {@code Referrer-Policy}
-   * @param tokens those with which the page was loaded
    */
   public static HtmlDocument parse(
-      byte[] body,
-      String type,
-      List<String> policies,
-      RequestAddress address,
-      List<String> tokens) {
+      byte[] body, String type, List<String> policies, RequestAddress address) {
     Optional<Charset> declared = marked(body).or(() -> WebCharsets.ofContentType(type));
     boolean isXml = XML.matcher(type).lookingAt();
     boolean isXhtml = XHTML.matcher(type).lookingAt();
     Charset first = declared.orElseGet(() -> isXml ? ofDeclaration(body) : guess(body));
     if (isXml && !isXhtml) {
       org.w3c.dom.Document xml = Xml.parse(body, first);
-      PageContext context =
-          new PageContext(address, "", UTF_8, ReferrerPolicy.lastOf(List.of()), tokens);
+      PageContext context = new PageContext(address, "", UTF_8, ReferrerPolicy.lastOf(List.of()));
       return new HtmlDocument(Xml.toJsoup(xml), context, Optional.of(xml));
     }
     Document tree = parse(body, first, isXhtml, address);
@@ -73,8 +67,7 @@ public record HtmlDocument(Document tree, PageContext context, Optional<org.w3c.
             address,
             base == null ? "" : base.attr("href"),
             WebCharsets.forOutput(charset),
-            ReferrerPolicy.lastOf(named),
-            tokens),
+            ReferrerPolicy.lastOf(named)),
         Optional.empty());
   }
 

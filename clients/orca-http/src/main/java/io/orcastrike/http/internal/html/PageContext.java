@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import java.nio.charset.Charset;
-import java.util.List;
 
 /**
  * What a page contributes to the requests that it causes.
@@ -14,14 +13,9 @@ import java.util.List;
  *
  * @param base the {@code href} of its base element, or empty
  * @param charset the charset of queries, and by default of forms
- * @param tokens those with which the page was loaded
  */
 public record PageContext(
-    RequestAddress address,
-    String base,
-    Charset charset,
-    ReferrerPolicy policy,
-    List<String> tokens) {
+    RequestAddress address, String base, Charset charset, ReferrerPolicy policy) {
 
   /**
    * Resolves a URL that is written in the page.

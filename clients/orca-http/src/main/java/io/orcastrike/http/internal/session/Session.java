@@ -4,9 +4,12 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.DefaultHeaders;
+import io.orcastrike.http.internal.exchange.TokenMask;
+import io.orcastrike.http.internal.token.ClientTokens;
 import io.orcastrike.http.internal.token.Token;
 import io.orcastrike.http.internal.wire.Connections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -99,13 +102,24 @@ public final class Session {
     return mayHaveState() ? state().cookies().header(address, notes) : null;
   }
 
-  /** Returns the last tokens that the test has read as text, the newest first. */
-  public List<IssuedToken> issuedTokens() {
-    return mayHaveState() ? state().issued() : List.of();
+  /** Returns the user's last tokens, the newest first. */
+  public List<RecentToken> recentTokens() {
+    return mayHaveState() ? state().tokens() : List.of();
   }
 
-  /** Remembers a token that the test has as text. */
-  public void remember(TokenSource source, Token token) {
-    state().remember(new IssuedToken(source, token, iteration()));
+  /** Tells whether a token was asked for in this iteration, or else in this unmeasured session. */
+  public boolean hasAskedFor(RecentToken token) {
+    return Objects.equals(iteration, token.iteration());
+  }
+
+  /** Returns the mask for a call that the current thread is about to send. */
+  public TokenMask mask() {
+    List<RecentToken> recent = recentTokens();
+    TokenMask mask = ClientTokens.mask();
+    return recent.isEmpty() ? mask : mask.and(recent.stream().map(RecentToken::text).toList());
+  }
+
+  void remember(TokenSource source, Token token) {
+    state().remember(new RecentToken(source, token, iteration));
   }
 }

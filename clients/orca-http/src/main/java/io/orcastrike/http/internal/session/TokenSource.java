@@ -1,6 +1,5 @@
 package io.orcastrike.http.internal.session;
 
-import io.orcastrike.api.Iteration;
 import io.orcastrike.http.internal.token.Token;
 import io.orcastrike.http.internal.token.TokenLogin;
 import io.orcastrike.http.internal.token.TokenState;
@@ -17,20 +16,15 @@ import java.util.function.Function;
  */
 public record TokenSource(Client client, TokenState state, Function<Session, TokenLogin> login) {
   /**
-   * Returns a valid token, after a login if one is due.
+   * Returns a valid token, after a login if one is due. The caller's later calls recognise it.
    *
    * @param caller the session that needs it, which may be one of another client
    * @param maxWait for the login of another thread
    */
   public Token current(Session caller, Duration maxWait) throws IOException, InterruptedException {
-    return state.current(refresh -> login.apply(caller.with(client)).logIn(refresh), maxWait);
-  }
-
-  /** Returns a valid token as text, which the later calls of the user then recognise. */
-  public String issue(Iteration iteration) throws IOException, InterruptedException {
-    Session user = client.user(iteration);
-    Token token = current(user, client.settings().wire().timeouts().longest());
-    user.remember(this, token);
-    return token.text();
+    Token token =
+        state.current(refresh -> login.apply(caller.with(client)).logIn(refresh), maxWait);
+    caller.remember(this, token);
+    return token;
   }
 }

@@ -6,6 +6,7 @@ import io.orcastrike.http.internal.exchange.DefaultHeaders;
 import io.orcastrike.http.internal.wire.Connections;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -17,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class UserState implements AutoCloseable {
-  private static final int MAX_ISSUED = 8;
+  private static final int MAX_TOKENS = 8;
 
   private final @Nullable Connections own;
   private final ResourceCache cache = new ResourceCache();
   private final CookieJar cookies = new CookieJar(InstantSource.system());
   private final AtomicReference<DefaultHeaders> headers;
-  private volatile List<IssuedToken> issued = List.of();
+  private volatile List<RecentToken> tokens = List.of();
 
   UserState(@Nullable Connections own, DefaultHeaders headers) {
     this.own = own;
@@ -52,14 +53,19 @@ public final class UserState implements AutoCloseable {
     return cookies;
   }
 
-  /** Returns the last tokens that the test has read as text, the newest first. */
-  List<IssuedToken> issued() {
-    return issued;
+  /** Returns the user's last tokens, the newest first. */
+  List<RecentToken> tokens() {
+    return tokens;
   }
 
-  synchronized void remember(IssuedToken token) {
-    Stream<IssuedToken> others = issued.stream().filter(each -> !each.text().equals(token.text()));
-    issued = Stream.concat(Stream.of(token), others).limit(MAX_ISSUED).toList();
+  synchronized void remember(RecentToken token) {
+    if (!tokens.isEmpty()
+        && tokens.getFirst().token().equals(token.token())
+        && Objects.equals(tokens.getFirst().iteration(), token.iteration())) {
+      return;
+    }
+    Stream<RecentToken> others = tokens.stream().filter(each -> !each.text().equals(token.text()));
+    tokens = Stream.concat(Stream.of(token), others).limit(MAX_TOKENS).toList();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A switch to another protocol (RFC 9110, section 7.8). A call whose body reader implements this
@@ -23,4 +24,7 @@ public interface Upgrade {
    * the status is 101, its body is a {@link Switched}.
    */
   void accept(WireResponse response, Iteration iteration) throws IOException;
+
+  /** Receives what masks the call's tokens, once its step has succeeded. */
+  void maskWith(UnaryOperator<String> mask);
 }
