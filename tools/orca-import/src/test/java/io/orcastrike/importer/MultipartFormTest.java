@@ -42,6 +42,14 @@ class MultipartFormTest {
   }
 
   @Test
+  void submitsFormAsThePageHasItIfRecordingLacksBody() throws Exception {
+    assertThat(replay(MULTIPART, JSON.createObjectNode()))
+        .contains("name=\"revision\"\r\n\r\n33\r\n", "name=\"text\"\r\n\r\nold\r\n");
+    assertThat(TestFromRecording.ofHar(folder.resolve("a.har"), "A", List.of(), false).source())
+        .contains("// not in the recording: body of POST /save", "attach(…)");
+  }
+
+  @Test
   void keepsEncodingOfScriptThatSendsPlainFormAsMultipart() throws Exception {
     ObjectNode recorded = JSON.createObjectNode().put("text", body(32, 32, ""));
 
@@ -78,7 +86,7 @@ class MultipartFormTest {
                 """
                 GET /edit
                 200 | $HTML | $A
-                POST /save | Content-Type: multipart/form-data; boundary=B
+                POST /save | Content-Type: multipart/form-data; boundary=B | Content-Length: 600
                 200
                 """,
                 Map.of("A", page(encoding, 32)))

@@ -267,6 +267,53 @@ class ReplayTest {
   }
 
   @Test
+  void keepsOnlyTheNumberThatTellsLinksApart() throws Exception {
+    String source =
+        replay(
+            """
+            GET /
+            200 | $HTML | <a href='/w?rev=$N&amp;section=1'></a><a href='/w?rev=$N&amp;section=2'></a>
+            GET /w?rev=$N&section=2
+            200 | $HTML | <a href='/items/7?token=a$S'></a><a href='/items/8?token=b$S'></a>
+            GET /items/8?token=b$S
+            200
+            """);
+
+    assertThat(source)
+        .contains("8 (from the w page) in GET /items/8")
+        .doesNotContain("newest of a list");
+  }
+
+  @Test
+  void takesSingleHiddenVersionForNoList() throws Exception {
+    String source =
+        replay(
+            """
+            POST /save
+            200 | $HTML | <form><input type=hidden name=rev value=$N></form>
+            POST /comment | $FORM | rev=$N
+            200
+            """);
+
+    assertThat(source).doesNotContain("newest of a list", "users(1)");
+  }
+
+  @Test
+  void takesTextFieldBeforePasswordForUserName() throws Exception {
+    String source =
+        replay(
+            """
+            GET /
+            200 | $HTML | <form method=post action=/in><input name=realm><input name=u>\
+            <input type=hidden name=do value=in><input type=password name=p><input name=note></form>
+            POST /in | $FORM | realm=home&u=ann&do=in&p=$P&note=hi
+            200
+            """);
+
+    assertThat(source).containsOnlyOnce("it.row(users)").contains("it.row(users).text(\"u\")");
+  }
+
+  @Test
   void prefersCreatedIdToOnlyLinkOfList() throws Exception {
     String source =
         replay(

@@ -137,6 +137,37 @@ class TestFromRecordingTest {
   }
 
   @Test
+  void givesDifferentRequestsDifferentStepNames() throws Exception {
+    record(
+        """
+        GET /wiki?do=edit
+        200
+        POST /wiki?do=edit
+        200
+        GET /blog?do=edit
+        200
+        GET /wiki?do=edit
+        200
+        """,
+        "http://a");
+
+    assertThat(source(false))
+        .containsSubsequence(
+            "step(\"edit\")", "step(\"edit (POST)\")", "step(\"edit 2\")", "step(\"edit\")");
+  }
+
+  @Test
+  void marksMissingBodyThatNoFormExplains() throws Exception {
+    record(
+        "POST /up | Content-Type: multipart/form-data; boundary=B | Content-Length: 90\n200",
+        "http://a");
+
+    assertThat(source(false))
+        .contains("// not in the recording: body of POST /up", ".multipart()")
+        .doesNotContain("boundary");
+  }
+
+  @Test
   void doesNotListCoincidencesOrWhatTheUserTyped() throws Exception {
     record(
         """

@@ -8,6 +8,7 @@ import io.orcastrike.importer.internal.code.Expression.Local;
 import io.orcastrike.importer.internal.code.Expression.Text;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.code.TextBuilder;
+import io.orcastrike.importer.internal.correlate.Provenance.Found;
 import io.orcastrike.importer.internal.correlate.Provenance.NotFound;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
@@ -95,7 +96,7 @@ public final class CallValues {
   }
 
   /** Notes an id in a link that the test takes from a page. */
-  public void markGuessed(String id) {
+  void markGuessed(String id) {
     guessed.add(id + " in");
   }
 
@@ -150,15 +151,21 @@ public final class CallValues {
     if (passwords.isPassword(name) && !Secrets.isKeyName(name)) {
       return passwords.secret(exchange, field);
     }
-    boolean isUser = isLogin && USER.matcher(name).matches();
+    boolean isUser = isLogin && (USER.matcher(name).matches() || passwords.isUserInput(field));
     // A password like "admin" may also be a name or path.
     boolean isRepeatedSecret = variables.isSecret(value) && Tokens.isGenerated(value);
     return passwords
         .inBase64(exchange, field)
         .or(() -> isUser ? variables.column(field) : Optional.empty())
+        .or(() -> isGuessedVersion(field) ? correlator.hiddenField(call, field) : Optional.empty())
         .or(() -> find(field))
         .or(() -> correlator.hiddenField(call, field))
         .orElseGet(() -> isRepeatedSecret || Secrets.isKey(field) ? secret(field) : embed(field));
+  }
+
+  /** A single hidden id may be a list with one entry, but a version is that of the page. */
+  private boolean isGuessedVersion(Field field) {
+    return Names.isVersion(field.name()) && trace(field) instanceof Found found && found.isGuess();
   }
 
   /** Returns the value of a {@code Cookie} header. */
@@ -283,6 +290,13 @@ public final class CallValues {
     return value;
   }
 
+  /** Notes an id in a URL that the test sends as recorded. */
+  void markRecorded(Field id) {
+    if (!markSeen(id)) {
+      markId(id, id.value() + " in");
+    }
+  }
+
   /** Notes a segment of the path if an earlier response had it, and tells whether it did so. */
   boolean markSeen(Field segment) {
     return markSeen(segment.name(), text(segment.value()), segment.value(), "in");
@@ -314,7 +328,7 @@ public final class CallValues {
   }
 
   /** Notes an id that the visit may have created, or that no response has. */
-  void markId(Field id, String description) {
+  private void markId(Field id, String description) {
     Provenance provenance = trace(id);
     if (provenance == NotFound.AMBIGUOUS) {
       ambiguous.add(description);

@@ -30,8 +30,8 @@ public final class Names {
       "(?i).*(page|count|quantity|qty|amount|price|total|limit|size|offset|version|forms|year|month|day).*";
   private static final String CHOICES =
       "(?i)(per_?)?page|page_?size|start|offset|limit|qty|quantity|.*(size|width|height)";
-  private static final String IDENTIFIERS =
-      ".* (\\w*id|slug|key|code|hash|etag|rev|revision|version)";
+  private static final String VERSIONS = "etag|rev|revision|version";
+  private static final String IDENTIFIERS = ".* (\\w*id|slug|key|code|hash|" + VERSIONS + ")";
   private static final String ADD_TO = ".*\\d/add/?";
   private static final String NOT_PLURAL = "(?i).*(ss|us|is|news|settings|preferences|details)";
   private static final Map<String, String> SYNONYMS =
@@ -54,6 +54,11 @@ public final class Names {
   /** Tells whether a field is named like a number that the user or the browser chooses. */
   static boolean isChoice(String name) {
     return name.matches(CHOICES);
+  }
+
+  /** Tells whether a field is named like the version of something. */
+  static boolean isVersion(String name) {
+    return Secrets.words(name).matches(".* (%s)".formatted(VERSIONS));
   }
 
   /** Tells whether a field is named like anything that tells things, or their versions, apart. */

@@ -21,12 +21,14 @@ final class Passwords {
 
   private final Variables variables;
   private final Set<String> inputNames = new HashSet<>();
+  private final Set<String> userInputNames = new HashSet<>();
   private final List<Field> sent = new ArrayList<>();
   private final List<Exchange> logins = new ArrayList<>();
 
   Passwords(List<Exchange> exchanges, Variables variables) {
     this.variables = variables;
     exchanges.forEach(each -> inputNames.addAll(each.passwordInputs()));
+    exchanges.forEach(each -> userInputNames.addAll(each.userInputs()));
     for (Exchange each : exchanges) {
       if (sent.addAll(fields(each).stream().filter(field -> isPassword(field.name())).toList())) {
         logins.add(each);
@@ -46,6 +48,11 @@ final class Passwords {
   /** Tells whether a field is named like a password, or like a password input of any page. */
   boolean isPassword(String name) {
     return inputNames.contains(name) || Secrets.isPassword(name);
+  }
+
+  /** Tells whether a field stands where a page asks for the user's name, and holds no key. */
+  boolean isUserInput(Field field) {
+    return userInputNames.contains(field.name()) && !Secrets.isKey(field);
   }
 
   /** Returns the secret for a password. The first is named plainly, others by field or path. */

@@ -42,12 +42,15 @@ public record RecordedForm(
   private static final String NOT_EDITABLE =
       ":not(input, select, textarea), [type~=(?i)^(hidden|submit|image|button|reset)$]";
 
-  /** Returns the form that could have produced the request; the best match if several. */
+  /**
+   * Returns the form that could have produced the request; the best match if several. If the
+   * recording lacks the body, the form stays as the page has it.
+   */
   public static Optional<RecordedForm> find(List<Exchange> before, Exchange request) {
     boolean isGet = request.method().equals("GET");
     List<Field> sent =
         (isGet ? request.query() : request.form()).stream().map(RecordedForm::withCrLf).toList();
-    if (sent.isEmpty()) {
+    if (sent.isEmpty() && !request.lacksParts()) {
       return Optional.empty();
     }
     List<Part> parts = request.content() instanceof Multipart body ? body.parts() : List.of();
@@ -61,8 +64,13 @@ public record RecordedForm(
       for (FormElement form : forms) {
         List<Element> submitters = submitters(form, request);
         Set<String> names = Set.copyOf(form.elements().eachAttr("name"));
-        if (!submitters.isEmpty()
-            && (isGet ? yieldsQuery(form, names, sent) : yieldsBody(form, names, sent, parts))) {
+        if (submitters.isEmpty()) {
+          continue;
+        }
+        if (request.lacksParts() && !uploads(form).isEmpty()) {
+          String button = label(form, submitters.getFirst());
+          found.add(new RecordedForm(i, form, names, button, List.of(), List.of(), List.of()));
+        } else if (isGet ? yieldsQuery(form, names, sent) : yieldsBody(form, names, sent, parts)) {
           String button = unnamedButton(form, submitters, sent);
           List<Field> defaults = withoutCompanions(form, defaults(form, button.isEmpty()));
           List<Field> chosen = withoutCompanions(form, sent);
@@ -92,11 +100,15 @@ public record RecordedForm(
   /** A script may add fields to a body, but a form has no other parts than its files and texts. */
   private static boolean yieldsBody(
       FormElement form, Set<String> names, List<Field> sent, List<Part> parts) {
-    List<String> uploads = form.elements().select("input[type=file]").eachAttr("name");
+    List<String> uploads = uploads(form);
     return sent.stream().map(Field::name).anyMatch(names::contains)
         && parts.stream()
             .allMatch(
                 part -> part.fileName() == null ? isText(part) : uploads.contains(part.name()));
+  }
+
+  private static List<String> uploads(FormElement form) {
+    return form.elements().select("input[type=file]").eachAttr("name");
   }
 
   private static boolean isText(Part part) {
@@ -144,13 +156,18 @@ public record RecordedForm(
     return submitters.stream()
         .filter(each -> each.attr("name").isEmpty())
         .findFirst()
-        .filter(each -> buttons(form).indexOf(each) > 0)
-        .flatMap(
-            each ->
-                Stream.of(each.text(), each.val(), each.id())
-                    .filter(label -> !label.isEmpty())
-                    .findFirst())
+        .map(each -> label(form, each))
         .orElse("");
+  }
+
+  /** Returns the label by which to press a button; empty for the first, which is the default. */
+  private static String label(FormElement form, Element button) {
+    return buttons(form).indexOf(button) > 0
+        ? Stream.of(button.text(), button.val(), button.id())
+            .filter(label -> !label.isEmpty())
+            .findFirst()
+            .orElse("")
+        : "";
   }
 
   private static Field field(Element button) {

@@ -39,29 +39,50 @@ public record RecordedLink(int page, Exchange from, String href, Exchange reques
   }
 
   /**
-   * Returns a selector that finds the link whatever its numbers and tokens are.
+   * Returns a selector that finds the link whatever its numbers and tokens are, and marks doubtful
+   * ids. If a single number tells the link from similar ones, the selector keeps that number.
    *
    * <p>It is empty if the test had better build the URL itself: if only ids change that the test
-   * already has, if a parameter's very name is a token, or if the link is one of a list, from which
-   * the user chose.
+   * already has, if a parameter's very name is a token, or if no selector finds this link alone.
    */
   public Optional<String> selector(CallValues values) {
-    List<Field> fields = fields(request.uri());
+    List<Field> changing =
+        fields(request.uri()).stream()
+            .filter(each -> mayChange(each) && !isFound(each, values))
+            .toList();
     if (href.length() > MAX_LENGTH
-        || fields.stream().noneMatch(each -> mayChange(each) && !isFound(each, values))
+        || changing.isEmpty()
         || request.query().stream().map(Field::name).anyMatch(Tokens::isGenerated)
         || mayBeInList(values)) {
       return Optional.empty();
     }
-    String selector = "a[href~=%s]".formatted(shape());
-    List<String> targets =
-        from.page().select(selector).stream()
-            .map(each -> Exchange.comparable(each.absUrl("href")))
-            .distinct()
-            .toList();
-    return targets.equals(List.of(Exchange.comparable(request.uri().toString())))
-        ? Optional.of(selector)
-        : Optional.empty();
+    List<Field> kept = findsOnlyThis(List.of()) ? List.of() : distinguishing(changing);
+    if (kept.size() > 1 || kept.containsAll(changing) || !findsOnlyThis(kept)) {
+      return Optional.empty();
+    }
+    kept.forEach(values::markRecorded);
+    guessedIds(kept).forEach(values::markGuessed);
+    return Optional.of(selectorKeeping(kept));
+  }
+
+  /** Returns the plain numbers of which each is enough to tell the link from similar ones. */
+  private List<Field> distinguishing(List<Field> fields) {
+    return fields.stream()
+        .filter(each -> isNumber(each) && !Tokens.isGenerated(each.value()))
+        .filter(each -> findsOnlyThis(List.of(each)))
+        .toList();
+  }
+
+  private boolean findsOnlyThis(List<Field> kept) {
+    return from.page().select(selectorKeeping(kept)).stream()
+        .map(each -> Exchange.comparable(each.absUrl("href")))
+        .distinct()
+        .toList()
+        .equals(List.of(Exchange.comparable(request.uri().toString())));
+  }
+
+  private String selectorKeeping(List<Field> kept) {
+    return "a[href~=%s]".formatted(shape(kept));
   }
 
   /**
@@ -78,9 +99,9 @@ public record RecordedLink(int page, Exchange from, String href, Exchange reques
    * Returns the numeric ids that the selector leaves open, and that are not the page's own. The
    * link may then be the only entry of a list.
    */
-  public List<String> guessedIds() {
+  private List<String> guessedIds(List<Field> kept) {
     return foreignFields()
-        .filter(each -> Names.isId(each.name()) && mayChange(each))
+        .filter(each -> Names.isId(each.name()) && mayChange(each) && !kept.contains(each))
         .map(Field::value)
         .filter(value -> value.matches("\\d+"))
         .toList();
@@ -108,8 +129,8 @@ public record RecordedLink(int page, Exchange from, String href, Exchange reques
         .toList();
   }
 
-  /** Returns a regular expression for the link, in which only what cannot change is spelled out. */
-  private String shape() {
+  /** Returns a regular expression for the link, which spells out what is kept or cannot change. */
+  private String shape(List<Field> kept) {
     Matcher origin = ORIGIN.matcher(href);
     StringBuilder shape = new StringBuilder(origin.find() ? "//[^/]+" : "^");
     Matcher piece = PIECE.matcher(origin.replaceFirst("").replaceFirst("(?s)#.*", ""));
@@ -117,15 +138,25 @@ public record RecordedLink(int page, Exchange from, String href, Exchange reques
       String name = piece.group("name") == null ? "" : piece.group("name");
       String value = piece.group("value");
       shape.append(literal(piece.group("before")));
-      if (!mayChange(new Field(name, Field.decode(value)))) {
+      Field field = new Field(name, Field.decode(value));
+      if (!mayChange(field) || kept.stream().anyMatch(each -> isSame(field, each))) {
         shape.append(literal(value));
-      } else if (value.matches("\\d+") && !Secrets.isKeyName(name)) {
+      } else if (isNumber(field)) {
         shape.append("\\d+");
       } else {
         shape.append(name.isEmpty() ? "[^/?&;#]+" : "[^&;#]+");
       }
     }
     return shape.append(href.contains("#") ? "(#|$)" : "$").toString();
+  }
+
+  /** A piece of a link has no name if it is a segment of the path. */
+  private static boolean isSame(Field piece, Field field) {
+    return piece.name().isEmpty() ? piece.value().equals(field.value()) : piece.equals(field);
+  }
+
+  private static boolean isNumber(Field field) {
+    return field.value().matches("\\d+") && !Secrets.isKeyName(field.name());
   }
 
   /** Any character that has a meaning in a selector or an expression becomes a dot. */

@@ -66,9 +66,7 @@ public record RecordedPath(String path, List<Expression> arguments) {
     String replaced = replaceWithin(piece, values, arguments);
     // A placeholder encodes its value anew, which must not change one that is sent as recorded.
     if (isId && replaced.equals(piece) && Field.percentEncode(id.value()).equals(piece)) {
-      if (!values.markSeen(id)) {
-        values.markId(id, id.value() + " in");
-      }
+      values.markRecorded(id);
       arguments.add(text(id.value()));
       return PLACEHOLDER;
     }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Document;
+import org.jsoup.nodes.FormElement;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +129,11 @@ public record Exchange(
     return Field.parse(content instanceof Multipart || sends("urlencoded") ? body() : "");
   }
 
+  /** Tells whether the recording lacks a multipart body. Chromium omits one that has a file. */
+  public boolean lacksParts() {
+    return content instanceof Multipart form && form.parts().isEmpty();
+  }
+
   /** Tells whether the request may change something. */
   public boolean isWrite() {
     return !method.matches("GET|HEAD|OPTIONS");
@@ -180,6 +186,23 @@ public record Exchange(
     return isPage()
         ? page().select("input[type=password]").stream().map(each -> each.attr("name")).toList()
         : List.of();
+  }
+
+  /** Returns the name of the last text field before the password, for each form that has both. */
+  public List<String> userInputs() {
+    List<FormElement> forms = isPage() ? page().forms() : List.of();
+    return forms.stream()
+        .map(form -> form.select("input"))
+        .filter(inputs -> inputs.is("[type=password]"))
+        .flatMap(
+            inputs ->
+                inputs.stream()
+                    .takeWhile(each -> !each.is("[type=password]"))
+                    .filter(each -> each.attr("type").matches("(?i)|text|email|tel"))
+                    .reduce((earlier, later) -> later)
+                    .stream())
+        .map(each -> each.attr("name"))
+        .toList();
   }
 
   /** Tells whether the response goes on for as long as the page is open. */

@@ -42,9 +42,10 @@ final class HarBody {
         data.path("encoding").asText(data.path("_encoding").asText()).equals("base64");
     // Recorders leave out the text of a multipart form, or cut it off before the last boundary.
     boolean isComplete = !text.isEmpty() && (isBase64 || text.stripTrailing().endsWith("--"));
+    boolean isMissing = text.isEmpty() && length.matches("[1-9]\\d*");
     if (type.toLowerCase(Locale.ROOT).startsWith("multipart/form-data")
         && !isComplete
-        && !data.path("params").isEmpty()) {
+        && (isMissing || !data.path("params").isEmpty())) {
       return parts(data.path("params"));
     }
     String bytes =

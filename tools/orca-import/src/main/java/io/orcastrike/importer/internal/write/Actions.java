@@ -8,18 +8,20 @@ import io.orcastrike.importer.internal.correlate.Names;
 import io.orcastrike.importer.internal.correlate.Tokens;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Visit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Names the steps of a visit after what they do. */
+/** Names the steps of a visit after what they do. Used by one thread. */
 final class Actions {
-  /** A method, and the segments of a path with each id left empty. */
-  private record Route(String method, List<String> segments) {}
+  /** A method, an origin, and the segments of a path with each id left empty. */
+  private record Route(String method, String origin, List<String> segments) {}
 
   private final Map<Optional<String>, Set<Route>> routes;
+  private final Map<String, Route> owners = new HashMap<>();
 
   Actions(Visit visit) {
     this.routes =
@@ -28,10 +30,12 @@ final class Actions {
             .collect(groupingBy(Names::action, mapping(Actions::route, toSet())));
   }
 
-  private static Route route(Exchange write) {
-    Stream<String> segments = Stream.of(write.uri().getPath().split("/", -1));
+  private static Route route(Exchange call) {
+    Stream<String> segments = Stream.of(call.uri().getPath().split("/", -1));
     return new Route(
-        write.method(), segments.map(each -> Tokens.hasDigit(each) ? "" : each).toList());
+        call.method(),
+        call.origin(),
+        segments.map(each -> Tokens.hasDigit(each) ? "" : each).toList());
   }
 
   /** Returns what a call does, such as "create task", unless another route does the same. */
@@ -42,5 +46,20 @@ final class Actions {
     }
     Optional<String> action = Names.action(call);
     return routes.getOrDefault(action, Set.of()).size() == 1 ? action : Optional.empty();
+  }
+
+  /**
+   * Returns a step name that no other route has. If "edit" is taken, it is "edit (POST)" for
+   * another method, and otherwise "edit 2".
+   */
+  String claim(String action, Exchange call) {
+    Route route = route(call);
+    boolean hasOtherMethod = !owners.getOrDefault(action, route).method().equals(route.method());
+    String base = hasOtherMethod ? "%s (%s)".formatted(action, route.method()) : action;
+    String name = base;
+    for (int n = 2; !owners.computeIfAbsent(name, free -> route).equals(route); n++) {
+      name = base + " " + n;
+    }
+    return name;
   }
 }

@@ -47,35 +47,51 @@ final class CallWriter {
   private final RequestHeaders headers;
   private final Variables variables;
   private final CallValues values;
+  private final Actions actions;
   private final RequestWriter request;
+  private final Optional<RecordedLink> link;
+  private final Optional<RecordedForm> form;
 
   CallWriter(
-      Visit visit, int index, RequestHeaders headers, Variables variables, CallValues values) {
+      Visit visit,
+      int index,
+      RequestHeaders headers,
+      Variables variables,
+      CallValues values,
+      Actions actions) {
     this.visit = visit;
     this.index = index;
     this.exchange = visit.exchanges().get(index);
     this.headers = headers;
     this.variables = variables;
     this.values = values;
+    this.actions = actions;
     this.request = new RequestWriter(exchange, headers, variables, values);
+    List<Exchange> before = visit.exchanges().subList(0, index);
+    this.link = RecordedLink.find(before, exchange);
+    this.form = link.isPresent() ? Optional.empty() : RecordedForm.find(before, exchange);
   }
 
-  /**
-   * Returns the expression that makes the request and yields its response.
-   *
-   * @param action the name of its step; empty: it is named after its route
-   */
-  Expression write(Optional<String> action, boolean withResources) {
+  /** Says what the user must add to the call, if the recording lacks its body. */
+  Optional<String> missing() {
+    String advice =
+        form.isPresent()
+            ? "add your input to the form: with(…), attach(…), press(…)"
+            : "add its fields and files to multipart(…)";
+    return exchange.lacksParts()
+        ? Optional.of("body of %s; %s".formatted(Names.request(exchange), advice))
+        : Optional.empty();
+  }
+
+  /** Returns the expression that makes the request and yields its response. */
+  Expression write(boolean withResources) {
+    Optional<String> action = actions.of(exchange);
     List<Call> ownHeaders = request.headers();
     List<Call> options = statusesAndRedirects();
     if (withResources && exchange.isPage()) {
       options.add(call("withResources"));
     }
-    List<Exchange> before = visit.exchanges().subList(0, index);
-    Optional<RecordedLink> link = RecordedLink.find(before, exchange);
-    Optional<RecordedForm> form =
-        link.isPresent() ? Optional.empty() : RecordedForm.find(before, exchange);
-    require(form).ifPresent(options::add);
+    require().ifPresent(options::add);
     Expression once =
         form.map(each -> submit(each, action, ownHeaders, options))
             .or(() -> link.flatMap(each -> follow(each, action, ownHeaders, options)))
@@ -112,7 +128,7 @@ final class CallWriter {
     return call("acceptStatus", new Numeral(exchange.status(), reason));
   }
 
-  private Optional<Call> require(Optional<RecordedForm> form) {
+  private Optional<Call> require() {
     List<Expression> checks = new ArrayList<>(Checks.of(visit, exchange, form));
     boolean isLogin = form.filter(each -> values.hasPassword(each.filled())).isPresent();
     if (isLogin && exchange.isPage() && exchange.passwordInputs().isEmpty()) {
@@ -134,7 +150,8 @@ final class CallWriter {
     List<Call> calls = new ArrayList<>(ownHeaders);
     calls.addAll(options);
     calls.add(call("submit", request.filledIn(form)));
-    return new Chain(step(isLogin ? "log in" : action.orElse(route)), calls, Wrap.IF_LONG);
+    Optional<String> name = isLogin ? Optional.of("log in") : action;
+    return new Chain(name.map(this::named).orElseGet(() -> step(route)), calls, Wrap.IF_LONG);
   }
 
   /** Reads a link from its page; empty if the recorded URL will do. */
@@ -144,12 +161,12 @@ final class CallWriter {
     if (selector.isEmpty()) {
       return Optional.empty();
     }
-    link.guessedIds().forEach(values::markGuessed);
     Expression page = variables.response(link.page()).invoke("page");
     List<Call> calls = new ArrayList<>(ownHeaders);
     calls.addAll(options);
     calls.add(call("get", page.invoke("attribute", text(selector.get()), text("href"))));
-    return Optional.of(new Chain(step(action.orElseGet(this::route)), calls, Wrap.IF_LONG));
+    Expression start = action.map(this::named).orElseGet(() -> step(route()));
+    return Optional.of(new Chain(start, calls, Wrap.IF_LONG));
   }
 
   /** Names a step whose URL comes from a page, and may have another id each time. */
@@ -167,7 +184,7 @@ final class CallWriter {
     if (isPlain && COMMON_METHODS.contains(exchange.method())) {
       return new Chain(Symbol.USER, List.of(methodAndPath()), Wrap.NEVER);
     }
-    Expression start = action.map(CallWriter::step).orElseGet(() -> Symbol.USER.invoke("request"));
+    Expression start = action.map(this::named).orElseGet(() -> Symbol.USER.invoke("request"));
     if (headers.areCommon(exchange)) {
       Lambda add =
           new Lambda(List.of(Symbol.CALL), new Chain(Symbol.CALL, ownHeaders, Wrap.ALWAYS));
@@ -192,6 +209,10 @@ final class CallWriter {
     return call("send", arguments);
   }
 
+  private Expression named(String action) {
+    return step(actions.claim(action, exchange));
+  }
+
   private static Expression step(String name) {
     return Symbol.USER.invoke("step", text(name));
   }
@@ -207,9 +228,10 @@ final class CallWriter {
                   .invoke("orElse", text(""))
                   .invoke("equals", text(value));
         };
+    String name = ("wait for " + Names.noun(exchange.uri().getPath())).strip();
     return Symbol.IT.invoke(
         "poll",
-        text(("wait for " + Names.noun(exchange.uri().getPath())).strip()),
+        text(actions.claim(name, exchange)),
         Symbol.OF_MILLIS.with(number(poll.intervalMillis())),
         Symbol.OF_SECONDS.with(number(poll.timeoutSeconds())),
         new Wrapped(new Lambda(List.of(), once), Wrap.ALWAYS),

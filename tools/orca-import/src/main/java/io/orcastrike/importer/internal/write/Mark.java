@@ -10,6 +10,7 @@ import java.util.Locale;
  * anyone who reads or runs it.
  */
 public enum Mark {
+  MISSING("not in the recording", "missing bodies (the browser did not record them)"),
   NOT_FOUND(
       "recorded value, not found in any response", "hard-coded values (not found in any response)"),
   AMBIGUOUS(

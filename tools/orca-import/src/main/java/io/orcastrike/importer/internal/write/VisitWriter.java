@@ -27,9 +27,13 @@ import java.util.Optional;
 final class VisitWriter {
   private static final long MIN_PAUSE_MILLIS = 500;
 
-  /** A call, with the pause before it and the values that it sends. */
+  /** A call, with the pause before it, the values that it sends, and what it lacks. */
   private record Step(
-      Exchange exchange, Optional<Expression> pause, Expression call, CallValues values) {}
+      Exchange exchange,
+      Optional<Expression> pause,
+      Expression call,
+      CallValues values,
+      Optional<String> missing) {}
 
   private final Variables variables;
   private final List<Step> steps = new ArrayList<>();
@@ -50,12 +54,11 @@ final class VisitWriter {
       Optional<Expression> pause = pause(exchange.startedAt() - ended);
       ended = Math.max(ended, exchange.endedAt());
       CallValues values = correlator.valuesOf(i);
-      Expression call =
-          new CallWriter(visit, i, headers, variables, values)
-              .write(actions.of(exchange), withResources);
+      CallWriter writer = new CallWriter(visit, i, headers, variables, values, actions);
+      Expression call = writer.write(withResources);
       pause.ifPresent(size::add);
       size.add(call);
-      steps.add(new Step(exchange, pause, call, values));
+      steps.add(new Step(exchange, pause, call, values, writer.missing()));
     }
     for (int i = 0; i < steps.size(); i++) {
       variables.declarationsBefore(i).forEach(each -> size.add(each.value()));
@@ -81,6 +84,7 @@ final class VisitWriter {
       Step step = steps.get(i);
       variables.declarationsBefore(i).forEach(each -> lines.append(declaration(each, printer)));
       step.pause().ifPresent(pause -> lines.append(printer.print(pause)).append(";\n"));
+      step.missing().map(Mark.MISSING::comment).ifPresent(lines::append);
       lines.append(marks(Mark.NOT_FOUND, step.values().notFound(), step.exchange()));
       lines.append(marks(Mark.AMBIGUOUS, step.values().ambiguous(), step.exchange()));
       lines.append(marks(Mark.SEEN, step.values().seen(), step.exchange()));
