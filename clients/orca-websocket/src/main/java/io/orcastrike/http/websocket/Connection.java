@@ -169,7 +169,11 @@ final class Connection implements WebSocketChannel.Events {
     Iteration.Action beat =
         () -> {
           if (!state.isClosing() && !isEnded()) {
-            send(isText, content.call());
+            try {
+              send(isText, content.call());
+            } catch (Exception | Error e) {
+              failed("sendEvery", e);
+            }
           }
           turn.release();
         };
@@ -264,11 +268,15 @@ final class Connection implements WebSocketChannel.Events {
   }
 
   void listenerFailed(Throwable cause) {
+    failed("a listener", cause);
+  }
+
+  private void failed(String what, Throwable cause) {
     boolean isCausedByEnd =
         (isEnded() || saidGoodbye || writeFailed)
             && (cause instanceof WebSocketException || cause instanceof InterruptedException);
     if (!isCausedByEnd) {
-      failListener("closed because a listener failed: " + cause, cause);
+      failListener("closed because " + what + " failed: " + cause, cause);
     }
   }
 

@@ -137,7 +137,7 @@ class HeartbeatTest {
         });
     Client.awaitEnd(socket);
 
-    assertThatThrownBy(socket::close).hasCause(cause);
+    assertThatThrownBy(socket::close).hasCause(cause).hasMessageContaining("sendEvery failed");
     assertThat(client.iteration.lostConnections()).isEmpty();
   }
 
