@@ -171,6 +171,25 @@ class GalleryTest {
     assertAnswer(name, report());
   }
 
+  @ParameterizedTest
+  @CsvSource({"failed-users-left-without-errors, false", "passed-users-left-without-errors, true"})
+  void blamesNeitherCodeNorServiceIfUsersOnlyLeft(String name, boolean hasLimit) throws Exception {
+    plan.load("buyers", users(10).hold(ofSeconds(30)))
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "search", 200);
+              if (it.user() < 4) {
+                it.leave("no stock");
+              }
+            });
+    if (hasLimit) {
+      plan.threshold(FEW_ERRORS);
+    }
+
+    assertAnswer(name, report());
+  }
+
   @Test
   void failsIfAllUsersLeftWithinTheLimits() throws Exception {
     plan.load("clerks", users(5).hold(ofSeconds(30)))

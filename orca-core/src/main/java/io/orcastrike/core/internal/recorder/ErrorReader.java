@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.UserLeftException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -97,7 +97,7 @@ final class ExchangeLog {
   void failed(Source source, Throwable failure) {
     List<Exchange> last =
         Stream.ofNullable(latest.get()).filter(each -> each.source().equals(source)).toList();
-    log(source, "the test's code", failure, last);
+    log(source, "the iteration", failure, last);
   }
 
   private void log(Source source, String what, Throwable failure, List<Exchange> exchanges) {

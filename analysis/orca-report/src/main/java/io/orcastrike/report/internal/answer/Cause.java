@@ -114,26 +114,30 @@ final class Cause {
                     || (each.limit().kind() == Threshold.Kind.THROUGHPUT && !hasErrors()));
   }
 
+  /** The errors come last, since a line that follows a response reads like a part of it. */
   private List<Line> ofErrors() {
     List<Line> lines = new ArrayList<>();
+    warnings(it -> hasErrors() && isOfErrors(it))
+        .forEach(each -> lines.add(Line.sentence(each.text())));
     for (ErrorGroup error : errors()) {
-      String step = error.key().step();
-      lines.add(
-          Line.text(
-              "%s failed: %s"
-                  .formatted(
-                      step.isEmpty()
-                          ? "The test's code" + at(error.key().place())
-                          : FaultWording.quote(step),
-                      TextClipper.text(error.message(), MAX_QUOTE))));
+      lines.add(Line.text(describe(error)));
       if (!error.response().isBlank()) {
         lines.add(Line.text("One response was:"));
         lines.add(Line.quote(TextClipper.text(body(error), MAX_QUOTE)));
       }
     }
-    warnings(it -> hasErrors() && isOfErrors(it))
-        .forEach(each -> lines.add(Line.sentence(each.text())));
     return lines;
+  }
+
+  private static String describe(ErrorGroup error) {
+    ErrorKey key = error.key();
+    String message = TextClipper.text(error.message(), MAX_QUOTE);
+    if (Failures.isDeparture(error)) {
+      return "In %s%s, %s".formatted(FaultWording.quote(key.scenario()), at(key.place()), message);
+    }
+    String what =
+        key.step().isEmpty() ? "The test's code" + at(key.place()) : FaultWording.quote(key.step());
+    return what + " failed: " + message;
   }
 
   /** Leaves out the status line, which the message repeats, unless there is nothing else. */
@@ -349,11 +353,29 @@ final class Cause {
         .orElseGet(() -> report.probes().isEmpty() ? steps.probe() : steps.searchLower());
   }
 
-  /** Returns when a fault of the service began, if that is known. */
-  static Optional<Duration> since(Fault fault) {
+  /** Returns the step that shows why a user left, if one did. */
+  Optional<List<Line>> againstDepartures() {
+    return departures()
+        .findFirst()
+        .map(
+            error ->
+                error.examples().stream()
+                    .findFirst()
+                    .flatMap(example -> steps.repeat(example.id()))
+                    .orElse(NextSteps.say("find out why users left, and run the test again")));
+  }
+
+  private Stream<ErrorGroup> departures() {
+    return report.errors().stream().filter(Failures::isDeparture);
+  }
+
+  /** Returns when a fault of the service began, if that is known. Leaving is the test's choice. */
+  Optional<Duration> since(Fault fault) {
     return switch (fault) {
       case Fault.StepFailed it -> it.since();
-      case Fault.IterationsFailed it -> it.since();
+      case Fault.IterationsFailed it
+          when departures().noneMatch(each -> isIn(each.key(), it.place())) ->
+          it.since();
       case Fault.Slowdown it -> Optional.of(it.since());
       case Fault.Stall it -> Optional.of(it.since());
       default -> Optional.empty();

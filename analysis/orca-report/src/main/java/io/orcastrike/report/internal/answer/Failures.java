@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.UserLeftException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -17,6 +18,11 @@ record Failures(RunReport report) {
 
   static boolean couldNotConnect(ErrorGroup error) {
     return UNREACHABLE.contains(error.key().type());
+  }
+
+  /** Tells whether the test made a user leave. */
+  static boolean isDeparture(ErrorGroup error) {
+    return error.key().type().equals(UserLeftException.class.getName());
   }
 
   /** Tells whether nothing succeeded, and every error was a failure to connect. */

@@ -255,9 +255,10 @@ public final class RunAnswer {
 
   private List<Line> afterPass(NextSteps steps) {
     return warnings.stream()
-        .flatMap(each -> each.faults().stream().flatMap(fault -> Cause.since(fault).stream()))
+        .flatMap(each -> each.faults().stream().flatMap(fault -> cause.since(fault).stream()))
         .min(Duration::compareTo)
         .map(steps::readLog)
+        .or(cause::againstDepartures)
         .or(() -> NextSteps.firstAdvice(warnings))
         .or(() -> trust.remedy().filter(any -> !report.faults(Fault.Disturbance.class).isEmpty()))
         .orElseGet(() -> hasOwnLimits() ? steps.search() : NextSteps.ADD_LIMITS);

@@ -1,4 +1,4 @@
-package io.orcastrike.core.internal.recorder;
+package io.orcastrike.result.internal;
 
 /** Ends an iteration whose user has left. */
 public final class UserLeftException extends RuntimeException {
