@@ -32,8 +32,8 @@ public final class AccessToken {
    * request, since that is what renews the token.
    *
    * <p>The user's calls with the token's own {@link Http} client recognise the text, from six
-   * characters on, and mask it. If a call of this iteration has it in a header or in its address, a
-   * 401 renews it there. Other clients, such as gRPC's, do neither.
+   * characters on, and mask it. If a call of this iteration to the client's target has it in a
+   * header or in its address, a 401 renews it there. Other clients, such as gRPC's, do neither.
    *
    * @throws IOException if the login gives none in time, and the last one has expired
    */

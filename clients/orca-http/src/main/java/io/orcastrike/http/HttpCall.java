@@ -60,7 +60,6 @@ public final class HttpCall {
   private final BuiltCall built;
   private List<HeaderField> headers = List.of();
   private List<TokenUse> tokens = List.of();
-
   private @Nullable StringBuilder query;
   private @Nullable CallBody body;
   private List<Integer> accepted = List.of();
@@ -575,7 +574,6 @@ public final class HttpCall {
   }
 
   private Request request(Route route, String target) {
-
     RedirectStep hop = route.hop(target, body != null);
     Upgrade upgrade = reader instanceof Upgrade to ? to : null;
     return new Request(route, hop, List.copyOf(headers), body, timeouts, upgrade, session.mask());

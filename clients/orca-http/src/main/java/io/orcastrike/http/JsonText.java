@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.lang.reflect.Array;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -25,11 +26,19 @@ public abstract class JsonText {
   private static final int MAX_MASKED = 10 * MAX_SHOWN;
 
   final JsonCodec codec;
+  private final UnaryOperator<String> mask;
 
   /** Creates a text whose objects the given codec reads. */
   @Experimental
   protected JsonText(JsonCodec codec) {
+    this(codec, Tokens::mask);
+  }
+
+  /** Creates a text that errors quote through the given mask for tokens. */
+  @Experimental
+  protected JsonText(JsonCodec codec, UnaryOperator<String> mask) {
     this.codec = codec;
+    this.mask = mask;
   }
 
   /** Returns the text. */
@@ -37,13 +46,13 @@ public abstract class JsonText {
 
   /** Returns words that quote this text, for an error, or the substitute if the text is secret. */
   String quoteOr(String quote, String substitute) {
-    return Tokens.mask(quote);
+    return mask.apply(quote);
   }
 
   /** Returns the error for a text that is not the JSON that was asked for. */
   InvalidJsonException invalid(String reason) {
     String message = "%s; message: %s".formatted(reason, start(""));
-    return new InvalidJsonException(message, 0, () -> Tokens.mask(text()));
+    return new InvalidJsonException(message, 0, () -> mask.apply(text()));
   }
 
   /** Cuts between values or words, since a secret that is cut in half would not be masked. */

@@ -199,6 +199,16 @@ class TokenPlacesTest {
   }
 
   @Test
+  void doesNotRenewATokenInALinkToAnotherOrigin() throws Exception {
+    try (Target other = new Target().on("/", each -> Target.answer(each, 401, ""))) {
+      assertThatThrownBy(() -> call("text in the query").get(other.url() + "/a"))
+          .isInstanceOf(HttpStatusException.class);
+
+      assertThat(other.asked()).hasSize(1);
+    }
+  }
+
+  @Test
   void repeatsAWriteWhoseRedirectKeptItsMethod() throws Exception {
     target.on("/moved", each -> Target.answer(each, 307, "", "Location", "/api"));
 

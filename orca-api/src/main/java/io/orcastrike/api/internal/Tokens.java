@@ -21,9 +21,9 @@ public final class Tokens {
   /** In each, group 1 leads up to the token, and group 2 is the token. A text may be cut off. */
   private static final List<Pattern> PLACES =
       Stream.of(
-              // JSON, also as the first string of an array or an object, and JavaScript
-              "(NAME[\"']?\\s*+:\\s*+(?:\\[|\\{\\s*+\"\\w++\"\\s*+:)?\\s*+\"(?:Bearer )?)"
-                  + "((?:[^\\s\"\\\\]++|\\\\.?)++)(?=\"|\\z)",
+              // JSON, also as the "value" of an object, and JavaScript
+              "(NAME[\"']?\\s*+:\\s*+(?:\\{[^{}]{0,200}?\"value\"\\s*+:)?"
+                  + "\\s*+\"(?:Bearer )?)((?:[^\\s\"\\\\]++|\\\\.?)++)(?=\"|\\z)",
               "(NAME[\"']?\\s*+:\\s*+'(?:Bearer )?)([^\\s']++)(?='|\\z)",
               // JSON within a JSON string
               "(NAME\\\\\"\\s*+:\\s*+\\\\\")([^\\s\"\\\\]++)",

@@ -26,7 +26,7 @@ class TokensTest {
         "<input name=\"csrf_token\" type=\"hidden\" value=\"X\">",
         "<meta name='api-token' content='X'>",
         "form-data; name=\"token\"\r\n\r\nX\r\n--edge",
-        "{\"accessToken\": {\"value\": \"X\"}, \"idToken\": [\"X\"]}",
+        "{\"accessToken\": {\"type\": \"Bearer\", \"value\": \"X\"}}",
         "Login{token=X}"
       })
   void masksOnlyTheToken(String text) {
@@ -52,6 +52,7 @@ class TokensTest {
         "{\"token\": \"is missing\", \"token_type\": \"bearer\", \"max_tokens\": 9}",
         "{\"error\": \"invalid_token\", \"error_description\": \"Invalid token: it has expired\"}",
         "<token>has expired</token><token/>text",
+        "{\"errors\": {\"token\": [\"invalid\"], \"apiKey\": {\"code\": \"expired\"}}}",
         "cannot read keyJson",
         "GET /items?pageToken={page}"
       })

@@ -153,7 +153,7 @@ public final class WebSocket implements Conversation<String> {
 
   /** Returns a message, or a part of one, for reading as JSON. It is checked only when read. */
   public JsonText parse(String text) {
-    return new JsonText(codec) {
+    return new JsonText(codec, connection.mask) {
       @Override
       public String text() {
         return text;

@@ -493,6 +493,8 @@ class BrokenServerTest {
       WebSocket socket = client.sockets.open(client.user.request().bearer("hush-7"), "/");
 
       assertThat(socket.step("echo").await(text -> true)).isEqualTo("hush-7");
+      assertThatThrownBy(() -> socket.parse("[\"hush-7\"]").json("/id", int.class))
+          .hasMessageEndingWith("[\"***\"]");
       assertThatThrownBy(() -> socket.step("more").await(text -> true))
           .hasMessageContaining("code 4001: ***");
       assertThat(client.transcript()).noneMatch(text -> text.contains("hush"));

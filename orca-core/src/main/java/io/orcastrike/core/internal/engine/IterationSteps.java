@@ -14,6 +14,7 @@ import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.internal.UserLeftException;
 import io.orcastrike.spi.Clock;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -308,7 +309,9 @@ final class IterationSteps {
       workload.counts().error(state.user().number());
     }
     recorder.error(step, failure, trace(), state.number(), state.user().number());
-    if (step == null && recorder.logsExchanges()) {
+    // A user who leaves after a failed request would repeat its entry.
+    boolean isLogged = failure instanceof UserLeftException && hasFailedRequest;
+    if (step == null && !isLogged && recorder.logsExchanges()) {
       recorder.logFailure(state.number(), failure);
     }
   }

@@ -235,9 +235,9 @@ final class UserDriver implements WorkloadDriver, Runnable {
   /** Ends a user who has left for good, and counts the time in which it would still be active. */
   private void stayAway(UserSlot slot) {
     long since = run.clock().nanos();
+    run.inFlight().pausing().incrementAndGet(); // the load is not done before this is recorded
     run.inFlight().leave(slot.user());
     Thread.currentThread().setName("orca-absent-" + slot.user().number());
-    run.inFlight().pausing().incrementAndGet(); // the load is not done before this is recorded
     boolean isMissed = true;
     while (isMissed) {
       isMissed = awaitTurn(slot, since + ABSENCE_NANOS);

@@ -82,6 +82,7 @@ final class Cause {
   /** Tells whether users left, while any others kept their pace. */
   private static boolean onlyLostUsers(RunReport report) {
     return report.faults(Fault.PaceMissed.class).isEmpty()
+        && report.iterationTotals().dropped().total() == 0
         && report.faults().stream()
             .anyMatch(it -> it instanceof Fault.UsersLeft || it instanceof Fault.WorkloadAbandoned);
   }

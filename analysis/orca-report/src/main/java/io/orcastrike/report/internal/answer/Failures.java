@@ -25,11 +25,13 @@ record Failures(RunReport report) {
     return error.key().type().equals(UserLeftException.class.getName());
   }
 
-  /** Tells whether nothing succeeded, and every error was a failure to connect. */
+  /**
+   * Tells whether nothing succeeded, and every error was a failure to connect or made a user leave.
+   */
   boolean wasUnreachable() {
     return neverSucceeded()
-        && !report.errors().isEmpty()
-        && report.errors().stream().allMatch(Failures::couldNotConnect);
+        && report.errors().stream().anyMatch(Failures::couldNotConnect)
+        && report.errors().stream().allMatch(error -> couldNotConnect(error) || isDeparture(error));
   }
 
   boolean neverSucceeded() {

@@ -62,11 +62,12 @@ public sealed interface TokenUse {
     }
 
     /**
-     * Tells whether a request has the token. One of an earlier iteration does not count, since its
-     * login may use that iteration.
+     * Tells whether a request to the client's target has the token. One of an earlier iteration
+     * does not count, since its login may use that iteration.
      */
     public boolean isIn(Request request, Session session) {
-      return session.hasAskedFor(recent)
+      return request.getsCredentials()
+          && session.hasAskedFor(recent)
           && Stream.concat(
                   Stream.of(request.target()),
                   Stream.concat(request.headers().stream(), session.headers().fields().stream())
@@ -88,7 +89,6 @@ public sealed interface TokenUse {
     public Token renewed(Session session, Duration maxWait)
         throws IOException, InterruptedException {
       Token token = source().current(session, maxWait);
-
       session.state().changeHeaders(headers -> headers.replacing(latest.text(), token.text()));
       latest = token;
       return token;

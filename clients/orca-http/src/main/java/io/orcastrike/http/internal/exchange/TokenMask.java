@@ -64,7 +64,12 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
 
   /** Returns a text with only the known tokens masked. */
   public String withoutKnown(String text) {
-    return known.isEmpty() ? text : replace(known.stream(), text);
+    for (String token : known) { // most texts have none, and every call's name comes here
+      if (mayHold(text, token)) {
+        return replace(known.stream(), text);
+      }
+    }
+    return text;
   }
 
   /** Tells whether a text holds one of the known tokens. */
@@ -125,11 +130,16 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
                 pattern(token).matcher(rest.replace(token, Tokens.MASK)).replaceAll(Tokens.MASK));
   }
 
-  /** A cheap test: the text is long enough, and has the start that no escaping changes. */
+  /** A cheap test: the text is long enough, and has the token's start if nothing escapes that. */
   private static boolean mayHold(String text, String token) {
-    return token.length() >= MIN_LENGTH
-        && text.length() >= Math.min(token.length(), MAX_LENGTH)
-        && text.contains(SPECIAL.split(token.substring(0, MIN_LENGTH), 2)[0]);
+    if (token.length() < MIN_LENGTH || text.length() < Math.min(token.length(), MAX_LENGTH)) {
+      return false;
+    }
+    int plain = 0;
+    while (plain < MIN_LENGTH && Character.isLetterOrDigit(token.charAt(plain))) {
+      plain++;
+    }
+    return text.contains(token.substring(0, plain));
   }
 
   /** Matches a token whose special characters may be escaped for a URL, JSON or HTML. */
