@@ -281,7 +281,7 @@ public final class HttpCall {
 
   /** Streams the body from a writer, with chunked encoding. */
   public HttpCall body(BodyWriter writer, String type) {
-    return body(new CallBody.Streamed(writer), type);
+    return body(new CallBody.Streamed(writer::writeTo), type);
   }
 
   private HttpCall body(CallBody content, String type) {

@@ -2,7 +2,6 @@ package io.orcastrike.http.internal.exchange;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.orcastrike.http.BodyWriter;
 import io.orcastrike.http.internal.wire.RequestBody;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,8 +72,13 @@ public sealed interface CallBody extends RequestBody {
     }
   }
 
+  /** Writes a body. */
+  interface Writer {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
   /** A streamed body of unknown length, which can be written only once. */
-  record Streamed(BodyWriter writer) implements CallBody {
+  record Streamed(Writer writer) implements CallBody {
     @Override
     public OptionalLong length() {
       return OptionalLong.empty();
