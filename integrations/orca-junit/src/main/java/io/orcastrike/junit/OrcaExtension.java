@@ -4,14 +4,18 @@ import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.result.RunReport;
 import java.lang.reflect.Method;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -43,8 +47,23 @@ import org.junit.platform.commons.support.ReflectionSupport;
  *
  * <p>Safe for use by many threads.
  */
-public final class OrcaExtension implements ParameterResolver, InvocationInterceptor {
+public final class OrcaExtension
+    implements ParameterResolver,
+        InvocationInterceptor,
+        TestExecutionExceptionHandler,
+        AfterTestExecutionCallback {
   private static final Namespace NAMESPACE = Namespace.create(OrcaExtension.class);
+  private static final String BYPASSED =
+      "@OrcaTest ran no load, because another JUnit extension took over the method, as @QuarkusTest"
+          + " does. Use @Test and @ExtendWith(OrcaExtension.class) instead, give the method a"
+          + " parameter OrcaRunner orca, and call orca.run(Orca.test(…))";
+
+  /** How far the load test of an {@link OrcaTest} has come. */
+  private enum Progress {
+    NOT_STARTED,
+    STARTED,
+    PASSED
+  }
 
   /** Called by JUnit. */
   public OrcaExtension() {
@@ -88,18 +107,57 @@ public final class OrcaExtension implements ParameterResolver, InvocationInterce
       ReflectiveInvocationContext<Method> called,
       ExtensionContext context)
       throws Throwable {
-    OrcaRunner runner = runner(context);
     Optional<OrcaTest> asked = asked(context);
-    try {
-      if (asked.isEmpty()) {
-        invocation.proceed();
-      } else {
-        invocation.skip();
-        verify(runner, runner.run(OrcaTestReader.of(asked.get(), System.getenv())), called);
-      }
-    } catch (AssertionError e) {
-      throw runner.withPlaces(e);
+    if (asked.isEmpty()) {
+      invocation.proceed();
+      return;
     }
+    invocation.skip();
+    context.getStore(NAMESPACE).put(Progress.class, Progress.STARTED);
+    OrcaRunner runner = runner(context);
+    RunReport report = runner.run(OrcaTestReader.of(asked.get(), System.getenv()));
+    context.getStore(NAMESPACE).put(Progress.class, Progress.PASSED);
+    verify(runner, report, called);
+  }
+
+  /** Explains the failure of a method that was called without its run, or links to the reports. */
+  @Override
+  public void handleTestExecutionException(ExtensionContext context, Throwable failure)
+      throws Throwable {
+    // JUnit resolves parameters before it calls any interceptor, so no extension is to blame then.
+    if (isAt(Progress.NOT_STARTED, context) && !(failure instanceof ParameterResolutionException)) {
+      throw new AssertionError(BYPASSED, failure);
+    }
+    OrcaRunner runner = context.getStore(NAMESPACE).get(OrcaRunner.class, OrcaRunner.class);
+    throw runner != null && failure instanceof AssertionError error
+        ? runner.withPlaces(error)
+        : failure;
+  }
+
+  /**
+   * Fails an {@link OrcaTest} that is about to pass although its load test did not. Other
+   * extensions can skip an interceptor and suppress what it throws, but not this callback.
+   */
+  @Override
+  public void afterTestExecution(ExtensionContext context) {
+    if (context.getExecutionException().isPresent()) {
+      return;
+    }
+    if (isAt(Progress.NOT_STARTED, context)) {
+      throw new AssertionError(BYPASSED);
+    }
+    if (isAt(Progress.STARTED, context)) {
+      throw new AssertionError(
+          "the load test of @OrcaTest did not pass, and another JUnit extension suppressed the"
+              + " failure");
+    }
+  }
+
+  /** Tells whether the test is an {@link OrcaTest} that has come exactly this far. */
+  private static boolean isAt(Progress progress, ExtensionContext context) {
+    Progress reached = context.getStore(NAMESPACE).get(Progress.class, Progress.class);
+    return asked(context).isPresent()
+        && progress == Objects.requireNonNullElse(reached, Progress.NOT_STARTED);
   }
 
   private static void verify(

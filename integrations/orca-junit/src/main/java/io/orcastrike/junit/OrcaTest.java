@@ -32,6 +32,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * should. It does not check figures, which a tenth of the load cannot show: the plan's thresholds
  * appear in the report but do not fail the test, and the method is not called.
  *
+ * <p>If another extension takes over the method, as {@code @QuarkusTest} does, no load runs and the
+ * test fails. Use an {@link OrcaRunner} there.
+ *
  * <p>Settings are those of {@link OrcaExtension}.
  */
 @Documented

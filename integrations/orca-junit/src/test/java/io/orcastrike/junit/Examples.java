@@ -23,6 +23,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,11 +31,18 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Tests as people write them: run by other tests, never by the build itself. */
 final class Examples {
@@ -183,6 +191,72 @@ final class Examples {
   static class Wrong {
     @OrcaTest(value = Shop.class, parameters = "rate")
     void hasAParameterWithoutValue() {}
+
+    @OrcaTest(Shop.class)
+    void takesAnUnknownArgument(String unknown) {}
+  }
+
+  /** Calls test methods itself, as Quarkus does, so that later interceptors never see them. */
+  static final class TakingOver implements InvocationInterceptor {
+    @Override
+    public void interceptTestMethod(
+        Invocation<Void> invocation,
+        ReflectiveInvocationContext<Method> called,
+        ExtensionContext context) {
+      ReflectionSupport.invokeMethod(
+          called.getExecutable(),
+          called.getTarget().orElseThrow(),
+          called.getArguments().toArray());
+      invocation.skip();
+    }
+  }
+
+  @ExtendWith(TakingOver.class)
+  static class TakenOver {
+    @OrcaTest(Shop.class)
+    void hasNoBody() {}
+
+    @OrcaTest(Shop.class)
+    void readsItsReport(RunReport report) {
+      assertThat(report).passed();
+    }
+  }
+
+  @ExtendWith({TakingOver.class, OrcaExtension.class})
+  static class TakenOverWithRunner {
+    @Test
+    void passes(OrcaRunner orca) throws Exception {
+      assertThat(orca.run(Orca.test(Shop::new))).succeededIterations().isEqualTo(20);
+    }
+
+    @Test
+    void fails(OrcaRunner orca) throws Exception {
+      orca.run(Orca.test(Shop::new).parameter("fails", "true"));
+    }
+  }
+
+  static final class Suppressing implements TestExecutionExceptionHandler {
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) {}
+  }
+
+  @ExtendWith(Suppressing.class)
+  static class Suppressed {
+    @OrcaTest(value = Shop.class, parameters = "rate")
+    void neverStarts() {}
+
+    @OrcaTest(value = Shop.class, parameters = "fails=true")
+    void fails() {}
+  }
+
+  static class Assuming {
+    @BeforeEach
+    void needsItsService() {
+      Assumptions.abort("no service");
+    }
+
+    @OrcaTest(Shop.class)
+    void isSkipped() {}
   }
 
   static class Stuck {

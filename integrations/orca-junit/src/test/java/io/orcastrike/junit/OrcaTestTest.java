@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.reporting.ReportEntry;
@@ -204,6 +205,40 @@ class OrcaTestTest {
   void reportsInvalidParameter() {
     assertThat(failure(run(Examples.Wrong.class), "hasAParameterWithoutValue"))
         .hasMessage("@OrcaTest parameter must be name=value, such as \"rate=20\", was \"rate\"");
+  }
+
+  @Test
+  void failsIfAnotherExtensionTakesOverTheMethod() {
+    EngineExecutionResults results = run(Examples.TakenOver.class);
+
+    assertThat(results.testEvents().failed().map(OrcaTestTest::failure))
+        .hasSize(2)
+        .allSatisfy(
+            failure -> assertThat(failure).hasMessageContainingAll("ran no load", "OrcaRunner"));
+  }
+
+  @Test
+  void orcaRunnerWorksIfAnotherExtensionTakesOverTheMethod() {
+    EngineExecutionResults results = run(Examples.TakenOverWithRunner.class);
+
+    results.testEvents().assertStatistics(stats -> stats.succeeded(1).failed(1));
+    assertThat(failure(results, "fails")).hasMessageContaining("/fails/report.html");
+  }
+
+  @Test
+  void failsIfAnotherExtensionSuppressesTheFailure() {
+    run(Examples.Suppressed.class).testEvents().assertStatistics(stats -> stats.failed(2));
+  }
+
+  @Test
+  void blamesNoExtensionForAnUnknownArgument() {
+    assertThat(failure(run(Examples.Wrong.class), "takesAnUnknownArgument"))
+        .isInstanceOf(ParameterResolutionException.class);
+  }
+
+  @Test
+  void isSkippedByAnAssumption() {
+    run(Examples.Assuming.class).testEvents().assertStatistics(stats -> stats.aborted(1));
   }
 
   @Test
