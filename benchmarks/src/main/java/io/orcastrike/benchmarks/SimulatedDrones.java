@@ -107,7 +107,7 @@ final class SimulatedDrones {
       try {
         broadcast.add(channels.heartbeat(run));
         Duration length = Duration.ofSeconds(seconds);
-        perform(machine.prepared(new PreparedTest(canonical, length, length), now()));
+        perform(machine.prepared(new PreparedTest(canonical, length, length, List.of()), now()));
       } catch (IOException e) {
         perform(machine.withdraw(e.toString(), now()));
       }

@@ -3,8 +3,10 @@ package io.orcastrike.api;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.ParameterNames;
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +20,10 @@ import java.util.stream.Stream;
 /**
  * The values given to a run by name, such as {@code --param rate=200}. A test asks for each with
  * its type and, where there is one, its default.
+ *
+ * <p>If no value has exactly the name asked for, case is ignored and all punctuation counts as an
+ * underscore: {@code base-url} finds {@code BASE_URL}. If that finds several values that differ,
+ * the call throws {@link ParameterException}. An empty value is empty text, not a missing value.
  *
  * <p>Safe for use by many threads.
  */
@@ -139,7 +145,14 @@ public final class Parameters {
 
   private Optional<String> given(String name) {
     asked.add(name);
-    return Optional.ofNullable(values.get(name));
+    List<String> spellings = ParameterNames.find(name, values.keySet());
+    List<String> found = spellings.stream().map(values::get).distinct().toList();
+    if (found.size() > 1) {
+      throw new ParameterException(
+          "parameter \"%s\" has different values as %s; give only one of them"
+              .formatted(name, String.join(" and ", spellings)));
+    }
+    return found.stream().findFirst();
   }
 
   private <T> T parsed(String name, T otherwise, String type, Function<String, T> parser) {

@@ -137,4 +137,29 @@ class ParametersTest {
     refuses(() -> parameters.secret("token"), "secret \"token\" is missing or empty");
     assertThat(parameters.revealed()).isEmpty();
   }
+
+  @Test
+  void findsOtherSpellingsOfAName() {
+    Parameters parameters = Parameters.of(Map.of("TARGET", "a", "BASE_URL", "b", "maxusers", "3"));
+    assertThat(parameters.text("target")).isEqualTo("a");
+    assertThat(parameters.text("base-url")).isEqualTo("b");
+    assertThat(parameters.text("base.url")).isEqualTo("b");
+    assertThat(parameters.integer("maxUsers", 1)).isEqualTo(3);
+    assertThat(parameters.text("baseUrl", "none")).isEqualTo("none");
+  }
+
+  @Test
+  void prefersExactNameAndRejectsAmbiguousOne() {
+    Parameters parameters = Parameters.of(Map.of("id", "1", "ID", "2"));
+    assertThat(parameters.text("id")).isEqualTo("1");
+    assertThat(parameters.text("ID")).isEqualTo("2");
+    refuses(
+        () -> parameters.text("Id"),
+        "parameter \"Id\" has different values as ID and id; give only one of them");
+  }
+
+  @Test
+  void keepsEmptyText() {
+    assertThat(p("").text("p", "default")).isEmpty();
+  }
 }

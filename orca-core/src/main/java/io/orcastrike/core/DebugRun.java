@@ -212,6 +212,7 @@ public record DebugRun(
     } finally {
       leader.tearDown(() -> false).ifPresent(warnings::add);
     }
+    asked.parameterListener.accept(leader.askedParameters(read));
     if (failure.isEmpty()) {
       warnings.addAll(leader.unusedParameters(read));
     }

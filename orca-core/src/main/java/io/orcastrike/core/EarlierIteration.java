@@ -5,6 +5,7 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.core.DebugRun.NoSuchIterationException;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.load.PlanOverrides;
@@ -59,13 +60,13 @@ record EarlierIteration(RunReport run, String workload, long number) {
     for (Map.Entry<String, String> recorded : new TreeMap<>(parameters).entrySet()) {
       String name = recorded.getKey();
       boolean isMasked = !Addresses.credentials(recorded.getValue()).isEmpty();
-      if (isMasked && !asked.parameters().containsKey(name)) {
+      if (isMasked && ParameterNames.find(name, asked.parameters().keySet()).isEmpty()) {
         throw new ParameterException(
             "parameter \"%s\" must be given again, because the result omits its credentials"
                 .formatted(name));
       }
     }
-    parameters.putAll(asked.parameters());
+    ParameterNames.override(parameters, asked.parameters());
     return RunSettingsBuilder.builder(asked)
         .parameters(parameters)
         .overrides(
@@ -168,10 +169,13 @@ record EarlierIteration(RunReport run, String workload, long number) {
           "the test or its data has changed since the run, so the inputs may differ: "
               + BundleLock.differences(found, run.info().lock()));
     }
+    Map<String, String> recorded = run.info().parameters();
     new TreeMap<>(given)
         .forEach(
             (name, value) -> {
-              if (!Addresses.maskPasswords(value).equals(run.info().parameters().get(name))) {
+              if (ParameterNames.find(name, recorded.keySet()).stream()
+                  .map(recorded::get)
+                  .noneMatch(Addresses.maskPasswords(value)::equals)) {
                 warnings.add("parameter \"%s\" differs from the run's".formatted(name));
               }
             });

@@ -5,6 +5,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
@@ -40,7 +41,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -149,6 +152,7 @@ public final class Orca {
     final List<ResultSink> sinks = new ArrayList<>();
     final List<Probe> probes = new ArrayList<>();
     Function<String, Optional<String>> secrets = name -> Optional.empty();
+    Consumer<Set<String>> parameterListener = names -> {};
     Optional<Duration> maxDuration = Optional.empty();
     Optional<SteadyLoad> steady = Optional.empty();
     List<Threshold> thresholds = List.of();
@@ -187,6 +191,7 @@ public final class Orca {
       copy.sinks.addAll(sinks);
       copy.probes.addAll(probes);
       copy.secrets = secrets;
+      copy.parameterListener = parameterListener;
       copy.maxDuration = maxDuration;
       copy.steady = steady;
       copy.thresholds = thresholds;
@@ -259,9 +264,20 @@ public final class Orca {
       return parameter(name, Long.toString(value));
     }
 
-    /** Sets several parameters. */
+    /** Sets several parameters. Each replaces an earlier one, even if that differs in case. */
     public Builder parameters(Map<String, String> values) {
-      parameters.putAll(values);
+      ParameterNames.override(parameters, values);
+      return this;
+    }
+
+    /**
+     * Sets a listener for the names of the parameters that the test has asked for, given or not. It
+     * is called once, when the drones have prepared and before the load starts, and must neither
+     * block nor throw. A {@link DebugRun} calls it at its end.
+     */
+    @Experimental
+    public Builder onParametersAsked(Consumer<Set<String>> listener) {
+      parameterListener = listener;
       return this;
     }
 

@@ -93,7 +93,8 @@ final class StartedRun implements Run {
                 test.plan().measuredFrom(),
                 test.mask()),
             asked.swarm.map(swarm -> swarm.size().orElse(0)).orElse(asked.drones),
-            isLocal);
+            isLocal,
+            asked.parameterListener);
     StartedRun run = new StartedRun(id, leader, () -> lead(leader, local, folder, log, sinks));
     Thread.ofPlatform().name("orca-leader").daemon().start(run.result);
     return run;

@@ -61,21 +61,37 @@ public final class PluginSettings {
     return new PluginSettings(variables, given, directory, runFolder);
   }
 
-  /** Returns a setting. */
+  /** Returns a setting. An empty one counts as unset. */
   public Optional<String> text(String name) {
+    return written(name).filter(text -> !text.isEmpty());
+  }
+
+  private Optional<String> written(String name) {
     Value value = given.get(name);
     return Optional.ofNullable(value == null ? variables.get(variable(name)) : value.text());
+  }
+
+  /** An empty credential or certificate usually means that a script failed to look it up. */
+  private void requireNotEmpty(String name) {
+    if (written(name).equals(Optional.of(""))) {
+      throw new IllegalArgumentException(origin(name) + " is empty; give it a value, or unset it");
+    }
   }
 
   /**
    * Returns the content of the file in the setting {@code NAME-file}, without a trailing line
    * break, or else the setting itself. Each call reads the file again, so the secret can change.
    *
-   * @throws IllegalArgumentException if the file cannot be read
+   * @throws IllegalArgumentException if the file cannot be read, or if one of the two settings is
+   *     empty and the other has no value either
    */
   public Optional<String> secret(String name) {
     String file = text(name + "-file").orElse("");
     if (file.isEmpty()) {
+      if (text(name).isEmpty()) {
+        requireNotEmpty(name);
+        requireNotEmpty(name + "-file");
+      }
       return text(name);
     }
     try {
@@ -91,9 +107,10 @@ public final class PluginSettings {
   /**
    * Returns the file that a setting names.
    *
-   * @throws IllegalArgumentException if it cannot be read
+   * @throws IllegalArgumentException if the setting is empty, or the file cannot be read
    */
   public Optional<Path> file(String name) {
+    requireNotEmpty(name);
     Optional<Path> file = text(name).map(directory::resolve);
     if (file.isPresent() && !Files.isReadable(file.get())) {
       throw new IllegalArgumentException(

@@ -34,6 +34,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,26 @@ class LocalRunTest {
     assertThat(warnings(report))
         .map(Notice::toString)
         .containsExactly("parameter \"raet\" is not used; the test reads only [asked in prepare]");
+  }
+
+  @Test
+  void overridesAndReadsParameterInAnotherSpelling() throws Exception {
+    Script script =
+        new Script().prepare(drone -> drone.result("target", drone.parameters().text("target")));
+    List<Set<String>> asked = new CopyOnWriteArrayList<>();
+
+    RunReport report =
+        script
+            .run()
+            .parameter("target", "dev")
+            .parameters(Map.of("TARGET", "staging"))
+            .onParametersAsked(asked::add)
+            .start()
+            .await();
+
+    assertThat(report.drones().getFirst().results()).containsEntry("target", "staging");
+    assertThat(warnings(report)).isEmpty();
+    assertThat(asked).containsExactly(Set.of("target"));
   }
 
   @Test

@@ -123,7 +123,8 @@ public final class RedisAddress {
    * Returns a copy with the settings {@code redis-user}, {@code redis-password} (a secret, read
    * again for each connection) and {@code trust-certificates}, where they are present.
    *
-   * @throws IllegalArgumentException if a file cannot be read
+   * @throws IllegalArgumentException if a file cannot be read, or the setting for the password or
+   *     the certificates is empty
    */
   public RedisAddress with(PluginSettings settings) {
     RedisAddress address = settings.file("trust-certificates").map(this::trusting).orElse(this);

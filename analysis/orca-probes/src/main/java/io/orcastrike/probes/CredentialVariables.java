@@ -3,6 +3,7 @@ package io.orcastrike.probes;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -30,14 +31,20 @@ final class CredentialVariables {
     return user.isEmpty() ? Optional.empty() : Optional.of(action.apply(user, password));
   }
 
-  /** Returns a variable's value, the content of the file that its _FILE names, or "". */
+  /** Returns a variable's value, the content of the file that its _FILE names, or "" if unset. */
   String get(String suffix) {
     String name = prefix + suffix;
+    String value = environment.getOrDefault(name, "");
     String file = environment.getOrDefault(name + "_FILE", "");
+    if (value.isEmpty() && file.isEmpty()) {
+      for (String variable : List.of(name, name + "_FILE")) {
+        if (environment.containsKey(variable)) {
+          throw new IllegalArgumentException(variable + " is empty; give it a value, or unset it");
+        }
+      }
+    }
     try {
-      return file.isEmpty()
-          ? environment.getOrDefault(name, "")
-          : TestEnvironment.content(Path.of(file));
+      return file.isEmpty() ? value : TestEnvironment.content(Path.of(file));
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "cannot read the file named by " + name + "_FILE: " + e, e);

@@ -3,6 +3,7 @@ package io.orcastrike.junit;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.compare.CompareSettings;
@@ -67,7 +68,7 @@ record ExtensionSettings(
       Function<String, Optional<String>> given, TestEnvironment environment) {
     Map<String, String> texts = new HashMap<>();
     for (String key : KEYS) {
-      given.apply(key).ifPresent(text -> texts.put(key, text));
+      given.apply(key).filter(text -> !text.isEmpty()).ifPresent(text -> texts.put(key, text));
     }
     Map<String, String> variables = environment.named("");
     for (String key : BASELINE_KEYS) {
@@ -78,11 +79,10 @@ record ExtensionSettings(
           .or(() -> Optional.ofNullable(variables.get(variable)).filter(text -> !text.isEmpty()))
           .ifPresent(text -> texts.put(key, text));
     }
-    texts.replace("orca.smoke", "", "true");
-    // A bare flag is safe to read as true here, but not for accepting.
-    given
-        .apply("orca.baselineReadOnly")
-        .ifPresent(bare -> texts.putIfAbsent("orca.baselineReadOnly", "true"));
+    // A bare flag is safe to read as true for these, but not for accepting.
+    for (String flag : List.of("orca.smoke", "orca.baselineReadOnly")) {
+      given.apply(flag).ifPresent(bare -> texts.putIfAbsent(flag, "true"));
+    }
     Parameters read = Parameters.of(texts);
     return new ExtensionSettings(
         read.flag("orca.smoke", false),
@@ -92,7 +92,7 @@ record ExtensionSettings(
         texts.containsKey("orca.max-lag")
             ? Optional.of(read.duration("orca.max-lag", Duration.ZERO))
             : Optional.empty(),
-        Path.of(given.apply("orca.reports").orElse("target/orca")),
+        Path.of(given.apply("orca.reports").filter(text -> !text.isEmpty()).orElse("target/orca")),
         given(environment),
         baseline(read, texts));
   }
@@ -130,12 +130,14 @@ record ExtensionSettings(
    * Reads parameters from the environment and system properties, since JUnit cannot list its own.
    */
   private static Map<String, String> given(TestEnvironment environment) {
-    Map<String, String> parameters = new HashMap<>(environment.parameters());
+    Map<String, String> properties = new HashMap<>();
     for (String key : System.getProperties().stringPropertyNames()) {
       if (key.startsWith(PARAMETER)) {
-        parameters.put(key.substring(PARAMETER.length()), System.getProperty(key, ""));
+        properties.put(key.substring(PARAMETER.length()), System.getProperty(key, ""));
       }
     }
+    Map<String, String> parameters = new HashMap<>(environment.parameters());
+    ParameterNames.override(parameters, properties);
     return parameters;
   }
 

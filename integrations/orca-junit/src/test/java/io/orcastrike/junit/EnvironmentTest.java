@@ -65,7 +65,7 @@ class EnvironmentTest {
         Map.of(
             "ORCA_SECRET_BACKEND",
             "s3cret",
-            "ORCA_PARAM_visits",
+            "ORCA_PARAM_VISITS",
             "7",
             "ORCA_BASELINE",
             folder.resolve("kept").toString(),

@@ -21,9 +21,10 @@ public sealed interface Credentials {
   record None() implements Credentials {}
 
   /**
-   * Reads them from settings. An empty value counts as absent.
+   * Reads them from settings.
    *
-   * @throws IllegalArgumentException if a file cannot be read, or a user has no password
+   * @throws IllegalArgumentException if a secret is empty or cannot be read, or a user has no
+   *     password
    */
   static Credentials of(PluginSettings settings) {
     String key = settings.secret("es-api-key").orElse("");

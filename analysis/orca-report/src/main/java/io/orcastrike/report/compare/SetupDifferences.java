@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.Subjects;
@@ -39,7 +40,7 @@ final class SetupDifferences {
 
   private static Map<String, String> parameters(RunReport run, Set<String> ignored) {
     Map<String, String> parameters = new HashMap<>(run.info().parameters());
-    parameters.keySet().removeAll(ignored);
+    ParameterNames.remove(parameters, ignored);
     return parameters;
   }
 

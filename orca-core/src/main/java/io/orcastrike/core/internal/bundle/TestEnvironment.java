@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.bundle;
 
 import io.orcastrike.api.ParameterException;
+import io.orcastrike.api.internal.ParameterNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -45,9 +46,26 @@ public final class TestEnvironment implements Function<String, Optional<String>>
     this.variables = Map.copyOf(variables);
   }
 
-  /** Returns the parameters. */
+  /**
+   * Returns the parameters, each under one spelling of its name.
+   *
+   * @throws ParameterException if two variables set one parameter to different values
+   */
   public Map<String, String> parameters() {
-    return named(PARAMETER);
+    Map<String, String> parameters = new TreeMap<>();
+    named(PARAMETER)
+        .forEach(
+            (name, value) -> {
+              for (String other : ParameterNames.find(name, parameters.keySet())) {
+                if (!value.equals(parameters.remove(other))) {
+                  throw new ParameterException(
+                      "%s and %s set the same parameter to different values; unset one of them"
+                          .formatted(PARAMETER + other, PARAMETER + name));
+                }
+              }
+              parameters.put(name, value);
+            });
+    return parameters;
   }
 
   /** Returns the variables with a prefix, keyed by the rest of their name. */

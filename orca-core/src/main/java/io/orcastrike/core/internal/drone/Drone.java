@@ -338,7 +338,8 @@ public final class Drone implements Runnable, AutoCloseable {
     try {
       DroneTestContext test = preparation.result();
       prepared = test;
-      perform(machine.prepared(LimitRules.applied(settings.limits(), test.plan()), now()));
+      List<String> asked = List.copyOf(test.parameters().asked());
+      perform(machine.prepared(LimitRules.applied(settings.limits(), test.plan(), asked), now()));
     } catch (Preparation.RefusedException e) {
       ranOutOfMemory |= preparation.ranOutOfMemory();
       LOG.warn("drone {} cannot join run {}: {}", settings.name(), runId, e.getMessage());

@@ -96,14 +96,19 @@ public final class LimitRules {
     }
   }
 
-  /** Returns what the limits leave of a plan that does not violate them. */
-  static PreparedTest applied(DroneLimits limits, RunPlan plan) {
+  /**
+   * Returns what the limits leave of a plan that does not violate them.
+   *
+   * @param asked the parameters that the test has asked for
+   */
+  static PreparedTest applied(DroneLimits limits, RunPlan plan, List<String> asked) {
     Duration longest = plan.latestEnd();
     boolean isTimed =
         plan.schedules().stream().noneMatch(each -> each.profile() instanceof Iterations);
     return new PreparedTest(
         plan.canonical(),
         isTimed ? plan.duration() : Duration.ZERO,
-        limits.maxDuration().filter(max -> max.compareTo(longest) < 0).orElse(longest));
+        limits.maxDuration().filter(max -> max.compareTo(longest) < 0).orElse(longest),
+        asked);
   }
 }

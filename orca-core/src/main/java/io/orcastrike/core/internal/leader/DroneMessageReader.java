@@ -53,7 +53,8 @@ public final class DroneMessageReader {
     MessageLimits claims = new MessageLimits(names, elapsedNanos);
     switch (message) {
       case Message.Join join -> {
-        return new Message.Join(TextClipper.clip(join.name(), MAX_NAME_LENGTH), join.planDigest());
+        return new Message.Join(
+            TextClipper.clip(join.name(), MAX_NAME_LENGTH), join.planDigest(), join.asked());
       }
       case Message.Status unused -> {} // bounded by its constructor
       case Message.Preparing unused -> {}

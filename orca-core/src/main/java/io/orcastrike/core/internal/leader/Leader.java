@@ -31,8 +31,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +58,7 @@ public final class Leader {
   private final RunProbes probes;
   private final int everyone;
   private final boolean isLocal;
+  private final Consumer<Set<String>> parameterListener;
   private final ReportAssembler reports;
   private final Termination termination;
   private final RunControl control;
@@ -84,6 +87,7 @@ public final class Leader {
    * @param bundle the test, if the leader sends it to the drones
    * @param everyone the total number of drones; 0 if unknown
    * @param isLocal whether the run has its own drones, in this process
+   * @param parameterListener is told before the load which parameters the test has asked for
    */
   public Leader(
       String runId,
@@ -96,7 +100,8 @@ public final class Leader {
       RunSinks sinks,
       RunProbes probes,
       int everyone,
-      boolean isLocal) {
+      boolean isLocal,
+      Consumer<Set<String>> parameterListener) {
     this.runId = runId;
     this.test = test;
     this.swarm = swarm;
@@ -108,6 +113,7 @@ public final class Leader {
     this.probes = probes;
     this.everyone = everyone;
     this.isLocal = isLocal;
+    this.parameterListener = parameterListener;
     this.reports = new ReportAssembler(runId, test, Instant.EPOCH.plusNanos(clock.wallNanos()));
     this.termination = new Termination(clock);
     this.control = new RunControl(reports, termination);
@@ -325,7 +331,19 @@ public final class Leader {
   private void begin(LeaderStateMachine machine, Effect.Go go) {
     load = Optional.of(new RunningLoad(go, test, machine, log));
     probes.begin(go.t0());
+    noteParameters(test.askedParameters(machine.askedParameters()));
     sinks.started(reports.info(load));
+  }
+
+  /** An unread parameter is no error, since an iteration or {@code tearDown} may still read it. */
+  private void noteParameters(Set<String> asked) {
+    for (String name : test.unreadParameters(asked)) {
+      LOG.warn(
+          "parameter \"{}\" has not been read yet; so far the test has read {}",
+          name,
+          test.mask().apply(asked.toString()));
+    }
+    parameterListener.accept(asked);
   }
 
   /**

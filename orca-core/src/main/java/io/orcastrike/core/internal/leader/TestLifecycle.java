@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.leader;
 import io.orcastrike.api.FinishedRun;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
@@ -99,13 +100,25 @@ public final class TestLifecycle {
     return loaded;
   }
 
+  /** Returns the names of the parameters that the leader or a drone has asked for, sorted. */
+  public Set<String> askedParameters(Collection<String> askedByDrones) {
+    Set<String> asked = new TreeSet<>(parameters.asked());
+    asked.addAll(askedByDrones);
+    return asked;
+  }
+
+  /** Returns the given parameters that supply none of the names asked for, sorted. */
+  Set<String> unreadParameters(Set<String> asked) {
+    Set<String> given = settings.parameters().keySet();
+    Set<String> unread = new TreeSet<>(given);
+    asked.forEach(name -> ParameterNames.find(name, given).forEach(unread::remove));
+    return unread;
+  }
+
   /** Returns a warning for each given parameter that neither the leader nor a drone has read. */
   public List<String> unusedParameters(Collection<String> readByDrones) {
-    Set<String> read = new TreeSet<>(parameters.asked());
-    read.addAll(readByDrones);
-    return settings.parameters().keySet().stream()
-        .filter(name -> !read.contains(name))
-        .sorted()
+    Set<String> read = askedParameters(readByDrones);
+    return unreadParameters(read).stream()
         .map(name -> "parameter \"%s\" is not used; the test reads only %s".formatted(name, read))
         .toList();
   }

@@ -39,7 +39,7 @@ public final class CodecWarmUp {
             .min(1)
             .max(1)
             .build(),
-        new Message.Join("", List.of("")),
+        new Message.Join("", List.of(""), List.of("")),
         new Message.Acknowledgement(Message.Membership.WELCOME, "", 0, 0, 0),
         new Message.Start(List.of(new TeamMember("", "")), 0),
         new Message.Confirm(0),

@@ -4,9 +4,11 @@ import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ final class DroneRegistry {
   private final Duration joinCounts;
   private final Map<String, RegisteredDrone> peers = new LinkedHashMap<>();
 
+  private final Set<String> askedParameters = new HashSet<>();
   private boolean prepareFailed;
 
   /**
@@ -79,7 +82,15 @@ final class DroneRegistry {
       String refusal = PlanDigest.refusal(canonical, join.planDigest()).orElse(null);
       TeamMember member = new TeamMember(process, join.name());
       peers.put(process, new RegisteredDrone(member, refusal, now.nanos()));
+      join.asked().stream()
+          .takeWhile(name -> askedParameters.size() < Message.Join.MAX_ASKED)
+          .forEach(askedParameters::add);
     }
+  }
+
+  /** Returns the parameters that drones had asked for when they joined. */
+  Set<String> askedParameters() {
+    return Set.copyOf(askedParameters);
   }
 
   /** Registers a team member read from the journal, for {@code orca report}. */

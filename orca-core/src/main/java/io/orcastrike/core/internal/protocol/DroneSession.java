@@ -196,7 +196,7 @@ final class DroneSession {
       case JOINED -> {
         if (now.nanos() >= repeatAt) {
           repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          send(new Message.Join(name, digest), now);
+          send(new Message.Join(name, digest, prepared.asked()), now);
         }
         leaveWhenUnanswered(now);
       }

@@ -153,6 +153,11 @@ public final class LeaderStateMachine {
         .map(text -> more > 0 ? "%s; and %s more".formatted(text, Formats.count(more)) : text);
   }
 
+  /** Returns the parameters that drones had asked for when they joined. */
+  public Set<String> askedParameters() {
+    return registry.askedParameters();
+  }
+
   /** Returns the drones lost so far, in order. */
   public List<Loss> losses() {
     return List.copyOf(losses);

@@ -164,11 +164,19 @@ public sealed interface Message {
     RELEASE
   }
 
-  /** Drone to leader: ready, with this plan. */
-  record Join(String name, List<String> planDigest) implements Message {
-    /** Copies the digest. */
+  /**
+   * Drone to leader: ready, with this plan.
+   *
+   * @param asked the first parameters that its code has asked for so far
+   */
+  record Join(String name, List<String> planDigest, List<String> asked) implements Message {
+    /** The maximum number of parameters, in one message and of all drones together. */
+    static final int MAX_ASKED = 500;
+
+    /** Copies the digest, and makes the parameters safe to keep and to show. */
     public Join {
       planDigest = List.copyOf(planDigest);
+      asked = asked.stream().limit(MAX_ASKED).map(Status::printable).toList();
     }
   }
 

@@ -11,12 +11,16 @@ import java.util.List;
  * @param canonical the plan, line by line
  * @param duration for how long the load is planned; zero if it ends after a number of iterations
  * @param maxDuration when its last iteration is cut off at the latest
+ * @param asked the parameters that its code has asked for so far
  */
-public record PreparedTest(List<String> canonical, Duration duration, Duration maxDuration) {
-  static final PreparedTest NONE = new PreparedTest(List.of(), Duration.ZERO, Duration.ZERO);
+public record PreparedTest(
+    List<String> canonical, Duration duration, Duration maxDuration, List<String> asked) {
+  static final PreparedTest NONE =
+      new PreparedTest(List.of(), Duration.ZERO, Duration.ZERO, List.of());
 
-  /** Copies the plan. */
+  /** Copies the lists. */
   public PreparedTest {
     canonical = List.copyOf(canonical);
+    asked = List.copyOf(asked);
   }
 }

@@ -107,4 +107,16 @@ class TestEnvironmentTest {
     assertThatThrownBy(() -> TestEnvironment.inFolder(folder, "large"))
         .hasMessageEndingWith("larger than 1 MiB");
   }
+
+  @Test
+  void acceptsTwoSpellingsOfAParameterOnlyIfTheyAgree() {
+    assertThat(new TestEnvironment(Map.of("ORCA_PARAM_db", "x", "ORCA_PARAM_DB", "x")).parameters())
+        .isEqualTo(Map.of("db", "x"));
+    TestEnvironment environment =
+        new TestEnvironment(Map.of("ORCA_PARAM_db", "s3cret", "ORCA_PARAM_DB", ""));
+    assertThatThrownBy(environment::parameters)
+        .isInstanceOf(ParameterException.class)
+        .hasMessageContaining("ORCA_PARAM_DB and ORCA_PARAM_db")
+        .hasMessageNotContaining("s3cret");
+  }
 }

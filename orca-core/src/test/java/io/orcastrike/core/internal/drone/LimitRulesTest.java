@@ -60,10 +60,10 @@ class LimitRulesTest {
         .startAfter("load 0")
         .scenario("scenario", it -> {});
 
-    assertThat(LimitRules.applied(DroneLimits.NONE, shaped(plan, 1)).maxDuration())
+    assertThat(LimitRules.applied(DroneLimits.NONE, shaped(plan, 1), List.of()).maxDuration())
         .as("the last request of a journey has a grace period of its own")
         .isBetween(Duration.ofHours(2 + 2 + 3), Duration.ofHours(9));
-    assertThat(LimitRules.applied(limits(0, 0, MINUTE), shaped(plan, 1)).maxDuration())
+    assertThat(LimitRules.applied(limits(0, 0, MINUTE), shaped(plan, 1), List.of()).maxDuration())
         .isEqualTo(MINUTE);
   }
 

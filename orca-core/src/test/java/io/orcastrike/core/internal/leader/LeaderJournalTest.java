@@ -211,7 +211,8 @@ class LeaderJournalTest {
             new RunSinks(List.of(), Optional.empty()),
             new RunProbes(List.of(), clock, Set.of(), 0, text -> text),
             DRONES,
-            false);
+            false,
+            names -> {});
     List<Drone> drones = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < DRONES; i++) {

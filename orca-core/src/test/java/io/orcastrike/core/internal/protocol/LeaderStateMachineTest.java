@@ -57,14 +57,15 @@ class LeaderStateMachineTest extends LeaderFixture {
   void ignoresMessagesOfOtherRuns() {
     tick();
     Header other = new Header(Header.VERSION, "another run", LEADER, "a", 1, 0);
-    Message join = new Message.Join("a", PlanDigest.of(PLAN));
+    Message join = new Message.Join("a", PlanDigest.of(PLAN), List.of());
     assertThat(leader.receive(new Envelope(other, join), times.now())).isEmpty();
   }
 
   @Test
   void rejectsDifferentPlanWithFirstDifferingLine() {
     List<String> theirs = List.of("plan shop", "load shoppers at 6/s", "due 0 at 0");
-    Message.Acknowledgement answer = answerTo("a", new Message.Join("a", PlanDigest.of(theirs)));
+    Message.Acknowledgement answer =
+        answerTo("a", new Message.Join("a", PlanDigest.of(theirs), List.of()));
     assertThat(answer.view()).isEqualTo(Membership.REFUSED);
     assertThat(answer.reason()).endsWith("first at: load shoppers at 5/s");
     join("b");
@@ -75,9 +76,11 @@ class LeaderStateMachineTest extends LeaderFixture {
   void rejectsLongerOrShorterPlan() {
     List<String> longer = new ArrayList<>(PLAN);
     longer.add("due 1 at 200000000");
-    assertThat(answerTo("a", new Message.Join("a", PlanDigest.of(longer))).view())
+    assertThat(answerTo("a", new Message.Join("a", PlanDigest.of(longer), List.of())).view())
         .isEqualTo(Membership.REFUSED);
-    assertThat(answerTo("b", new Message.Join("b", PlanDigest.of(PLAN.subList(0, 2)))).reason())
+    assertThat(
+            answerTo("b", new Message.Join("b", PlanDigest.of(PLAN.subList(0, 2)), List.of()))
+                .reason())
         .endsWith("due 0 at 0");
   }
 
@@ -197,11 +200,11 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void keepsSparesUntilGo() {
     long t0 = started("a", "b");
-    assertThat(answerTo("c", new Message.Join("c", PlanDigest.of(PLAN))).view())
+    assertThat(answerTo("c", new Message.Join("c", PlanDigest.of(PLAN), List.of())).view())
         .isEqualTo(Membership.WELCOME);
     hear("a", new Message.Confirm(t0));
     hear("b", new Message.Confirm(t0));
-    assertThat(answerTo("c", new Message.Join("c", PlanDigest.of(PLAN))).view())
+    assertThat(answerTo("c", new Message.Join("c", PlanDigest.of(PLAN), List.of())).view())
         .isEqualTo(Membership.NOT_NEEDED);
     assertThat(answerTo("a", new Message.Confirm(t0)).view()).isEqualTo(Membership.WELCOME);
   }
@@ -220,7 +223,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   void reportsJoinedAndRefusingDronesWithReasons() {
     leader = leader(3, 3);
     hear("a", new Message.Refuse("north", "policy forbids shop", false));
-    hear("b", new Message.Join("south", PlanDigest.of(List.of("plan other"))));
+    hear("b", new Message.Join("south", PlanDigest.of(List.of("plan other")), List.of()));
     pass(58);
     join("c");
     pass(2);
@@ -298,7 +301,7 @@ class LeaderStateMachineTest extends LeaderFixture {
     leader = leader(2, 2, 3);
     hear("a", new Message.Refuse("a", "policy", false));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
-    hear("b", new Message.Join("b", PlanDigest.of(List.of("plan other"))));
+    hear("b", new Message.Join("b", PlanDigest.of(List.of("plan other")), List.of()));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
     assertThat(leader.failure().orElseThrow()).startsWith("0 of 2 drones joined; a refused");
   }
@@ -424,5 +427,13 @@ class LeaderStateMachineTest extends LeaderFixture {
     join("a");
     join("b");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.STARTING);
+  }
+
+  @Test
+  void keepsALimitedNumberOfTheParametersThatDronesAskedFor() {
+    hear("a", new Message.Join("a", PlanDigest.of(PLAN), List.of("target")));
+    List<String> many = IntStream.range(0, 5_000).mapToObj(i -> "p" + i).toList();
+    hear("b", new Message.Join("b", PlanDigest.of(PLAN), many));
+    assertThat(leader.askedParameters()).contains("target", "p0").hasSize(Message.Join.MAX_ASKED);
   }
 }

@@ -116,7 +116,7 @@ final class Messages {
         new Message.LeaderHeartbeat(
             Order.ABORT, HOSTILE, 5L, List.of(new Loss(1, 2), new Loss(999, 2)), Map.of()),
         new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), Map.of()),
-        new Message.Join(HOSTILE, List.of("0123", "4567")),
+        new Message.Join(HOSTILE, List.of("0123", "4567"), List.of("rate")),
         new Message.RollCall("1.2"),
         new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
         new Message.Preparing(true),

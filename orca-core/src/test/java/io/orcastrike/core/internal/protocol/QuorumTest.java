@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** When a leader holds drones, and what it says while it waits for them. */
 class QuorumTest extends LeaderFixture {
-  private static final Message JOIN = new Message.Join("a", PlanDigest.of(Times.PLAN));
+  private static final Message JOIN = new Message.Join("a", PlanDigest.of(Times.PLAN), List.of());
 
   @Test
   void invitesNobodyUntilEnoughDronesHaveAnswered() {

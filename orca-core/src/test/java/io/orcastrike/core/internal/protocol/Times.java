@@ -14,7 +14,7 @@ public final class Times {
   static final String LEADER = "the-leader";
   static final List<String> PLAN = List.of("plan shop", "load shoppers at 5/s", "due 0 at 0");
   static final PreparedTest PREPARED =
-      new PreparedTest(PLAN, Duration.ofMinutes(10), Duration.ofMinutes(11));
+      new PreparedTest(PLAN, Duration.ofMinutes(10), Duration.ofMinutes(11), List.of());
 
   /** A monotonic clock that is nowhere near the wall clock. */
   private static final long MONOTONIC = -7_000_000_000_000L;

@@ -86,7 +86,7 @@ final class SimulatedSwarm implements Transport {
         IntStream.range(0, SoakPlan.DRONES)
             .mapToObj(index -> new SimulatedDrone(leader.run(), index, steps))
             .toList();
-    allSend(drone -> new Message.Join("drone-" + drone, digest));
+    allSend(drone -> new Message.Join("drone-" + drone, digest, List.of()));
   }
 
   private void allSend(IntFunction<Message> messages) {

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.history;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.result.RunInfo;
@@ -27,7 +28,7 @@ public record RunLoad(
   public static RunLoad of(RunReport report, Set<String> ignored) {
     RunInfo info = report.info();
     Map<String, String> parameters = new TreeMap<>(info.parameters());
-    parameters.keySet().removeAll(ignored);
+    ParameterNames.remove(parameters, ignored);
     List<String> workloads = report.workloads().keySet().stream().sorted().toList();
     return new RunLoad(
         parameters, info.planned(), info.scale(), info.pauseScale(), info.only(), workloads);

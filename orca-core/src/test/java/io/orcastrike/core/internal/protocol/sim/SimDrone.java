@@ -181,7 +181,8 @@ final class SimDrone extends Participant {
       perform(
           refuses
               ? machine.refused("policy", random.nextBoolean(), clock.now())
-              : machine.prepared(new PreparedTest(World.PLAN, length, length), clock.now()));
+              : machine.prepared(
+                  new PreparedTest(World.PLAN, length, length, List.of()), clock.now()));
     }
     if (load != null) {
       tickLoad();
