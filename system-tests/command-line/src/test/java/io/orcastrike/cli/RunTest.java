@@ -1,11 +1,16 @@
 package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.leader.Leader;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 class RunTest {
   @TempDir Path folder;
@@ -179,6 +185,31 @@ class RunTest {
   void warnsAboutUnusedParameter() throws Exception {
     run("run", "Small.java", "--param", "greetnig=ahoy");
     assertThat(console.out()).contains("greetnig").contains("greeting");
+  }
+
+  @Test
+  void notesUnreadParametersBeforeTheLoad() throws Exception {
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    Logger leader = (Logger) LoggerFactory.getLogger(Leader.class);
+    log.start();
+    leader.addAppender(log);
+    try {
+      console.with("ORCA_PARAM_GREETING", "ahoy");
+      run("run", "Small.java", "--param", "greetnig=ahoy");
+    } finally {
+      leader.detachAppender(log);
+    }
+    assertThat(log.list)
+        .map(ILoggingEvent::getFormattedMessage)
+        .singleElement(STRING)
+        .startsWith("parameter \"greetnig\" has not been read yet");
+  }
+
+  @Test
+  void hintsAtMavenPropertyNamedLikeAParameter() throws Exception {
+    console.with("ORCA_LAUNCH_PROPERTIES", "greeting\nskipTests");
+    run("run", "Small.java");
+    assertThat(console.err()).contains("use -Dorca.param.greeting").doesNotContain("skipTests");
   }
 
   @Test

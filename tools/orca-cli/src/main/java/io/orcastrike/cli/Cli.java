@@ -23,6 +23,7 @@ import io.orcastrike.cli.command.RunCommand;
 import io.orcastrike.cli.command.SinkCommand;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.DurationConverter;
+import io.orcastrike.cli.option.EmptyOptions;
 import io.orcastrike.cli.option.LossPolicyConverter;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
@@ -32,6 +33,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.InvalidPathException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +51,7 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Parses the command line, runs the command, and maps its outcome to an exit code. */
@@ -73,10 +78,47 @@ final class Cli {
         configuration.requireKnown(commandLine(configuration, List.of()));
       }
       line.setExecutionExceptionHandler((thrown, command, parsed) -> failed(thrown, verbose));
-      return printed(line.execute(arguments));
+      line.setExecutionStrategy(parsed -> execute(parsed, configuration));
+      return printed(line.execute(forParser(line, all).toArray(String[]::new)));
+    } catch (ParameterException e) {
+      return handleUsageError(e, arguments);
     } catch (CliException problem) {
       return failed(problem, verbose);
     }
+  }
+
+  /** Turns {@code help run} into {@code run --help}, and leaves out empty options. */
+  private static List<String> forParser(CommandLine root, List<String> arguments) {
+    List<String> words = new ArrayList<>();
+    Deque<String> rest = new ArrayDeque<>(arguments);
+    CommandLine command = root;
+    boolean wantsHelp = false;
+    while (!rest.isEmpty() && !command.getSubcommands().isEmpty()) {
+      String word = rest.remove();
+      CommandLine next = command.getSubcommands().get(word);
+      if (next != null) {
+        command = next;
+        words.add(word);
+      } else if (word.equals("help")) {
+        wantsHelp = true;
+      } else { // an option, or an unknown command for the parser to report
+        words.add(word);
+        words.addAll(rest);
+        return words;
+      }
+    }
+    words.addAll(
+        wantsHelp ? List.of("--help") : EmptyOptions.removeFrom(List.copyOf(rest), command));
+    return words;
+  }
+
+  private static int execute(ParseResult parsed, Configuration configuration) {
+    Integer afterHelp = CommandLine.executeHelpRequest(parsed);
+    if (afterHelp != null) {
+      return afterHelp;
+    }
+    EmptyOptions.check(configuration, parsed);
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   /** Turns success into an error if printing failed. */

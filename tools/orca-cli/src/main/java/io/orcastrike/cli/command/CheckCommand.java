@@ -126,7 +126,9 @@ public final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CliException, InterruptedException {
     LogbackSetup.verbose(common.verbose);
-    configuration.map("param").forEach((name, value) -> parameters.putIfAbsent(name, value.text()));
+    configuration
+        .map("param", parameters.keySet())
+        .forEach((name, value) -> parameters.put(name, value.text()));
     if (!(scale > 0) || Double.isInfinite(scale)) {
       throw LoadOptions.wrong("scale must be positive, was " + scale, test);
     }
@@ -160,11 +162,15 @@ public final class CheckCommand implements Callable<Integer> {
         packed == null
             ? new TestArgument(console, maven).loader(test, files::addAll)
             : packed.loader();
+    PropertyHints hints = new PropertyHints(console);
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
       if (earlier != null && iteration != null) {
         Orca.Builder asked = Orca.test(loader, packed == null ? test : packed.name());
         return DebugRunPrinter.ofEveryExchange(console, common.verbose)
-            .repeat(asked.parameters(parameters).secrets(secrets), earlier, iteration);
+            .repeat(
+                asked.parameters(parameters).onParametersAsked(hints::print).secrets(secrets),
+                earlier,
+                iteration);
       }
       if (once) {
         int exitCode =
@@ -173,6 +179,7 @@ public final class CheckCommand implements Callable<Integer> {
                     Orca.test(loader, test)
                         .only(only.toArray(String[]::new))
                         .parameters(parameters)
+                        .onParametersAsked(hints::print)
                         .secrets(secrets));
         printRecordedValues();
         return exitCode;
@@ -186,6 +193,7 @@ public final class CheckCommand implements Callable<Integer> {
                 plan -> lines(new PlanPart(plan, only), loaded, given, files));
         console.print(String.join(System.lineSeparator(), lines));
       }
+      hints.print(given.asked());
       return Verdict.PASSED.exitCode();
     } catch (TestNotFoundException e) {
       throw TestErrorExplainer.of(e);

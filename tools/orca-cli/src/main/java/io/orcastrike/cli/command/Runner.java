@@ -80,6 +80,7 @@ final class Runner {
       throws CliException, InterruptedException {
     RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
     builder.secrets(new TestEnvironment(console.environment())).clock(console.clock());
+    builder.onParametersAsked(new PropertyHints(console)::print);
     builder.folder(files::begin).sink(files);
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
     output.otlp.builder(console).ifPresent(otlp -> builder.sink(otlp.build()));

@@ -79,14 +79,19 @@ public final class RunObjects {
 
   /** Adds options for both leader and drones. */
   public RunObjects both(List<String> options) {
-    options.forEach(arguments(drones())::add);
+    addLiterally(options, drones());
     return lead(options);
   }
 
   /** Adds options of {@code orca lead}. */
   public RunObjects lead(List<String> options) {
-    options.forEach(arguments(leader())::add);
+    addLiterally(options, leader());
     return this;
+  }
+
+  /** In an argument, Kubernetes replaces {@code $(NAME)} by a variable, and {@code $$} by $. */
+  private static void addLiterally(List<String> options, ObjectNode job) {
+    options.forEach(option -> arguments(job).add(option.replace("$", "$$")));
   }
 
   /** Gives all pods the environment that a Secret has. */

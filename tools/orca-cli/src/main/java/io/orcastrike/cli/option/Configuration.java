@@ -2,16 +2,20 @@ package io.orcastrike.cli.option;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
+import io.orcastrike.api.ParameterException;
+import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,6 +53,25 @@ public final class Configuration {
           "new-repository",
           "report-out");
 
+  /**
+   * The keys that limit a drone or secure a connection. Other empty options count as unset, but for
+   * these a script that failed to look up a value would silently remove a protection.
+   */
+  static final Set<String> NEVER_EMPTY =
+      Set.of(
+          "allow",
+          "target",
+          "max-rate",
+          "max-users",
+          "drone-max-duration",
+          "runs",
+          "trust",
+          "sign-with",
+          "trust-certificates",
+          "es-certificates",
+          "metrics-certificates",
+          "jvm-require-tls");
+
   public record Value(String text, String origin, boolean isVariable) {}
 
   private final Map<String, String> environment;
@@ -67,11 +90,13 @@ public final class Configuration {
     String name = console.environment().getOrDefault("ORCA_CONFIG", "");
     for (int i = 0; i < arguments.size(); i++) {
       String argument = arguments.get(i);
+      String given = "";
       if (argument.startsWith("--config=")) {
-        name = argument.substring("--config=".length());
+        given = argument.substring("--config=".length());
       } else if (argument.equals("--config") && i + 1 < arguments.size()) {
-        name = arguments.get(i + 1);
+        given = arguments.get(i + 1);
       }
+      name = given.isEmpty() ? name : given;
     }
     Map<String, Object> file =
         name.isEmpty() ? Map.of() : Yaml.read(console.directory().resolve(name));
@@ -88,8 +113,9 @@ public final class Configuration {
    * picocli's interface for it, because the JVM would then leave the class out of its archive.
    */
   public @Nullable String defaultValue(ArgSpec argument) {
+    // Picocli would expand ${NAME} in the value, and reads $$ as $.
     return argument instanceof OptionSpec option
-        ? find(option).map(Value::text).orElse(null)
+        ? find(option).map(value -> value.text().replace("$", "$$")).orElse(null)
         : null;
   }
 
@@ -99,30 +125,76 @@ public final class Configuration {
     return isKey(option) && !MAPS.contains(key) ? find(key) : Optional.empty();
   }
 
-  /** Returns the value of a key. The environment overrides the file. */
+  /** Returns the value of a key, unless it is empty. The environment overrides the file. */
   public Optional<Value> find(String key) {
+    return values(key).stream().filter(value -> !value.text().isEmpty()).findFirst();
+  }
+
+  /** Returns where a key is set to nothing, unless a value overrides that. */
+  public Optional<String> emptyIn(String key) {
+    return values(key).stream()
+        .findFirst()
+        .filter(value -> value.text().isEmpty())
+        .map(value -> value.isVariable() ? value.origin() : key + " in " + value.origin());
+  }
+
+  /** Returns what the environment and the file have for a key, in that order. */
+  private List<Value> values(String key) {
+    List<Value> values = new ArrayList<>();
     String variable = variable(key);
     String text = environment.get(variable);
     if (text != null) {
-      return Optional.of(new Value(text, variable, true));
+      values.add(new Value(text, variable, true));
     }
-    return Optional.ofNullable(file.get(key))
-        .map(value -> new Value(String.valueOf(value), fileName, false));
+    if (file.get(key) instanceof String written) {
+      values.add(new Value(written, fileName, false));
+    }
+    return values;
   }
 
-  /** Returns a map option's entries. The environment overrides the file. */
-  public Map<String, Value> map(String key) {
+  /**
+   * Returns the entries of a map option that its flags leave in effect. The environment overrides
+   * the file.
+   *
+   * @param flags the names that the command line gives
+   */
+  public Map<String, Value> map(String key, Set<String> flags) throws CliException {
     Map<String, Value> entries = new TreeMap<>();
     if (file.get(key) instanceof Map<?, ?> map) {
       map.forEach(
           (name, value) ->
               entries.put(String.valueOf(name), new Value(String.valueOf(value), fileName, false)));
     }
-    String prefix = variable(key) + "_";
-    new TestEnvironment(environment)
-        .named(prefix)
-        .forEach((name, value) -> entries.put(name, new Value(value, prefix + name, true)));
+    if (key.equals("param")) {
+      ParameterNames.override(entries, ofVariables(key, parameterVariables()));
+      ParameterNames.remove(entries, flags);
+    } else {
+      Map<String, String> variables = new TestEnvironment(environment).named(variable(key) + "_");
+      variables.values().removeIf(String::isEmpty);
+      entries.putAll(ofVariables(key, variables));
+      entries.values().removeIf(value -> value.text().isEmpty());
+      entries.keySet().removeAll(flags);
+    }
     return entries;
+  }
+
+  private Map<String, String> parameterVariables() throws CliException {
+    try {
+      return new TestEnvironment(environment).parameters();
+    } catch (ParameterException e) {
+      throw CliException.of(
+          String.valueOf(e.getMessage()),
+          "the environment",
+          "a CI server has set one of them, in upper case",
+          "env | grep ^ORCA_PARAM_");
+    }
+  }
+
+  private static Map<String, Value> ofVariables(String key, Map<String, String> texts) {
+    Map<String, Value> values = new TreeMap<>();
+    texts.forEach(
+        (name, text) -> values.put(name, new Value(text, variable(key) + "_" + name, true)));
+    return values;
   }
 
   /** Tells whether an option can come from elsewhere than a flag. */
@@ -151,7 +223,8 @@ public final class Configuration {
 
   private static boolean isKnown(Map.Entry<String, Object> entry, Set<String> keys) {
     return keys.contains(entry.getKey())
-        && entry.getValue() instanceof Map == MAPS.contains(entry.getKey());
+        && (entry.getValue().equals("")
+            || entry.getValue() instanceof Map == MAPS.contains(entry.getKey()));
   }
 
   /** Returns the keys of a command's options, and of its subcommands'. */
@@ -181,25 +254,21 @@ public final class Configuration {
     private Yaml() {}
 
     static Map<String, Object> read(Path file) throws CliException {
-      Map<String, Object> values;
-      try {
-        ObjectMapper mapper = new ObjectMapper(new YAMLFactory());
-        JsonNode tree = mapper.readTree(file.toFile());
-        if (tree.isMissingNode() || tree.isNull()) {
+      try (YAMLParser parser = new YAMLFactory().createParser(file.toFile())) {
+        JsonToken first = parser.nextToken();
+        if (first == null || isBlank(parser)) {
           return Map.of(); // nothing but comments
         }
-        values = mapper.convertValue(tree, new TypeReference<>() {});
+        if (first != JsonToken.START_OBJECT) {
+          throw new JsonParseException(parser, "found a list or a scalar at the top level");
+        }
+        return options(parser);
       } catch (JsonProcessingException e) {
         throw CliException.of(
-            "the configuration is not a YAML map: " + withoutExcerpts(e.getOriginalMessage()),
+            "the configuration is not a YAML map of texts: "
+                + withoutExcerpts(e.getOriginalMessage()),
             file + (e.getLocation() == null ? "" : ", line " + e.getLocation().getLineNr()),
             "a typo",
-            "lines such as \"drones: 3\"");
-      } catch (IllegalArgumentException e) {
-        throw CliException.of(
-            "the configuration is not a YAML map",
-            file,
-            "a list or a scalar at the top level",
             "lines such as \"drones: 3\"");
       } catch (IOException e) {
         throw CliException.of(
@@ -208,7 +277,43 @@ public final class Configuration {
             "a wrong path",
             "ls " + file.toAbsolutePath().getParent());
       }
-      return values;
+    }
+
+    /** Reads each value as text or as a map of texts. YAML's types would turn 1.10 into 1.1. */
+    private static Map<String, Object> options(YAMLParser parser) throws IOException {
+      Map<String, Object> options = new LinkedHashMap<>();
+      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        String key = parser.currentName();
+        if (parser.nextToken() == JsonToken.START_OBJECT) {
+          options.put(key, texts(parser));
+        } else {
+          options.put(key, isBlank(parser) ? "" : text(parser, key));
+        }
+      }
+      return options;
+    }
+
+    private static Map<String, String> texts(YAMLParser parser) throws IOException {
+      Map<String, String> texts = new LinkedHashMap<>();
+      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        String name = parser.currentName();
+        parser.nextToken();
+        texts.put(name, text(parser, name));
+      }
+      return texts;
+    }
+
+    private static String text(YAMLParser parser, String key) throws IOException {
+      if (!parser.currentToken().isScalarValue() || parser.isCurrentAlias()) {
+        throw new JsonParseException(
+            parser,
+            "\"%s\" has a list, a map or an alias; write one value, in quotes".formatted(key));
+      }
+      return parser.getText();
+    }
+
+    private static boolean isBlank(YAMLParser parser) throws IOException {
+      return parser.currentToken() == JsonToken.VALUE_NULL || "".equals(parser.getText());
     }
 
     /** Omits the indented lines, which quote the file and so perhaps a password. */

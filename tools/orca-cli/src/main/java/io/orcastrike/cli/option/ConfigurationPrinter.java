@@ -2,6 +2,7 @@ package io.orcastrike.cli.option;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.cli.process.CliException;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.TextTable;
@@ -16,7 +17,7 @@ import picocli.CommandLine.ParseResult;
 public final class ConfigurationPrinter {
   private ConfigurationPrinter() {}
 
-  public static String text(ParseResult parsed, Configuration configuration) {
+  public static String text(ParseResult parsed, Configuration configuration) throws CliException {
     TextTable table =
         new TextTable(TerminalCapabilities.PLAIN, "option", "value", "from").left(0, 1, 2);
     for (OptionSpec option : parsed.commandSpec().options()) {
@@ -46,20 +47,21 @@ public final class ConfigurationPrinter {
       String key,
       OptionSpec option,
       ParseResult parsed,
-      Configuration configuration) {
+      Configuration configuration)
+      throws CliException {
     Map<String, String> flags = parsed.matchedOptionValue(option.longestName(), Map.of());
     flags.forEach(
         (name, value) ->
             table.row(TextStyle.PLAIN, key + " " + name, shown(option, value), "flag"));
     configuration
-        .map(key)
+        .map(key, flags.keySet())
         .forEach(
-            (name, value) -> {
-              if (!flags.containsKey(name)) {
+            (name, value) ->
                 table.row(
-                    TextStyle.PLAIN, key + " " + name, shown(option, value.text()), value.origin());
-              }
-            });
+                    TextStyle.PLAIN,
+                    key + " " + name,
+                    shown(option, value.text()),
+                    value.origin()));
   }
 
   private static String shown(OptionSpec option, String value) {

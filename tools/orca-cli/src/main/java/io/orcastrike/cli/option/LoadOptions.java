@@ -76,14 +76,15 @@ public final class LoadOptions {
   private final Set<String> hidden = new HashSet<>();
 
   /** Adds the parameters and tags of environment and file that no flag gave. */
-  public void addFrom(Configuration configuration) {
-    configuration.map("param").forEach(this::addParameter);
-    configuration.map("tag").forEach((name, value) -> tags.putIfAbsent(name, value.text()));
+  public void addFrom(Configuration configuration) throws CliException {
+    configuration.map("param", parameters.keySet()).forEach(this::addParameter);
+    configuration.map("tag", tags.keySet()).forEach((name, value) -> tags.put(name, value.text()));
   }
 
   private void addParameter(String name, Configuration.Value value) {
     boolean hasPassword = !Addresses.maskPasswords(value.text()).equals(value.text());
-    if (parameters.putIfAbsent(name, value.text()) == null && hasPassword && value.isVariable()) {
+    parameters.put(name, value.text());
+    if (hasPassword && value.isVariable()) {
       hidden.add(name);
     }
   }

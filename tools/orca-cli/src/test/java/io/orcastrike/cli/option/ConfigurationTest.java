@@ -10,6 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigurationTest {
   @TempDir Path folder;
@@ -136,5 +139,95 @@ class ConfigurationTest {
     console.with("ORCA_DRONES", "many");
     assertThat(console.run("run", "x.jar")).isEqualTo(2);
     assertThat(console.err()).contains("many");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"0777", "01234", "1.10", "NO", "0x1F", "1e3", "1_000", "null", "~", "${a:-b}$$"})
+  void keepsValuesOfTheFileAsWritten(String value) throws Exception {
+    Files.writeString(
+        folder.resolve("a.yaml"), "param:\n  p: %s\nnote: x%s".formatted(value, value));
+    shows("run x.jar --config a.yaml", "param p", value, "a.yaml");
+    shows("run x.jar --config a.yaml", "note", "x" + value, "a.yaml");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"only: [a, b]", "param: {p: {a: 1}}", "param: {p: &a 1, q: *a}"})
+  void rejectsValuesThatAreNotText(String yaml) throws Exception {
+    Files.writeString(folder.resolve("a.yaml"), yaml);
+    assertThat(console.run("run", "x.jar", "--show-config", "--config=a.yaml")).isEqualTo(2);
+    assertThat(console.err()).contains("write one value");
+  }
+
+  @Test
+  void overridesParametersInAnySpelling() {
+    console.with("ORCA_PARAM_RATE", "200").with("ORCA_PARAM_STREET", "Side");
+    console.run("run", "x.jar", "--show-config", "--config=load.yaml", "--param=street=Main");
+    assertThat(console.out().lines().map(line -> line.strip().replaceAll(" {2,}", "|")))
+        .filteredOn(line -> line.startsWith("param"))
+        .containsExactly(
+            "param street|Main|flag",
+            "param RATE|200|ORCA_PARAM_RATE",
+            "param city|Bonn|load.yaml");
+  }
+
+  @Test
+  void rejectsVariablesThatDisagreeOnAParameter() {
+    console.with("ORCA_PARAM_RATE", "1").with("ORCA_PARAM_rate", "2");
+    assertThat(console.run("check", "x.jar")).isEqualTo(2);
+    assertThat(console.err()).contains("ORCA_PARAM_RATE and ORCA_PARAM_rate");
+  }
+
+  @Test
+  void keepsEmptyParameters() throws Exception {
+    Files.writeString(folder.resolve("a.yaml"), "param:\n  a:\n  b: x\ntag:\n");
+    console.with("ORCA_PARAM_B", "");
+    shows("run x.jar --config a.yaml", "param a|a.yaml");
+    shows("run x.jar --config a.yaml", "param B|ORCA_PARAM_B");
+    shows("run x.jar --param c=", "param c|flag");
+  }
+
+  @Test
+  void treatsOtherEmptyOptionsAsUnset() throws Exception {
+    Files.writeString(folder.resolve("a.yaml"), "out: ''\nseed:\nmax-lag: ~\n");
+    shows("run x.jar --config a.yaml", "out|default");
+    shows("run x.jar --out=", "out|default");
+    shows("run x.jar --out  --json", "out|default"); // an empty word between the two blanks
+    console.with("ORCA_OUT", "").with("ORCA_DRONES", "").with("ORCA_TARGET", "");
+    shows("run x.jar", "out|default");
+    shows("run x.jar --config load.yaml", "drones|7|load.yaml");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "drone, --target, target",
+    "drone, --max-rate, max-rate",
+    "drone, --max-users, max-users",
+    "drone, --max-duration, drone-max-duration",
+    "drone, --trust, trust",
+    "drones, --sign-with, sign-with",
+    "drones, --trust-certificates, trust-certificates"
+  })
+  void rejectsEmptyLimitOrProtection(String command, String flag, String key) throws Exception {
+    Files.writeString(folder.resolve("a.yaml"), key + ":\n");
+    String variable = Configuration.variable(key);
+
+    assertThat(console.run(command, flag, "")).isEqualTo(2);
+    assertThat(console.run(command, "--config=a.yaml")).isEqualTo(2);
+    assertThat(console.with(variable, "").run(command)).isEqualTo(2);
+
+    assertThat(console.err())
+        .contains(flag + " is empty", key + " in a.yaml is empty", variable + " is empty");
+    assertThat(console.run(command, "--help")).isZero();
+  }
+
+  @Test
+  void protectsOnlyOptionsThatExist() throws Exception {
+    Files.write(
+        folder.resolve("all.yaml"),
+        Configuration.NEVER_EMPTY.stream().map(key -> key + ": false").toList());
+    assertThat(console.run("run", "x.jar", "--show-config", "--config=all.yaml"))
+        .as(console.err())
+        .isZero();
   }
 }
