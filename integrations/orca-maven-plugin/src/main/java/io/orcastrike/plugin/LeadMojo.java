@@ -26,7 +26,7 @@ public final class LeadMojo extends LoadMojo {
 
   /** The number of drones to wait for. */
   @Parameter(property = "orca.quorum")
-  private @Nullable Integer quorum;
+  private @Nullable String quorum;
 
   /** Called by Maven. */
   public LeadMojo() {}

@@ -1,6 +1,5 @@
 package io.orcastrike.plugin;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** A goal that generates load and fails the build unless the run passed. */
 @SuppressWarnings("NullAway.Init") // Maven injects the fields
 abstract class LoadMojo extends OrcaMojo {
-  /** The folder for the result files. */
-  @Parameter(property = "orca.out", defaultValue = "${project.build.directory}/orca")
-  private File out;
+  /** The folder for the result files. Default: {@code target/orca}. */
+  @Parameter(property = "orca.out")
+  private @Nullable String out;
 
   /** The JVM to watch: its URL on this machine, its JMX port as HOST:PORT, or its process id. */
   @Parameter(property = "orca.jvm")
@@ -34,7 +33,7 @@ abstract class LoadMojo extends OrcaMojo {
 
   /** A folder of earlier results. The build fails if this run is worse. */
   @Parameter(property = "orca.baseline")
-  private @Nullable File baseline;
+  private @Nullable String baseline;
 
   /** Whether the run is only compared with the baseline and not stored, as for a pull request. */
   @Parameter(property = "orca.baselineReadOnly")
@@ -71,20 +70,21 @@ abstract class LoadMojo extends OrcaMojo {
   @Override
   final void run()
       throws MojoExecutionException, MojoFailureException, IOException, InterruptedException {
-    ResultFile result = new ResultFile(out.toPath());
+    Path folder = inModule(out).orElse(Path.of(project.getBuild().getDirectory(), "orca"));
+    ResultFile result = new ResultFile(folder);
     OrcaProcess process =
         process()
-            .option("--out", out)
+            .option("--out", folder)
             .option("--jvm", jvm)
             .option("--seed", seed)
-            .option("--baseline", baseline)
+            .option("--baseline", inModule(baseline).orElse(null))
             .flag("--baseline-read-only", baselineReadOnly)
             .flag("--baseline-accept", baselineAccept)
             .option("--baseline-ignore", baselineIgnore)
             .option("--min-change", minChange)
             .option("--min-difference", minDifference)
             .variable("ORCA_SINK", sink); // may contain a token, so not in the process list
-    addLaunch(process);
+    addLaunch(process, folder);
     addPlugins(process);
     int exitCode = process.run();
     Optional<String> failure = result.failure(exitCode);
@@ -93,11 +93,18 @@ abstract class LoadMojo extends OrcaMojo {
     }
   }
 
+  /** Resolves a path. As a {@code File}, an empty one would be the module's own folder. */
+  private Optional<Path> inModule(@Nullable String path) {
+    return Optional.ofNullable(path)
+        .filter(text -> !text.isEmpty())
+        .map(text -> project.getBasedir().toPath().resolve(text).normalize());
+  }
+
   /** Makes the answer offer this plugin's commands. Maven reads a relative path from the module. */
-  private void addLaunch(OrcaProcess process) {
+  private void addLaunch(OrcaProcess process, Path results) {
     MavenCommands commands = MavenCommands.of(session);
     Path module = project.getBasedir().toPath();
-    Path folder = out.toPath().startsWith(module) ? module.relativize(out.toPath()) : out.toPath();
+    Path folder = results.startsWith(module) ? module.relativize(results) : results;
     process
         .variable("ORCA_LAUNCH_TOOL", "MAVEN")
         .variable("ORCA_LAUNCH_RUN", commands.run(execution.getGoal()))

@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import javax.inject.Inject;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.execution.MavenSession;
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** What all goals share: the test's parameters, and the JVM that runs the command line. */
 @SuppressWarnings("NullAway.Init") // Maven injects the fields
 abstract class OrcaMojo extends AbstractMojo {
-  private static final String PARAMETER_PREFIX = "orca.param.";
   private static final int REQUIRED_JAVA = 21;
 
   /** The load test's class. Required only if the project contains several. */
@@ -127,28 +124,14 @@ abstract class OrcaMojo extends AbstractMojo {
             "-XX:-OmitStackTraceInFastThrow"));
     words.addAll(split("jvmArgs", jvmArgs));
     words.addAll(List.of("-cp", commandLineClassPath(), "io.orcastrike.cli.Main", command));
-    words.add(test == null ? address : address + "#" + test);
+    words.add(test == null || test.isEmpty() ? address : address + "#" + test);
     words.addAll(split("args", args));
     OrcaProcess process =
         new OrcaProcess(words, project.getBasedir(), session.getRequest().isInteractiveMode());
     process.option("--scale", scale);
     only.forEach(name -> process.option("--only", name));
-    // Unlike arguments, variables keep their quotes on Windows.
-    testParameters().forEach((name, value) -> process.variable("ORCA_PARAM_" + name, value));
-    return process;
-  }
-
-  private Map<String, String> testParameters() {
-    Map<String, String> all = new LinkedHashMap<>();
-    parameters.forEach((name, value) -> all.put(name, value == null ? "" : value));
-    for (Properties properties : List.of(project.getProperties(), session.getUserProperties())) {
-      for (String key : properties.stringPropertyNames()) {
-        if (key.startsWith(PARAMETER_PREFIX)) {
-          all.put(key.substring(PARAMETER_PREFIX.length()), properties.getProperty(key));
-        }
-      }
-    }
-    return all;
+    return process.parameters(
+        new TestParameters(parameters, project.getProperties(), session.getUserProperties()));
   }
 
   private static List<String> split(String name, @Nullable String options)

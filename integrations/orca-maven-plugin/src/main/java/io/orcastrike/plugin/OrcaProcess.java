@@ -28,9 +28,9 @@ final class OrcaProcess {
     }
   }
 
-  /** Adds an option, unless its value is null. */
+  /** Adds an option, unless its value is null or empty. */
   OrcaProcess option(String name, @Nullable Object value) {
-    if (value != null) {
+    if (value != null && !value.toString().isEmpty()) {
       builder.command().add(name + "=" + value);
     }
     return this;
@@ -44,11 +44,17 @@ final class OrcaProcess {
     return this;
   }
 
-  /** Sets an environment variable, unless the value is null. */
+  /** Sets an environment variable, unless the value is null or empty. */
   OrcaProcess variable(String name, @Nullable String value) {
-    if (value != null) {
+    if (value != null && !value.isEmpty()) {
       builder.environment().put(name, value);
     }
+    return this;
+  }
+
+  /** Sets the test's parameters. Unlike arguments, variables keep their quotes on Windows. */
+  OrcaProcess parameters(TestParameters parameters) {
+    parameters.addTo(builder.environment());
     return this;
   }
 

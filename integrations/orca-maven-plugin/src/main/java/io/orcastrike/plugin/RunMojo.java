@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunMojo extends LoadMojo {
   /** The number of drones in the forked JVM. */
   @Parameter(property = "orca.drones")
-  private @Nullable Integer drones;
+  private @Nullable String drones;
 
   /** Called by Maven. */
   public RunMojo() {}

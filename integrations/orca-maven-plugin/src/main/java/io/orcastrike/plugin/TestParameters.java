@@ -1,0 +1,72 @@
+package io.orcastrike.plugin;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters that a build gives to its test, from the lowest precedence to the highest.
+ *
+ * @param configured in the plugin's configuration; null is an empty element
+ * @param ofProject the properties in the POM
+ * @param ofUser the properties set with {@code -D}
+ */
+record TestParameters(
+    Map<String, @Nullable String> configured, Properties ofProject, Properties ofUser) {
+  private static final String PROPERTY = "orca.param.";
+  private static final String VARIABLE = "ORCA_PARAM_";
+
+  /**
+   * Sets their variables, in place of other spellings. Also lists the plain properties, so that
+   * Orca can give a hint if the test asks for a parameter of that name.
+   */
+  void addTo(Map<String, String> environment) {
+    Map<String, String> fromPlugin = new HashMap<>();
+    configured.forEach(
+        (name, value) -> fromPlugin.put(VARIABLE + name, value == null ? "" : value));
+    for (Map<String, String> source :
+        List.of(fromPlugin, variables(ofProject), variables(ofUser))) {
+      source.keySet().forEach(name -> spellings(name, environment).forEach(environment::remove));
+      environment.putAll(source);
+    }
+    environment.put(
+        "ORCA_LAUNCH_PROPERTIES",
+        ofUser.stringPropertyNames().stream()
+            .filter(name -> !name.startsWith(PROPERTY) && !isPassedOn(name, environment))
+            .sorted()
+            .collect(joining("\n")));
+  }
+
+  private static Map<String, String> variables(Properties properties) {
+    Map<String, String> variables = new HashMap<>();
+    for (String key : properties.stringPropertyNames()) {
+      if (key.startsWith(PROPERTY)) {
+        variables.put(VARIABLE + key.substring(PROPERTY.length()), properties.getProperty(key));
+      }
+    }
+    return variables;
+  }
+
+  /** Tells whether a property reaches its parameter, as through {@code ${target}} in the POM. */
+  private boolean isPassedOn(String property, Map<String, String> environment) {
+    return spellings(VARIABLE + property, environment).stream()
+        .anyMatch(
+            name -> environment.getOrDefault(name, "").contains(ofUser.getProperty(property)));
+  }
+
+  /** Returns the variables that Orca takes for the same parameter. */
+  private static List<String> spellings(String variable, Map<String, String> environment) {
+    return environment.keySet().stream()
+        .filter(name -> inUpperCase(name).equals(inUpperCase(variable)))
+        .toList();
+  }
+
+  private static String inUpperCase(String name) {
+    return name.toUpperCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{Nd}]", "_");
+  }
+}
