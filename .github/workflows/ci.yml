@@ -39,6 +39,11 @@ jobs:
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
+      - uses: gradle/actions/setup-gradle@v5
+        if: matrix.stage == 'publish'
+        with:
+          gradle-version: 9.3.1
+          cache-disabled: true # the stage uses empty home folders
       # Each stage downloads other artifacts, so each has its own cache.
       - uses: actions/cache@v4
         with:
