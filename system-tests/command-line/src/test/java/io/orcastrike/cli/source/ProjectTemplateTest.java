@@ -144,7 +144,9 @@ class ProjectTemplateTest {
   @Tag("machine") // Maven takes its time
   @Timeout(180)
   void deploysAndRunsByCoordinates(@TempDir Path folder) throws Exception {
-    Path project = folder.resolve("shop-load");
+    // Without a locale, the JVM cannot name such a file.
+    boolean hasUmlauts = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
+    Path project = folder.resolve(hasUmlauts ? "Jo Müller" : "Jo Miller").resolve("shop-load");
     for (Map.Entry<String, String> file :
         ProjectTemplate.files("shop-load", "0", false, Protocol.HTTP, Optional.empty())
             .entrySet()) {

@@ -21,6 +21,9 @@ public final class ProjectTemplate {
 
   private static final String DEFAULT_ID = "orca";
 
+  /** Not {@code project.baseUri}: Maven decodes its escapes wrongly for letters such as "ü". */
+  private static final String PROJECT_URL = "file://${project.basedir}/";
+
   private ProjectTemplate() {}
 
   /**
@@ -86,7 +89,7 @@ public final class ProjectTemplate {
         repository
             .map(Repository::url)
             .map(text -> gradle ? text.replace("'", "%27") : text.replace("&", "&amp;"))
-            .orElse(gradle ? REPOSITORY_FOLDER : "${project.baseUri}" + REPOSITORY_FOLDER);
+            .orElse(gradle ? REPOSITORY_FOLDER : PROJECT_URL + REPOSITORY_FOLDER);
     sources.replaceAll(
         (path, source) ->
             read(source)

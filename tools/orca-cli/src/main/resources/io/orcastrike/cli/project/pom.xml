@@ -13,7 +13,7 @@
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Where mvn deploy publishes the test, and drones find it: -Drepository=https://... -->
-    <repository>${project.baseUri}target/repository</repository>
+    <repository>file://${project.basedir}/target/repository</repository>
 $GRPC     <grpc.version>1.86.0</grpc.version>
 $GRPC     <protobuf.version>4.37.1</protobuf.version>
   </properties>
