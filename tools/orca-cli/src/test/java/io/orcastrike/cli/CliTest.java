@@ -231,18 +231,55 @@ class CliTest {
     refused("mvn -Dmaven.test.skip=true compile", "run", ".");
   }
 
+  @Test
+  void showsMavenErrorThatNamesAnAddress() throws Exception {
+    write("pom.xml", "<project/>");
+    writeMaven(
+        "mvn",
+        """
+        echo '[ERROR] Could not find x:y:1 in acme (http://ann:s3cret@mirror/all) -> [Help 1]'
+        echo '[ERROR] To see the full stack trace of the errors, re-run Maven with the -e switch.'
+        echo '[ERROR] After correcting the problems, you can resume the build with the command'
+        exit 1
+        """);
+    console.with("PATH", folder.toString());
+    refused(
+        "Could not find x:y:1 in acme (http://***@mirror/all)%n  where: ".formatted(), "run", ".");
+  }
+
+  @Test
+  void passesMavenOptionsToTheBuildAndRebuildsWhenTheyChange() throws Exception {
+    Files.createDirectories(folder.resolve("load/target/classes"));
+    Files.createDirectories(folder.resolve("load/target/orca"));
+    write("load/pom.xml", "<project/>");
+    writeMaven("mvn", "printf '%s\\n' \"$@\" >>../arguments; : >target/orca/class-path");
+    console.with("PATH", folder.toString());
+
+    console.run("check", "load");
+    console.run("check", "load", "--settings", "c i.xml", "--local-repository", "m2", "--offline");
+
+    assertThat(Files.readAllLines(folder.resolve("arguments")))
+        .containsSequence(
+            "--settings",
+            folder.resolve("c i.xml").toString(),
+            "-Dmaven.repo.local=" + folder.resolve("m2"),
+            "--offline");
+  }
+
   private void writeFailingMaven(String name) throws Exception {
-    Path script =
-        Files.writeString(
-            folder.resolve(name),
-            """
-            #!/bin/sh
-            echo 'WARNING: chatter'
-            echo '[ERROR] Failed: no artifact x:y:1 -> [Help 1]'
-            echo '[ERROR] '
-            echo '[ERROR] [Help 1] http://example.com'
-            exit 1
-            """);
+    writeMaven(
+        name,
+        """
+        echo 'WARNING: chatter'
+        echo '[ERROR] Failed: no artifact x:y:1 -> [Help 1]'
+        echo '[ERROR] '
+        echo '[ERROR] [Help 1] http://example.com'
+        exit 1
+        """);
+  }
+
+  private void writeMaven(String name, String commands) throws Exception {
+    Path script = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + commands);
     assertThat(script.toFile().setExecutable(true)).isTrue();
   }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.SignalHandler;
+import io.orcastrike.cli.process.TemporaryFile;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.result.Verdict;
 import java.io.BufferedReader;
@@ -273,7 +274,7 @@ public final class ClusterRun implements AutoCloseable {
    */
   private void fetch(String pod, Path results)
       throws CliException, IOException, InterruptedException {
-    Path archive = Files.createTempFile("orca-results", ".tar");
+    Path archive = TemporaryFile.create("orca-results", ".tar");
     try {
       while (!leader(pod).hasEnded()) {
         Process asked =

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.process.TemporaryFile;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -88,7 +89,7 @@ public final class Kubectl {
   private String call(int retries, String input, String... arguments)
       throws CliException, InterruptedException {
     try {
-      Path stderr = Files.createTempFile("orca-kubectl", ".log");
+      Path stderr = TemporaryFile.create("orca-kubectl", ".log");
       try {
         Process process = start(process(arguments).redirectError(stderr.toFile()));
         // Avoid --request-timeout: it makes kubectl in a pod ignore the pod's service account.

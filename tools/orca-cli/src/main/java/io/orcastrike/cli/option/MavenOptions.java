@@ -4,6 +4,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.maven.MavenLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,23 @@ public final class MavenOptions {
       builder.localRepository(console.directory().resolve(localRepository));
     }
     return builder;
+  }
+
+  /** Returns the options that also apply to a project's build, as arguments of {@code mvn}. */
+  public List<String> buildArguments(Console console) {
+    List<String> arguments = new ArrayList<>();
+    if (settings != null) {
+      arguments.add("--settings");
+      arguments.add(console.directory().resolve(settings).toAbsolutePath().toString());
+    }
+    if (localRepository != null) {
+      arguments.add(
+          "-Dmaven.repo.local=" + console.directory().resolve(localRepository).toAbsolutePath());
+    }
+    if (offline) {
+      arguments.add("--offline");
+    }
+    return arguments;
   }
 
   /** Returns the URLs of repositories, by id. */

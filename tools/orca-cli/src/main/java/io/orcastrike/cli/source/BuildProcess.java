@@ -1,6 +1,8 @@
 package io.orcastrike.cli.source;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.process.TemporaryFile;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.report.internal.text.TerminalText;
@@ -46,7 +48,7 @@ final class BuildProcess {
           .filter(line -> !line.isBlank() && isRelevant.test(line))
           .distinct()
           .limit(MAX_LINES)
-          .map(line -> "   " + TerminalText.harmless(line))
+          .map(line -> "   " + TerminalText.harmless(Addresses.maskLogins(line)))
           .collect(Collectors.joining(System.lineSeparator()));
     }
   }
@@ -105,7 +107,7 @@ final class BuildProcess {
       throws CliException, InterruptedException {
     console.doing(doing);
     try {
-      Path log = Files.createTempFile("orca-" + program, ".log");
+      Path log = TemporaryFile.create("orca-" + program, ".log");
       log.toFile().deleteOnExit(); // in case a signal kills this process
       try {
         int exitCode = start(folder, command, environment, log);

@@ -1,6 +1,7 @@
 package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.process.TemporaryFile;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.report.internal.format.Commands;
 import java.io.File;
@@ -60,7 +61,7 @@ final class GradleProject extends TestProject {
   private BuildProcess.Output runGradle() throws CliException, InterruptedException {
     BuildProcess gradle = new BuildProcess(console, "gradle");
     try {
-      Path script = Files.createTempFile("orca", ".gradle");
+      Path script = TemporaryFile.create("orca", ".gradle");
       try {
         Files.writeString(script, SCRIPT);
         Path program = gradle.wrapper(folder).or(gradle::installed).orElseThrow(gradle::notFound);

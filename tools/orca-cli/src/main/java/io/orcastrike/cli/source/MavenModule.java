@@ -20,8 +20,11 @@ final class MavenModule extends TestProject {
 
   private static final String FINGERPRINT_FILE = "target/orca/fingerprint";
 
-  MavenModule(Console console, Path folder) {
+  private final List<String> options;
+
+  MavenModule(Console console, Path folder, List<String> options) {
     super(console, folder);
+    this.options = options;
   }
 
   @Override
@@ -29,7 +32,7 @@ final class MavenModule extends TestProject {
     try {
       List<Path> known = knownClassPath();
       if (known.isEmpty() || !isFresh(known)) {
-        new MavenProcess(console).compile(root(), folder);
+        new MavenProcess(console).compile(root(), folder, options);
         known = knownClassPath();
         Files.writeString(folder.resolve(FINGERPRINT_FILE), fingerprint(known));
       }
@@ -81,7 +84,10 @@ final class MavenModule extends TestProject {
         && Files.readString(file).equals(fingerprint(classPath));
   }
 
-  /** Names, sizes and times of all that the classes are made from, Orca itself included. */
+  /**
+   * Names, sizes and times of all that the classes are made from, Orca itself included; and Maven's
+   * options.
+   */
   private String fingerprint(List<Path> classPath) throws IOException {
     Fingerprint print = new Fingerprint();
     for (Path pom = folder;
@@ -97,7 +103,7 @@ final class MavenModule extends TestProject {
       }
     }
     print.addAll(root().resolve(ProjectTemplate.REPOSITORY_FOLDER));
-    return print.text();
+    return print.text() + options;
   }
 
   /** The topmost folder of the modules that this one is built with. */

@@ -7,19 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Runs Maven as a process of its own, quietly. */
 final class MavenProcess {
   private static final String DEPENDENCY_PLUGIN_VERSION = "3.11.0";
 
-  /** What Maven says at the end of every failure. */
-  private static final List<String> ADVICE =
-      List.of(
-          "-run Maven",
-          "For more information",
-          "you can resume the build",
-          "mvn <args>",
-          "http://");
+  /** Matches the first line of the advice with which Maven ends every failure. */
+  private static final Pattern ADVICE =
+      Pattern.compile("-run Maven|For more information about the errors");
 
   /** The class path file, relative to its module. */
   static final String CLASS_PATH_FILE = "target/orca/class-path";
@@ -38,8 +35,9 @@ final class MavenProcess {
   }
 
   /** Compiles a module with those it needs, and writes the class path of each. */
-  void compile(Path root, Path module) throws CliException, InterruptedException {
-    List<String> arguments = new ArrayList<>();
+  void compile(Path root, Path module, List<String> options)
+      throws CliException, InterruptedException {
+    List<String> arguments = new ArrayList<>(options);
     if (!root.equals(module)) {
       arguments.addAll(List.of("-pl", root.relativize(module).toString(), "-am"));
     }
@@ -68,10 +66,13 @@ final class MavenProcess {
       throw CliException.of(
           "Maven failed%n%s".formatted(errors(output)),
           where,
-          "a misspelled dependency, an error in the sources or the pom, or no network",
+          "a misspelled dependency, an error in the sources or the pom, a mirror that lacks a"
+              + " library, or no network",
           "cd %s && %s %s"
               .formatted(
-                  Commands.quote(folder + ""), Commands.quote(maven), String.join(" ", arguments)));
+                  Commands.quote(folder + ""),
+                  Commands.quote(maven),
+                  arguments.stream().map(Commands::quote).collect(Collectors.joining(" "))));
     }
   }
 
@@ -79,12 +80,11 @@ final class MavenProcess {
     List<String> errors =
         output.lines().stream()
             .filter(line -> line.startsWith("[ERROR]"))
+            .takeWhile(line -> !ADVICE.matcher(line).find())
             .map(line -> line.substring("[ERROR]".length()))
             .map(line -> line.replaceFirst("(-> )?\\[Help \\d+\\].*", "").stripTrailing())
             .toList();
-    return errors.isEmpty()
-        ? output.excerpt(line -> true)
-        : new BuildProcess.Output(output.exitCode(), errors)
-            .excerpt(line -> ADVICE.stream().noneMatch(line::contains));
+    return (errors.isEmpty() ? output : new BuildProcess.Output(output.exitCode(), errors))
+        .excerpt(line -> true);
   }
 }

@@ -79,7 +79,7 @@ public record SwarmTestArgument(
         JavaSource source = new JavaSource(file, repositories);
         return of(source.compile(console).pack(address.className()), repositories);
       }
-      Optional<TestProject> project = TestProject.in(file, console);
+      Optional<TestProject> project = TestProject.in(file, console, maven);
       if (project.isPresent()) {
         return of(project.get().pack(address.className()), repositories);
       }

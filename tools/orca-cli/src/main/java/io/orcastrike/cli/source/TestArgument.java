@@ -47,7 +47,7 @@ public final class TestArgument {
     }
     Path file = console.directory().resolve(address.file());
     if (Files.isDirectory(file)) {
-      Optional<TestProject> project = TestProject.in(file, console);
+      Optional<TestProject> project = TestProject.in(file, console, maven);
       List<Path> classPath = project.isPresent() ? project.get().classPath() : List.of(file);
       return TestFiles.of(classPath, address.className())::find;
     }

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.source;
 
+import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.loader.InlineBundle;
@@ -21,10 +22,10 @@ public abstract class TestProject {
   }
 
   /** Returns the project in a folder; empty if that has no build file. */
-  public static Optional<TestProject> in(Path folder, Console console) {
+  public static Optional<TestProject> in(Path folder, Console console, MavenOptions maven) {
     Path project = folder.toAbsolutePath().normalize();
     if (Files.exists(project.resolve("pom.xml"))) {
-      return Optional.of(new MavenModule(console, project));
+      return Optional.of(new MavenModule(console, project, maven.buildArguments(console)));
     }
     return Stream.of("build.gradle", "build.gradle.kts")
             .map(project::resolve)
