@@ -32,7 +32,7 @@ class CompiledSourceContractTest extends TestLoaderContract {
       Map<String, Path> data =
           Map.of(SampleTestFiles.RESOURCE, source.resolveSibling(SampleTestFiles.RESOURCE));
       return TestFiles.compiled(
-          source, classes, data, List.of(offered.library()), address.className());
+          source, Map.of(), classes, data, List.of(offered.library()), address.className());
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public record TestAddress(Path file, Optional<String> className) {
   // A single character before the colon is a Windows drive, as in C:\tests\shop.jar.
   private static final Pattern WITH_CLASS =
-      Pattern.compile("(.{2,})[#:]([\\p{L}_$][\\p{L}\\p{N}_$.]*)");
+      Pattern.compile("(.+(?=#)|.{2,})[#:]([\\p{L}_$][\\p{L}\\p{N}_$.]*)");
 
   /**
    * Reads an address.

@@ -24,6 +24,8 @@ import java.util.TreeMap;
  * @param main the jar, folder or source that the test's class is in
  * @param classPath jars and folders; the first is {@code main} unless that was compiled in memory
  * @param compiled the classes of a source that was compiled in memory, by name
+ * @param otherSources the source files that were compiled with it, by their paths from the root of
+ *     their packages
  * @param data the files that such a source reads, by their names on its class path
  * @param className empty: the one public test in {@code main}
  */
@@ -31,12 +33,14 @@ public record TestFiles(
     Path main,
     List<Path> classPath,
     Map<String, byte[]> compiled,
+    Map<String, Path> otherSources,
     Map<String, Path> data,
     Optional<String> className) {
   /** Copies the collections. */
   public TestFiles {
     classPath = List.copyOf(classPath);
     compiled = Map.copyOf(compiled);
+    otherSources = Map.copyOf(otherSources);
     data = Map.copyOf(data);
   }
 
@@ -46,23 +50,25 @@ public record TestFiles(
    * @param classPath at least one; the test's class is in the first
    */
   public static TestFiles of(List<Path> classPath, Optional<String> className) {
-    return new TestFiles(classPath.get(0), classPath, Map.of(), Map.of(), className);
+    return new TestFiles(classPath.get(0), classPath, Map.of(), Map.of(), Map.of(), className);
   }
 
   /**
    * Returns a test compiled in memory.
    *
    * @param source what it was compiled from
+   * @param otherSources that were compiled with it, by their paths from the root of their packages
    * @param classes by name
    * @param data by their names on the class path
    */
   public static TestFiles compiled(
       Path source,
+      Map<String, Path> otherSources,
       Map<String, byte[]> classes,
       Map<String, Path> data,
       List<Path> libraries,
       Optional<String> className) {
-    return new TestFiles(source, libraries, classes, data, className);
+    return new TestFiles(source, libraries, classes, otherSources, data, className);
   }
 
   /**
@@ -160,7 +166,9 @@ public record TestFiles(
     for (Path file : classPath) {
       lock.add(Digests.lock(file));
     }
-    for (Map.Entry<String, Path> file : new TreeMap<>(data).entrySet()) {
+    Map<String, Path> named = new TreeMap<>(data);
+    named.putAll(otherSources);
+    for (Map.Entry<String, Path> file : named.entrySet()) {
       lock.add(new LockedFile(file.getKey(), Sha256.hex(file.getValue())));
     }
     return lock;

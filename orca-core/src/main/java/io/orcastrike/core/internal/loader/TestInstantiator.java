@@ -24,7 +24,8 @@ final class TestInstantiator {
   }
 
   LoadTest make() throws TestNotFoundException, IOException {
-    Class<?> found = named(files.className().isPresent() ? files.className().get() : only());
+    Class<?> found =
+        named(fullName(files.className().isPresent() ? files.className().get() : only()));
     checkType(found);
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
@@ -53,6 +54,25 @@ final class TestInstantiator {
     } catch (ReflectiveOperationException | LinkageError | SecurityException e) {
       throw unlinked(found.getName(), e);
     }
+  }
+
+  /** Expands the simple name of a test. Any other name is returned as it is. */
+  private String fullName(String name) throws TestNotFoundException, IOException {
+    if (name.contains(".") || candidates.classes().contains(name)) {
+      return name;
+    }
+    List<String> matches =
+        candidates.tests().stream()
+            .filter(test -> test.endsWith("." + name) || test.endsWith("$" + name))
+            .toList();
+    if (matches.size() > 1) {
+      throw notFound(
+          "%s load tests are named %s; specify the full class name".formatted(matches.size(), name),
+          "the name matches " + some(matches),
+          address(matches.getFirst()),
+          null);
+    }
+    return matches.isEmpty() ? name : matches.getFirst();
   }
 
   private Class<?> named(String name) throws TestNotFoundException, IOException {

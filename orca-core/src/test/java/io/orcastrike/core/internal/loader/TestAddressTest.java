@@ -16,8 +16,14 @@ class TestAddressTest {
   }
 
   @Test
+  void parsesClassInCurrentFolder() {
+    assertThat(TestAddress.parse(".#Orders"))
+        .isEqualTo(new TestAddress(Path.of("."), Optional.of("Orders")));
+  }
+
+  @Test
   void parsesPathWithoutClass() {
-    for (String path : new String[] {"shop", "../shop.jar", "C:shop.jar", "a:b/c"}) {
+    for (String path : new String[] {"shop", "../shop.jar", "C:shop.jar", "#Shop", "a:b/c"}) {
       assertThat(TestAddress.parse(path))
           .isEqualTo(new TestAddress(Path.of(path), Optional.empty()));
     }

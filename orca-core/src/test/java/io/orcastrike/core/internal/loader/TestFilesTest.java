@@ -96,6 +96,32 @@ class TestFilesTest {
   }
 
   @Test
+  void findsTestBySimpleName() throws Exception {
+    Map<String, String> sources =
+        Map.of(
+            "a/Shop.java", "package a;" + SHOP,
+            "a/WebShop.java", "package a;" + SHOP.replace("Shop", "WebShop"),
+            "b/Shop.java", "package b; public class Shop {}");
+    try (LoadedBundle loaded = files(sources, Optional.of("Shop")).open()) {
+      assertThat(loaded.test().getClass().getName()).isEqualTo("a.Shop");
+    }
+  }
+
+  @Test
+  void prefersFullNameToSimpleName() throws Exception {
+    Map<String, String> sources = Map.of("Shop.java", SHOP, "a/Shop.java", "package a;" + SHOP);
+    try (LoadedBundle loaded = files(sources, Optional.of("Shop")).open()) {
+      assertThat(loaded.test().getClass().getName()).isEqualTo("Shop");
+    }
+  }
+
+  @Test
+  void listsTestsThatShareSimpleName() throws Exception {
+    refused(Map.of("a/Shop.java", "package a;" + SHOP, "b/Shop.java", "package b;" + SHOP), "Shop")
+        .hasMessageContainingAll("2 load tests are named Shop", "a.Shop, b.Shop", "#a.Shop");
+  }
+
+  @Test
   void listsCandidatesWhenClassIsMissing() throws Exception {
     refused(Map.of("Shop.java", SHOP), "Shpo")
         .hasMessageContaining("class not found: Shpo")
@@ -172,7 +198,8 @@ class TestFilesTest {
     byte[] bytes = Files.readAllBytes(onDisk.main().resolve("Shop.class"));
     Path source = Files.writeString(folder.resolve("Shop.java"), SHOP);
     TestFiles files =
-        TestFiles.compiled(source, Map.of("Shop", bytes), Map.of(), List.of(), Optional.empty());
+        TestFiles.compiled(
+            source, Map.of(), Map.of("Shop", bytes), Map.of(), List.of(), Optional.empty());
     try (LoadedBundle loaded = files.open()) {
       assertThat(loaded.test().getClass().getName()).isEqualTo("Shop");
       assertThat(files.find("any").lock())
@@ -192,7 +219,8 @@ class TestFilesTest {
     Map<String, Path> data =
         Map.of("data/users.csv", Files.writeString(place.resolve("2026.csv"), "ann"));
     TestFiles files =
-        TestFiles.compiled(source, Map.of("Shop", bytes), data, List.of(), Optional.empty());
+        TestFiles.compiled(
+            source, Map.of(), Map.of("Shop", bytes), data, List.of(), Optional.empty());
     assertThat(files.find("any").lock())
         .extracting(LockedFile::name)
         .containsExactly("Shop.java", "data/users.csv");

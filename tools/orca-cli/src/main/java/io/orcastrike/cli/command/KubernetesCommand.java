@@ -93,7 +93,7 @@ public final class KubernetesCommand {
 
     @Parameters(
         paramLabel = "TEST",
-        description = "One .java file, group:artifact:version, or the path of a jar in the image.")
+        description = "A .java file, group:artifact:version, or the path of a jar in the image.")
     private String test = "";
 
     @Option(
@@ -208,8 +208,11 @@ public final class KubernetesCommand {
       }
       Path file = console.directory().resolve(test);
       if (test.endsWith(".java") && Files.isRegularFile(file)) {
-        Map<String, byte[]> files = files(file);
-        return objects.test("/test/" + file.getFileName(), List.of("--accept-inline")).files(files);
+        JavaSource.Compiled source = // here too, to fail early
+            new JavaSource(file, maven.loader(console).build()).compile(console);
+        return objects
+            .test("/test/" + source.pathFromRoot(file), List.of("--accept-inline"))
+            .files(files(file, source));
       }
       if (isInImage()) {
         return objects.test(test, List.of("--allow", test.split("#", 2)[0])).files(Map.of());
@@ -229,13 +232,14 @@ public final class KubernetesCommand {
       return HexFormat.of().formatHex(random);
     }
 
-    /** Collects the test's files. Compiles first, to fail early. */
-    private Map<String, byte[]> files(Path file) throws CliException, IOException {
-      JavaSource.Compiled source =
-          new JavaSource(file, maven.loader(console).build()).compile(console);
+    /** Collects the test's sources and data, by their paths in the leader's pod. */
+    private Map<String, byte[]> files(Path file, JavaSource.Compiled source)
+        throws CliException, IOException {
       InlineBundle jar = source.pack(Optional.empty());
       Map<String, byte[]> files = new TreeMap<>();
-      files.put(file.getFileName().toString(), Files.readAllBytes(file));
+      for (Path each : source.sources()) {
+        files.put(source.pathFromRoot(each), Files.readAllBytes(each));
+      }
       Path folder = file.toAbsolutePath().normalize().resolveSibling("");
       for (Path data : source.files().values()) { // where the leader will look for them
         if (!data.startsWith(folder)) {
@@ -245,7 +249,7 @@ public final class KubernetesCommand {
               "a //FILES line with .. or an absolute path",
               "copy or link the file into %s, and list it by its new name".formatted(folder));
         }
-        files.put(folder.relativize(data).toString(), Files.readAllBytes(data));
+        files.put(source.pathFromRoot(data), Files.readAllBytes(data));
       }
       long bytes = files.values().stream().mapToLong(each -> each.length).sum();
       if (bytes > MAX_BYTES) {

@@ -70,7 +70,7 @@ public final class LeadCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "TEST",
       description =
-          "group:artifact:version, one .java file, or a jar; append #CLASS if it contains several"
+          "group:artifact:version, a .java file, or a jar; append #CLASS if it contains several"
               + " tests.")
   private String test = "";
 

@@ -55,7 +55,7 @@ import picocli.CommandLine.Spec;
     })
 public final class RunCommand implements Callable<Integer> {
   static final String TEST =
-      "A jar, a Maven or Gradle project, one .java file, or group:artifact:version; append #CLASS"
+      "A jar, a Maven or Gradle project, a .java file, or group:artifact:version; append #CLASS"
           + " if it contains several tests.";
 
   static final String REQUEST_LOG =

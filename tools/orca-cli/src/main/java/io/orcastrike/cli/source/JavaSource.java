@@ -1,6 +1,5 @@
 package io.orcastrike.cli.source;
 
-import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.Trees;
 import io.orcastrike.cli.process.CliException;
@@ -40,9 +39,14 @@ import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 
-/** One {@code .java} file, compiled in memory with the libraries that its //DEPS lines name. */
+/**
+ * A {@code .java} file, compiled in memory with the classes beside it that it uses, and the
+ * libraries that its //DEPS lines name.
+ */
 public final class JavaSource {
   private static final int MAX_MISTAKES = 10;
   private static final String DEPENDENCIES = "//DEPS ";
@@ -85,14 +89,34 @@ public final class JavaSource {
 
   /** A compiled source. It has the same files in a local run as on a drone. */
   public final class Compiled {
+    private final Path root;
+    private final List<Path> otherSources;
+    private final Optional<String> defaultClass;
     private final Map<String, byte[]> classes;
     private final Map<String, Path> files;
     private final List<Path> libraries;
 
-    private Compiled(Map<String, byte[]> classes, Map<String, Path> files, List<Path> libraries) {
+    private Compiled(
+        SourceTree sources,
+        Map<String, byte[]> classes,
+        Map<String, Path> files,
+        List<Path> libraries) {
+      this.root = sources.root();
+      this.otherSources = sources.others();
+      this.defaultClass = sources.defaultClass();
       this.classes = classes;
       this.files = files;
       this.libraries = libraries;
+    }
+
+    /** Returns the test's source file, and those whose classes it uses. */
+    public List<Path> sources() {
+      return Stream.concat(Stream.of(file), otherSources.stream()).toList();
+    }
+
+    /** Returns a file's path from the folder in which the packages start, with slashes. */
+    public String pathFromRoot(Path path) {
+      return Platform.portable(root.relativize(path.toAbsolutePath().normalize()).toString());
     }
 
     /** Returns the files that travel with the test, by their names on its class path. */
@@ -102,14 +126,19 @@ public final class JavaSource {
 
     /** Returns a loader for a local run. */
     TestLoader loader(Optional<String> className) {
-      return TestFiles.compiled(file, classes, files, libraries, className)::find;
+      Map<String, Path> others =
+          otherSources.stream().collect(Collectors.toMap(this::pathFromRoot, path -> path));
+      return TestFiles.compiled(
+              file, others, classes, files, libraries, className.or(() -> defaultClass))
+          ::find;
     }
 
     /** Returns the test as a jar that a leader can hand out. */
     public InlineBundle pack(Optional<String> className) throws CliException {
       String type = className.orElseGet(() -> file.getFileName().toString().replace(".java", ""));
       try {
-        return InlineBundle.pack(type, className, classes, files, libraries, named(DEPENDENCIES));
+        return InlineBundle.pack(
+            type, className.or(() -> defaultClass), classes, files, libraries, named(DEPENDENCIES));
       } catch (IOException | IllegalArgumentException e) {
         throw CliException.of(
             "cannot package the test: " + e.getMessage(),
@@ -223,7 +252,14 @@ public final class JavaSource {
             .collect(Collectors.joining(System.getProperty("path.separator")));
     List<String> options =
         List.of(
-            "-proc:none", "-parameters", "-g", "-Xlint:none", "-Xdiags:verbose", "-cp", classPath);
+            "-proc:none",
+            "-parameters",
+            "-g",
+            "-Xlint:none",
+            "-Xdiags:verbose",
+            "-Xprefer:source",
+            "-cp",
+            classPath);
     try (StandardJavaFileManager disk =
             compiler.getStandardFileManager(diagnostics, Locale.ROOT, StandardCharsets.UTF_8);
         Memory memory = new Memory(disk)) {
@@ -231,14 +267,17 @@ public final class JavaSource {
           (JavacTask)
               compiler.getTask(
                   null, memory, diagnostics, options, null, disk.getJavaFileObjects(file));
-      Iterable<? extends CompilationUnitTree> parsed = task.parse();
+      SourceTree sources = SourceTree.parsedBy(task);
+      task.parse();
       requireNoErrors(diagnostics);
+      // From there, the compiler reads a file only when it needs the class of that name.
+      disk.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of(sources.root()));
       task.analyze();
       requireNoErrors(diagnostics);
-      Map<String, String> read = NamedFiles.in(parsed.iterator().next(), Trees.instance(task));
+      Map<String, String> read = NamedFiles.in(sources, Trees.instance(task));
       task.generate();
       requireNoErrors(diagnostics);
-      return new Compiled(memory.classes(), files(read), libraries);
+      return new Compiled(sources, memory.classes(), files(read), libraries);
     } catch (IOException e) {
       throw new UncheckedIOException("compiling " + file, e);
     }
@@ -299,6 +338,16 @@ public final class JavaSource {
       Map<String, byte[]> classes = new TreeMap<>();
       written.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));
       return classes;
+    }
+
+    /** Hides a module-info.java beside the test, since a test always runs on a class path. */
+    @Override
+    public @Nullable JavaFileObject getJavaFileForInput(
+        JavaFileManager.Location location, String className, JavaFileObject.Kind kind)
+        throws IOException {
+      return location == StandardLocation.SOURCE_PATH && className.equals("module-info")
+          ? null
+          : super.getJavaFileForInput(location, className, kind);
     }
 
     @Override

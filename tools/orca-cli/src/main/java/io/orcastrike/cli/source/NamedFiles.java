@@ -48,17 +48,13 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
   }
 
   /**
-   * Returns the paths from the source's folder, by their names on the class path.
+   * Returns the paths from the test's folder, by their names on the class path.
    *
-   * @param source analyzed by the compiler, but not yet turned into classes
+   * @param sources analyzed by the compiler, but not yet turned into classes
    */
-  static Map<String, String> in(CompilationUnitTree source, Trees trees) {
+  static Map<String, String> in(SourceTree sources, Trees trees) {
     NamedFiles found = new NamedFiles(trees);
-    found.scan(source, null);
-    String ownPackage =
-        source.getPackageName() == null
-            ? ""
-            : source.getPackageName().toString().replace('.', '/') + "/";
+    sources.units().forEach(unit -> found.scan(new TreePath(unit), null));
     Map<String, String> files = new TreeMap<>();
     for (TreePath call : found.calls) {
       switch (found.method(call)) {
@@ -69,9 +65,15 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
                 .map(NamedFiles::withoutRoot)
                 .forEach(name -> files.put(name, name));
         case "java.lang.Class.getResource", "java.lang.Class.getResourceAsStream" -> {
+          CompilationUnitTree caller = call.getCompilationUnit();
+          Path folder = SourceTree.folder(sources.test()).relativize(SourceTree.folder(caller));
+          String prefix = folder.toString().isEmpty() ? "" : folder + "/";
           for (String name : found.argument(call, String.class)) {
-            files.put(
-                name.startsWith("/") ? withoutRoot(name) : ownPackage + name, withoutRoot(name));
+            if (name.startsWith("/")) {
+              files.put(withoutRoot(name), withoutRoot(name));
+            } else {
+              files.put(SourceTree.packagePath(caller) + name, prefix + name);
+            }
           }
         }
         case "java.lang.ClassLoader.getResource",
