@@ -55,7 +55,11 @@ public interface LoadTest {
   /**
    * Does a drone's last work, once per run, even if {@link #prepare} failed. Most tests need none.
    * It is called after the users' state is closed, while the drone's {@linkplain
-   * DroneContext#closeAtEnd resources} are still open, and is interrupted after 10 s.
+   * DroneContext#closeAtEnd resources} are still open, so it can delete what the load created.
+   *
+   * <p>It is interrupted after two minutes, and the leader waits for it before it calls {@link
+   * #tearDown}. The limit is 10 s from the start of the call if the load did not end normally, or
+   * if the run is stopped or aborted during the call.
    *
    * @throws Exception is reported as a warning and does not change the result
    */

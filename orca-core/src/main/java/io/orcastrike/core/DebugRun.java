@@ -197,6 +197,7 @@ public record DebugRun(
               earlier.isPresent()
                   ? List.of(runOnce(drone, earlier.get(), writes, warnings))
                   : runOnce(drone, writes, warnings);
+          drone.cleanup().endedNormally();
         }
       } finally {
         warnings.addAll(drone.clientWarnings());

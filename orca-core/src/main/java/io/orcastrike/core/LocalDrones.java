@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
  * <p>Used by one thread at a time: the leader's.
  */
 final class LocalDrones implements AutoCloseable {
-  /** Longer than all of the limits on the cleanup of a drone. */
+  /** Longer than all of the limits on the cleanup of a drone that was closed. */
   private static final Duration MAX_CLOSING = Duration.ofMinutes(2);
 
   private final InProcessTransport transport = new InProcessTransport();

@@ -40,6 +40,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -259,6 +260,34 @@ class HttpRunTest {
     assertThat(report.measured().statuses()).isEmpty();
     assertThat(report.measured().step("silent").timeouts()).isOne();
     assertThat(report.measured().step("refused").timeouts()).isZero();
+  }
+
+  @Test
+  void leavesNoRecordWithTheRecipeForCleaningUp(@TempDir Path folder) throws Exception {
+    AtomicLong ids = new AtomicLong();
+    Set<String> things = ConcurrentHashMap.newKeySet();
+    target.on(
+        "/things",
+        exchange -> {
+          if (exchange.getRequestMethod().equals("POST")) {
+            long id = ids.incrementAndGet();
+            things.add("/things/" + id);
+            Target.answer(exchange, 201, "{\"id\":" + id + "}");
+          } else {
+            Target.answer(
+                exchange, things.remove(exchange.getRequestURI().getPath()) ? 204 : 404, "");
+          }
+        });
+    DocPage page = DocPage.read("docs/guides/prepare-your-service.md");
+    try (URLClassLoader loader = page.compileClass("ThingsTest", folder)) {
+      LoadTest recipe = (LoadTest) loader.loadClass("ThingsTest").getConstructor().newInstance();
+
+      RunReport report = run(Orca.test(() -> recipe).parameter("target", target.url()));
+
+      assertThat(report.measured().succeeded()).isEqualTo(200);
+      assertThat(ids).hasValue(200);
+      assertThat(things).isEmpty();
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.bundle.OpenResources;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.engine.InFlight;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -29,8 +31,9 @@ import java.util.function.UnaryOperator;
  */
 public final class Cleanup {
   /**
-   * The limit for the users' state, for {@code cleanup} and for each resource. All of it takes at
-   * most five times as long, which is less than a leader waits.
+   * The limit for the users' state, for each resource, and for {@code cleanup} unless the load has
+   * ended normally. All of it takes at most five times as long, which is less than a leader waits
+   * after an abort.
    */
   public static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -45,32 +48,43 @@ public final class Cleanup {
   private final UnaryOperator<String> mask;
   private final Duration limit;
   private final Duration limitForAll;
+  private final Duration limitAfterNormalEnd;
   private final OpenResources resources = new OpenResources();
   private final AtomicInteger calls = new AtomicInteger();
   private volatile List<InFlight> users = List.of();
   private volatile int resourcesBeforeLoad = Integer.MAX_VALUE;
+  private volatile boolean normalEnd;
   private boolean done;
 
   Cleanup(LoadTest test, ClassLoader classLoader, UnaryOperator<String> mask) {
-    this(test, classLoader, mask, LIMIT, LIMIT.multipliedBy(LIMITS_FOR_ALL_RESOURCES));
+    this(
+        test,
+        classLoader,
+        mask,
+        LIMIT,
+        LIMIT.multipliedBy(LIMITS_FOR_ALL_RESOURCES),
+        ProtocolTiming.MAX_CLEANUP);
   }
 
   /**
    * Creates an instance with other limits.
    *
    * @param limitForAll the limit for all resources together
+   * @param limitAfterNormalEnd the limit for {@code cleanup} after a normal end
    */
   Cleanup(
       LoadTest test,
       ClassLoader classLoader,
       UnaryOperator<String> mask,
       Duration limit,
-      Duration limitForAll) {
+      Duration limitForAll,
+      Duration limitAfterNormalEnd) {
     this.test = test;
     this.classLoader = classLoader;
     this.mask = mask;
     this.limit = limit;
     this.limitForAll = limitForAll;
+    this.limitAfterNormalEnd = limitAfterNormalEnd;
   }
 
   OpenResources resources() {
@@ -86,6 +100,16 @@ public final class Cleanup {
     resourcesBeforeLoad = resources.count();
   }
 
+  /** Gives {@code cleanup} the longer limit. Call before it begins. */
+  public void endedNormally() {
+    normalEnd = true;
+  }
+
+  /** Restores the short limit, even for a {@code cleanup} that has begun. */
+  void hurry() {
+    normalEnd = false;
+  }
+
   /** Cleans up, and returns the warnings. Later calls wait for the first, and return none. */
   synchronized List<String> run() throws InterruptedException {
     List<String> warnings = new ArrayList<>();
@@ -93,7 +117,7 @@ public final class Cleanup {
       done = true;
       try {
         awaitUsers(warnings);
-        call(test::cleanup).ifPresent(text -> warnings.add("cleanup failed: " + text));
+        callCleanup().ifPresent(text -> warnings.add("cleanup failed: " + text));
       } finally {
         closeResources(warnings);
       }
@@ -104,6 +128,18 @@ public final class Cleanup {
   /** Tells whether a user, {@code cleanup} or the closing of a resource is still running. */
   boolean hasThreads() {
     return calls.get() > 0 || users.stream().anyMatch(workload -> workload.users() > 0);
+  }
+
+  private Optional<String> callCleanup() throws InterruptedException {
+    if (!normalEnd) {
+      return call(test::cleanup, limit, () -> false);
+    }
+    Clock clock = Clock.system();
+    long begun = clock.nanos();
+    return call(
+        test::cleanup,
+        limitAfterNormalEnd,
+        () -> !normalEnd && clock.nanos() - begun >= limit.toNanos());
   }
 
   private void awaitUsers(List<String> warnings) throws InterruptedException {
@@ -166,7 +202,7 @@ public final class Cleanup {
   private void closeAll(List<AutoCloseable> open, Queue<String> failures)
       throws InterruptedException {
     for (AutoCloseable each : open) {
-      call(each::close)
+      call(each::close, limit, () -> false)
           .ifPresent(text -> failures.add("closing " + name(each) + " failed: " + text));
     }
   }
@@ -181,9 +217,9 @@ public final class Cleanup {
   }
 
   /** Returns what went wrong, as text. */
-  private Optional<String> call(TestCodeRunner.Action action) throws InterruptedException {
-    return TestCodeRunner.call(
-            "orca-cleanup", classLoader, limit, () -> false, () -> counted(action))
+  private Optional<String> call(TestCodeRunner.Action action, Duration max, BooleanSupplier stopped)
+      throws InterruptedException {
+    return TestCodeRunner.call("orca-cleanup", classLoader, max, stopped, () -> counted(action))
         .map(thrown -> TestCodeRunner.text(thrown, mask));
   }
 

@@ -46,6 +46,7 @@ final class DroneRun {
   private @Nullable FutureTask<List<String>> cleanup;
   private String failure = "";
   private boolean atLimit;
+  private boolean stopped;
   private boolean aborted;
   private long loadEnd;
   private int cut;
@@ -84,6 +85,8 @@ final class DroneRun {
 
   void stop() {
     load.stop();
+    stopped = true;
+    test.cleanup().hurry();
   }
 
   /**
@@ -97,6 +100,7 @@ final class DroneRun {
       load.failStuck(clock.nanos());
     }
     aborted = true;
+    test.cleanup().hurry();
     if (failure.isEmpty() && cleanup == null) {
       failure = why;
     }
@@ -133,6 +137,9 @@ final class DroneRun {
     load.tick(now);
     if (load.isDone() && cleanup == null) {
       loadEnd = now;
+      if (!stopped && !aborted && load.failure().isEmpty()) {
+        test.cleanup().endedNormally();
+      }
       cleanup = TestCodeRunner.start("orca-cleanup", test.loaded().classLoader(), test::cleanUp);
     }
   }

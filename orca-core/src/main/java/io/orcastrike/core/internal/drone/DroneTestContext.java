@@ -177,7 +177,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     return log;
   }
 
-  Cleanup cleanup() {
+  public Cleanup cleanup() {
     return cleanup;
   }
 

@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.TeamMember;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
@@ -34,8 +35,8 @@ import java.util.function.Consumer;
 final class RunningLoad {
   private static final long SECOND = 1_000_000_000L;
 
-  /** How much longer than its plan a run may take before it is aborted. */
-  private static final long MAX_OVERDUE = 60 * SECOND;
+  /** How much longer than its plan a run may take, with its cleanup, before it is aborted. */
+  private static final long MAX_OVERDUE = ProtocolTiming.MAX_CLEANUP.plusMinutes(1).toNanos();
 
   private final TestLifecycle test;
   private final LeaderStateMachine machine;

@@ -56,6 +56,12 @@ public record ProtocolTiming(
     int lostAfterHeartbeats,
     Duration keep) {
 
+  /**
+   * How long a test's {@code cleanup} may take after a normal end. A drone reports the end of its
+   * load only afterwards, so {@code overrun} is longer.
+   */
+  public static final Duration MAX_CLEANUP = Duration.ofMinutes(2);
+
   /** The timing for separate processes. */
   public static final ProtocolTiming SWARM =
       ProtocolTimingBuilder.builder()

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.engine.InFlight;
 import io.orcastrike.core.internal.engine.User;
 import java.io.IOException;
@@ -39,12 +41,33 @@ class CleanupTest {
   }
 
   private Cleanup within(Duration limit, Duration limitForAll) {
+    return of(TEST, limit, limitForAll, LONG);
+  }
+
+  private Cleanup of(LoadTest test, Duration limit, Duration limitForAll, Duration afterNormalEnd) {
     return new Cleanup(
-        TEST,
+        test,
         getClass().getClassLoader(),
         text -> text.replace("sesame", "***"),
         limit,
-        limitForAll);
+        limitForAll,
+        afterNormalEnd);
+  }
+
+  /** Returns a test whose cleanup does something, and then hangs. */
+  private static LoadTest hangingAfter(Runnable action) {
+    return new LoadTest() {
+      @Override
+      public Plan plan(Parameters parameters) {
+        return TEST.plan(parameters);
+      }
+
+      @Override
+      public void cleanup() throws InterruptedException {
+        action.run();
+        new CountDownLatch(1).await();
+      }
+    };
   }
 
   private Client open(String name) {
@@ -80,6 +103,31 @@ class CleanupTest {
         .hasSize(4)
         .startsWith("closing a resource of CleanupTest failed: IOException: *** 4")
         .endsWith("closing 2 more resources failed");
+    assertThat(closed).containsExactly("a");
+  }
+
+  @Test
+  void givesCleanupTheLongerLimitAfterNormalEnd() throws Exception {
+    cleanup = of(hangingAfter(() -> {}), Duration.ZERO, LONG, SHORT);
+    cleanup.endedNormally();
+
+    assertThat(cleanup.run()).singleElement().asString().contains("did not return within 500 ms");
+  }
+
+  @Test
+  void givesCleanupTheShortLimitAfterAnyOtherEnd() throws Exception {
+    cleanup = of(hangingAfter(() -> {}), SHORT, LONG, Duration.ofHours(1));
+
+    assertThat(cleanup.run()).singleElement().asString().contains("did not return within 500 ms");
+  }
+
+  @Test
+  void restoresTheShortLimitWhenRunIsStoppedDuringCleanup() throws Exception {
+    cleanup = of(hangingAfter(() -> cleanup.hurry()), SHORT, LONG, Duration.ofHours(1));
+    cleanup.endedNormally();
+    open("a");
+
+    assertThat(cleanup.run()).singleElement().asString().contains("when the run was stopped");
     assertThat(closed).containsExactly("a");
   }
 

@@ -202,7 +202,7 @@ final class SimDrone extends Participant {
       return;
     }
     if (load.isOver() && overAt == 0) {
-      overAt = world.now() + random.nextLong(SECOND);
+      overAt = world.now() + random.nextLong(SECOND) + world.situations.cleanupDelay();
     }
     int second = (int) Math.max(0, (clock.nanos() - t0) / SECOND);
     if (overAt != 0 && world.now() >= overAt) {

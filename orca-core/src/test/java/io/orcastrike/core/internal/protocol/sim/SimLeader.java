@@ -177,7 +177,8 @@ final class SimLeader extends Participant {
     tickedAt = world.now();
     List<Effect> effects = new ArrayList<>(reader == null ? List.of() : reader.next(machine));
     effects.addAll(machine.tick(pausing(clock::now)));
-    if (!truth.team().isEmpty() && world.now() > world.loadEnd(spec) + 60 * SECOND && !overdue) {
+    long overdueAt = world.loadEnd(spec) + ProtocolTiming.MAX_CLEANUP.plusMinutes(1).toNanos();
+    if (!truth.team().isEmpty() && world.now() > overdueAt && !overdue) {
       overdue = true;
       effects.addAll(machine.order(Order.ABORT, "the run did not end in time", clock.now()));
     }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol.sim;
 
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -17,7 +18,8 @@ final class Situations {
     NONE,
     STALLS_OVER_WARM_UP,
     OLD_STARTS,
-    EQUAL_NAMES
+    EQUAL_NAMES,
+    SLOW_CLEANUP
   }
 
   private final World world;
@@ -30,6 +32,7 @@ final class Situations {
         switch ((int) Math.floorMod(seed, (long) WORLDS)) {
           case 1, 9 -> Kind.STALLS_OVER_WARM_UP;
           case 5, 13 -> Kind.OLD_STARTS;
+          case 4 -> Kind.SLOW_CLEANUP; // calm worlds, whose runs must succeed
           case 6 -> Kind.EQUAL_NAMES;
           default -> Kind.NONE;
         };
@@ -42,6 +45,12 @@ final class Situations {
   /** Returns the name of the drone on a machine: some are clones of another. */
   String name(int machine) {
     return "drone-" + (kind == Kind.EQUAL_NAMES ? machine / 2 : machine);
+  }
+
+  /** Returns how much longer than usual a drone takes to clean up, in nanoseconds. */
+  long cleanupDelay() {
+    boolean isSlow = kind == Kind.SLOW_CLEANUP && random.nextBoolean();
+    return isSlow ? ProtocolTiming.MAX_CLEANUP.toNanos() : 0;
   }
 
   /** A team was formed: one of it that is not heard for a while has it formed anew. */

@@ -40,6 +40,7 @@ final class World {
   final Pauses pauses;
 
   final SplittableRandom random;
+  final Situations situations;
   final List<Participant> participants = new ArrayList<>();
   final List<SimLeader> leaders = new ArrayList<>();
   long troubledUntil;
@@ -50,7 +51,6 @@ final class World {
   private final Map<String, SimDrone> drones = new HashMap<>();
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private final Faults faults;
-  private final Situations situations;
   private int joined;
   private long order;
   private long now;
