@@ -423,8 +423,9 @@ public final class Orca {
     }
 
     /**
-     * Writes the leader's journal to a subfolder that only this user can access. By default no
-     * journal is kept.
+     * Writes the run's intervals to a folder, and the leader's journal to its subfolder {@code
+     * private}, which only this user can access. That subfolder is removed after a complete run. By
+     * default nothing is kept.
      */
     public Builder folder(Path path) {
       return folder(run -> path);

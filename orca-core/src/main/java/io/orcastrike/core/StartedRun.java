@@ -109,7 +109,7 @@ final class StartedRun implements Run {
       RunReport report = leader.lead();
       Deliveries deliveries = sinks.end(report, leader.termination().begin(Stage.SINKS));
       if (report.hasAllData() && !log.hasFailed() && !deliveries.failed()) {
-        folder.removeJournal();
+        folder.removeRecoveryFiles();
       }
       return new Ended(report, deliveries);
     } finally {

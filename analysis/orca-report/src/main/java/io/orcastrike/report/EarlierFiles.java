@@ -17,14 +17,16 @@ final class EarlierFiles {
   /** Orca's own files. All others stay in place. */
   private static final Pattern OURS =
       Pattern.compile(
-          "private|(result|comparison|capacity)\\.json|(report|history)\\.html|junit\\.xml|summary\\.md"
+          "private|journal-intervals|(result|comparison|capacity)\\.json|(report|history)\\.html"
+              + "|junit\\.xml|summary\\.md"
               + "|profile-(slow|fast)\\.collapsed|elasticsearch-refused\\.ndjson|unsent-.*|"
               + TRIAL);
 
   private EarlierFiles() {}
 
   /**
-   * Moves the files to a sibling folder with the suffix {@code .1}, or the next free number.
+   * Moves the files to a sibling folder with the suffix {@code .1}, or the next free number. If the
+   * folder is a volume, or its parent is read-only, they go to its subfolder {@code earlier.1}.
    *
    * @throws UncheckedIOException if a run still writes there, or it cannot be moved
    */
@@ -46,14 +48,25 @@ final class EarlierFiles {
       JournalFile.requireUnused(PrivateFolder.in(trial));
     }
     Path place = folder.toAbsolutePath().normalize();
+    if (!canMoveBeside(place)) {
+      place = place.resolve("earlier");
+    }
     int number = 1;
     while (Files.exists(Path.of(place + "." + number))) {
       number++;
     }
-    Path beside = Files.createDirectory(Path.of(place + "." + number));
+    Path target = Files.createDirectory(Path.of(place + "." + number));
     for (Path file : left) {
-      Files.move(file, beside.resolve(file.getFileName()));
+      Files.move(file, target.resolve(file.getFileName()));
     }
+  }
+
+  /** Files that leave a volume would be lost with the container. */
+  private static boolean canMoveBeside(Path folder) throws IOException {
+    Path parent = folder.getParent();
+    return parent != null
+        && Files.isWritable(parent)
+        && Files.getFileStore(parent).equals(Files.getFileStore(folder));
   }
 
   private static List<Path> in(Path folder, Pattern names) throws IOException {

@@ -52,8 +52,10 @@ public final class ResultFiles implements OutcomeSink {
 
   /**
    * Returns the folder of a run, after moving an earlier run's files to a sibling folder with the
-   * suffix {@code .1}, or the next free number. With {@code builder.folder(files::prepare)}, the
-   * leader's journal is kept there too. Without this call, earlier files are overwritten.
+   * suffix {@code .1}, or the next free number. If the folder is a volume, or its parent is
+   * read-only, they go to its subfolder {@code earlier.1}. With {@code
+   * builder.folder(files::prepare)}, the leader's journal is kept there too. Without this call,
+   * earlier files are overwritten.
    *
    * @throws java.io.UncheckedIOException if a run still writes there, or a file cannot be moved
    */

@@ -87,6 +87,16 @@ class EmbeddingTest {
   }
 
   @Test
+  void keepsForeignFilesInThePrivateFolder() throws Exception {
+    Path notes = Files.writeString(PrivateFolder.makeIn(folder).resolve("notes"), "mine");
+
+    test(Duration.ofMillis(200)).folder(folder).start().await();
+
+    assertThat(PrivateFolder.in(folder).toFile().list()).containsExactly("notes");
+    assertThat(notes).hasContent("mine");
+  }
+
+  @Test
   void failsAndKeepsJournalWhenResultCannotBeWritten() throws Exception {
     Files.createDirectories(folder.resolve("result.json/occupied"));
     Path other = folder.resolve("other");

@@ -74,7 +74,7 @@ class OrcaRunsTest {
               }
 
               assertThat(files.resolve("result.json")).exists();
-              assertThat(PrivateFolder.in(files).resolve(JournalFile.NAME)).doesNotExist();
+              assertThat(PrivateFolder.in(files)).doesNotExist();
             });
   }
 

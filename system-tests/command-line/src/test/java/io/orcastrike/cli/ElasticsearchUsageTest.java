@@ -104,10 +104,9 @@ public class ElasticsearchUsageTest {
     String[] replay = {"sink", "replay", "there", "--sink", "elasticsearch:" + nobody};
     refused("missing required option --sink", "sink", "replay", "there");
     refused("result.json not found in", replay);
-    Path there = Files.createDirectories(folder.resolve("there/private"));
-    Path record = Files.createFile(there.resolve("journal-intervals"));
+    Path unfinished = Files.createDirectories(folder.resolve("there/private"));
     refused("try: orca report ", replay);
-    Files.delete(record);
+    Files.delete(unfinished);
 
     console = console.again();
     assertThat(console.run("run", "Small.java", "--out", "there")).as(console.err()).isZero();

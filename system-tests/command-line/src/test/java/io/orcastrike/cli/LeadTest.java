@@ -15,6 +15,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands {@code lead} and {@code drone} in this process, connected through a Redis. */
 @Timeout(180)
 class LeadTest {
+  /** The end of a test that copies its own jar, which a complete run removes. */
+  private static final String KEEP_SENT_JAR =
+      """
+        public void tearDown(Parameters p, java.util.Map<String, String> values) throws Exception {
+          var folder = java.nio.file.Path.of(p.text("folder"));
+          java.nio.file.Files.copy(folder.resolve("out/private/test.jar"), folder.resolve("sent.jar"));
+        }
+      }
+      """;
+
   @TempDir Path folder;
   @TempDir Path elsewhere;
 
@@ -24,7 +34,8 @@ class LeadTest {
     Files.writeString(folder.resolve("admin.env"), "PASSWORD=made-up\n");
     Files.writeString(
         folder.resolve("Small.java"),
-        "// The login is in \"admin.env\".\n" + Sources.feeding("Small", "names.csv"));
+        "// The login is in \"admin.env\".\n"
+            + Sources.feeding("Small", "names.csv").replaceFirst("\\}\\s*$", KEEP_SENT_JAR));
     TestConsole leader = new TestConsole().in(folder).toleratingLag();
     TestConsole drone = new TestConsole().in(elsewhere);
 
@@ -35,7 +46,7 @@ class LeadTest {
               () -> drone.run("drone", on, "--accept-inline", "--runs=1", "--run-within=2m"));
       Thread.ofPlatform().daemon().start(serving);
 
-      int exitCode = leader.run("lead", "Small.java", on, "--out=out");
+      int exitCode = leader.run("lead", "Small.java", on, "--out=out", "--param=folder=" + folder);
 
       assertThat(exitCode).as(leader.err() + leader.out() + drone.err()).isZero();
       assertThat(serving.get()).as(drone.err()).isZero();
@@ -44,7 +55,8 @@ class LeadTest {
     assertThat(leader.out()).startsWith("PASSED").contains("orca lead Small.java --on redis://");
     assertThat(ResultJson.read(folder.resolve("out/result.json")).measured().succeeded())
         .isEqualTo(6);
-    try (var sent = new ZipFile(folder.resolve("out/private/test.jar").toFile())) {
+    assertThat(folder.resolve("out/private")).doesNotExist();
+    try (var sent = new ZipFile(folder.resolve("sent.jar").toFile())) {
       assertThat(sent.getEntry("names.csv")).isNotNull();
       assertThat(sent.getEntry("admin.env")).isNull();
     }

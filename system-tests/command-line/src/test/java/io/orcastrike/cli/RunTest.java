@@ -72,12 +72,13 @@ class RunTest {
     run("run", "Small.java", "--out", "out");
     Set<PosixFilePermission> usual =
         Files.getPosixFilePermissions(Files.createFile(folder.resolve("usual")));
-    for (String name : List.of("result.json", "report.html", "junit.xml", "summary.md")) {
+    for (String name :
+        List.of("result.json", "report.html", "junit.xml", "summary.md", "journal-intervals")) {
       assertThat(Files.getPosixFilePermissions(folder.resolve("out").resolve(name)))
           .as(name)
           .isEqualTo(usual);
     }
-    assertThat(folder.resolve("out/private/journal")).doesNotExist();
+    assertThat(folder.resolve("out/private")).doesNotExist();
   }
 
   @Test
@@ -89,6 +90,7 @@ class RunTest {
     assertThat(folder.resolve("out.1/result.json")).content().contains("run 0");
     assertThat(folder.resolve("out.2/result.json")).content().contains("run 1");
     assertThat(folder.resolve("out/result.json")).content().contains("run 2");
+    assertThat(folder.resolve("out.2/journal-intervals")).isNotEmptyFile();
     assertThat(folder.resolve("out/notes")).exists();
   }
 

@@ -29,24 +29,22 @@ public final class Replay {
   /**
    * Reads the result of a run.
    *
-   * @param folder of the run, with its {@code result.json} and its journal
+   * @param folder of the run, with its {@code result.json} and {@code journal-intervals}
    * @throws IOException if either is missing or the result cannot be read; the message says what to
    *     do
    */
   public static Replay of(Path folder) throws IOException {
     Path result = folder.resolve(ResultJson.NAME);
-    boolean recorded = JournalReader.isIn(PrivateFolder.in(folder));
     if (!Files.exists(result)) {
       throw new IOException(
-          recorded
+          Files.isDirectory(PrivateFolder.in(folder))
               ? "the run in %s has no result yet; recover its report after its leader has exited"
                   .formatted(folder)
               : "%s not found in %s".formatted(ResultJson.NAME, folder));
     }
-    if (!recorded) {
+    if (!JournalReader.isIn(folder)) {
       throw new IOException(
-          "journal %s not found in %s; use the complete run folder"
-              .formatted(PrivateFolder.in(Path.of("")).resolve(JournalReader.NAME), folder));
+          "%s not found in %s; use the complete run folder".formatted(JournalReader.NAME, folder));
     }
     return new Replay(folder, ResultJson.read(result));
   }
@@ -56,13 +54,13 @@ public final class Replay {
    * sink.
    *
    * @return the sink's delivery status
-   * @throws IOException if the journal cannot be read to its end; the sink has then received the
-   *     earlier intervals, but not the report
+   * @throws IOException if the intervals cannot be read to their end; the sink has then received
+   *     the earlier intervals, but not the report
    * @throws Exception if the sink throws it
    */
   public Delivery into(IntervalSink sink) throws Exception {
     try (sink;
-        JournalReader record = JournalReader.open(PrivateFolder.in(folder))) {
+        JournalReader record = JournalReader.open(folder)) {
       if (hasStarted()) {
         sink.started(report.info());
       }

@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.leader.NotedRecordSink;
@@ -12,6 +13,7 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,6 +68,23 @@ class ReplayTest {
   }
 
   @Test
+  void keepsErrorMessagesOutOfTheIntervals() throws Exception {
+    Scenario failing =
+        it -> {
+          throw new IOException("from the target");
+        };
+
+    RunReport report =
+        new Script().load(iterations(3), failing).run().folder(folder).start().await();
+
+    assertThat(report.errors()).isNotEmpty();
+    assertThat(folder.resolve(JournalReader.NAME))
+        .content(StandardCharsets.ISO_8859_1)
+        .contains("drone-1")
+        .doesNotContain("from the target");
+  }
+
+  @Test
   void replaysOnlyEndOfRunThatNeverStarted() throws Exception {
     Script script =
         new Script()
@@ -103,6 +122,7 @@ class ReplayTest {
   void rejectsUnfinishedRun() throws Exception {
     run(new NotedRecordSink());
     Files.delete(folder.resolve("result.json"));
+    PrivateFolder.makeIn(folder);
     assertThatThrownBy(() -> Replay.of(folder))
         .isInstanceOf(IOException.class)
         .hasMessage(
@@ -116,16 +136,16 @@ class ReplayTest {
         .isInstanceOf(IOException.class)
         .hasMessage("result.json not found in %s", temp);
     run(new NotedRecordSink());
-    Files.delete(PrivateFolder.in(folder).resolve(JournalReader.NAME));
+    Files.delete(folder.resolve(JournalReader.NAME));
     assertThatThrownBy(() -> Replay.of(folder))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("journal private/journal-intervals not found in");
+        .hasMessageContaining("journal-intervals not found in");
   }
 
   @Test
   void rejectsCorruptJournal() throws Exception {
     run(new NotedRecordSink());
-    Path file = PrivateFolder.in(folder).resolve(JournalReader.NAME);
+    Path file = folder.resolve(JournalReader.NAME);
     byte[] content = Files.readAllBytes(file);
     content[content.length - 1] ^= 1;
     Files.write(file, content);

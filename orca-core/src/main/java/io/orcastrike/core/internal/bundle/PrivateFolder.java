@@ -7,9 +7,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * The owner-only subfolder of a run's folder. It holds the journal and anything else that may
- * contain secrets. On Windows it inherits the permissions of the run's folder.
+ * contain secrets, until the run is complete. On Windows it inherits the permissions of the run's
+ * folder.
  */
 public final class PrivateFolder {
+  /** The name of the copy of a test that the leader sent to its drones. */
+  public static final String TEST = "test.jar";
+
   private PrivateFolder() {}
 
   /** Returns the path of a run's private folder. */

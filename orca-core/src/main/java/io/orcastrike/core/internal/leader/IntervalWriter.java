@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.internal.metrics.DroneIntervalMerger;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.SwarmIntervalBuilder;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
@@ -63,10 +64,21 @@ final class IntervalWriter {
 
   private void record(int drone, long number, MetricsSnapshot interval) {
     TeamMember member = team.get(drone);
-    List<MetricsSnapshot> divided = parts.of(interval);
+    List<MetricsSnapshot> divided = parts.of(figures(interval));
     for (int i = 0; i < divided.size(); i++) {
       boolean closes = i == divided.size() - 1;
       log.record(new JournalEntry.DroneMetrics(member, drone, number, divided.get(i), closes));
     }
+  }
+
+  /** Keeps only what sinks receive. Others can read the file, so it has no text from the target. */
+  private static MetricsSnapshot figures(MetricsSnapshot interval) {
+    return MetricsSnapshotBuilder.builder()
+        .from(interval.from())
+        .to(interval.to())
+        .workloads(interval.workloads())
+        .series(interval.series())
+        .drone(interval.drone())
+        .build();
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
@@ -30,7 +31,8 @@ public class JournalWriter implements AutoCloseable {
   }
 
   /**
-   * Creates a run's files, replacing those of an earlier run.
+   * Creates a run's files, replacing those of an earlier run. The journal is private. The intervals
+   * lie beside the result, and are as readable as it is.
    *
    * @param folder empty: nothing is written
    * @throws IOException if they cannot be created, or a leader is still writing there
@@ -39,9 +41,10 @@ public class JournalWriter implements AutoCloseable {
     if (folder.isEmpty()) {
       return new JournalWriter(null, null);
     }
-    JournalFile.requireUnused(folder.get());
-    Files.deleteIfExists(folder.get().resolve(JournalFile.NAME));
-    JournalFile journal = JournalFile.create(folder.get().resolve(JournalFile.NAME));
+    Path privateFolder = PrivateFolder.makeIn(folder.get());
+    JournalFile.requireUnused(privateFolder);
+    Files.deleteIfExists(privateFolder.resolve(JournalFile.NAME));
+    JournalFile journal = JournalFile.create(privateFolder.resolve(JournalFile.NAME));
     try {
       return new JournalWriter(journal, beginIntervals(folder.get()));
     } catch (IOException e) {

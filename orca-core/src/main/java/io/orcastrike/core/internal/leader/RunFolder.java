@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.leader;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,29 +25,43 @@ public record RunFolder(Optional<Path> path, boolean temporary) implements AutoC
    */
   public static RunFolder of(Optional<Path> asked, boolean isNeeded) throws IOException {
     if (asked.isPresent()) {
-      return new RunFolder(Optional.of(PrivateFolder.makeIn(asked.get())), false);
+      return new RunFolder(asked, false);
     }
     return isNeeded
         ? new RunFolder(Optional.of(Files.createTempDirectory("orca-run")), true)
         : new RunFolder(Optional.empty(), false);
   }
 
-  /** Removes the journal, which nobody needs once the report has everything. */
-  public void removeJournal() throws IOException {
+  /** Removes what only a recovery needs, once the report has everything. */
+  public void removeRecoveryFiles() throws IOException {
     if (path.isPresent()) {
-      Files.deleteIfExists(path.get().resolve(JournalFile.NAME));
+      Path folder = PrivateFolder.in(path.get());
+      Files.deleteIfExists(folder.resolve(PrivateFolder.TEST));
+      Files.deleteIfExists(folder.resolve(JournalFile.NAME));
     }
   }
 
+  /**
+   * Removes a temporary folder. Of any other it removes the private folder if that is empty, since
+   * it would keep other users from archiving the results.
+   */
   @Override
   public void close() throws IOException {
-    if (temporary && path.isPresent()) {
-      try (Stream<Path> files = Files.list(path.get())) {
-        for (Path file : files.toList()) {
+    if (path.isEmpty()) {
+      return;
+    }
+    if (temporary) {
+      try (Stream<Path> files = Files.walk(path.get())) {
+        for (Path file : files.toList().reversed()) {
           Files.delete(file);
         }
       }
-      Files.delete(path.get());
+      return;
+    }
+    try {
+      Files.deleteIfExists(PrivateFolder.in(path.get()));
+    } catch (DirectoryNotEmptyException e) {
+      // The run is incomplete, or the files are not Orca's.
     }
   }
 }

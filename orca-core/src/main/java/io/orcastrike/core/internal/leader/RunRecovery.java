@@ -59,9 +59,8 @@ public final class RunRecovery implements AutoCloseable {
    *
    * @throws IOException if it cannot be read, is in use, or holds no run
    */
-  public static RunRecovery of(Path run) throws IOException {
-    Path folder = PrivateFolder.in(run);
-    JournalFile journal = JournalFile.open(folder.resolve(JournalFile.NAME));
+  public static RunRecovery of(Path folder) throws IOException {
+    JournalFile journal = JournalFile.open(PrivateFolder.in(folder).resolve(JournalFile.NAME));
     try {
       return new RunRecovery(folder, journal);
     } catch (IOException | RuntimeException e) {
@@ -152,7 +151,7 @@ public final class RunRecovery implements AutoCloseable {
     try {
       return codec.decodeEntry(entry);
     } catch (CodecException e) {
-      throw e.inFile("journal", folder);
+      throw e.inFile("journal", PrivateFolder.in(folder));
     }
   }
 

@@ -89,7 +89,7 @@ class RecordSinkRunTest {
 
   static List<RecordedInterval> record(Path folder) throws IOException {
     List<RecordedInterval> intervals = new ArrayList<>();
-    try (JournalReader record = JournalReader.open(PrivateFolder.in(folder))) {
+    try (JournalReader record = JournalReader.open(folder)) {
       for (RecordedInterval next = record.next(); next != null; next = record.next()) {
         intervals.add(next);
       }
@@ -218,7 +218,7 @@ class RecordSinkRunTest {
                 .start()
                 .await();
       }
-      assertThat(PrivateFolder.in(folder).resolve("journal")).doesNotExist();
+      assertThat(PrivateFolder.in(folder)).doesNotExist();
       NotedRecordSink sink = outOfReach();
       sink.required = true;
       Recovery recovery = Orca.recover(loader, copy).sink(sink);

@@ -12,8 +12,9 @@ public final class OutputOptions {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Folder for the run's files; orca-out/<run>/ by default. An earlier run's files"
-              + " in it are moved to DIR.1.")
+          "Folder for the run's files; orca-out/<run>/ by default. An earlier run's files in it are"
+              + " moved to DIR.1, or to DIR/earlier.1 if DIR is a volume or its parent is"
+              + " read-only.")
   @Nullable
   public Path out;
 

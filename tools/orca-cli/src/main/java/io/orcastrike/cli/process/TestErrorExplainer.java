@@ -9,6 +9,7 @@ import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -66,11 +67,15 @@ public final class TestErrorExplainer {
           thrown);
     }
     if (place(thrown).isEmpty() && thrown instanceof UncheckedIOException) {
+      String reason =
+          thrown.getCause() instanceof AccessDeniedException denied
+              ? denied.getFile() + ": permission denied"
+              : message;
       return problem(
-          "cannot write the run's files: " + message,
+          "cannot write the run's files: " + reason,
           "the --out folder (orca-out by default)",
           "the folder is in use by another run, is a file or is not writable, or the disk is full",
-          "--out with another folder",
+          "--out or ORCA_OUT with another folder",
           thrown);
     }
     if (place(thrown).isEmpty()) {

@@ -14,13 +14,13 @@ public record BundleSaver(InlineBundle jar, Function<String, Path> folder) imple
 
   @Override
   public String name() {
-    return SwarmTestArgument.STORED;
+    return PrivateFolder.TEST;
   }
 
   @Override
   public void started(RunInfo info) throws Exception {
     Path place = PrivateFolder.makeIn(folder.apply(info.runId()));
-    Files.write(place.resolve(SwarmTestArgument.STORED), jar.content());
+    Files.write(place.resolve(PrivateFolder.TEST), jar.content());
   }
 
   @Override

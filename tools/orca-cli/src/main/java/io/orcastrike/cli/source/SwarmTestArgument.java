@@ -38,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SwarmTestArgument(
     String name, TestLoader loader, Optional<InlineBundle> inline, LibraryResolver libraries) {
-  /** The file name of an inline test in its run's folder. */
-  static final String STORED = "test.jar";
 
   /** Returns a builder for a run. */
   public Orca.Builder run() {
@@ -120,7 +118,7 @@ public record SwarmTestArgument(
    * @param run the folder of its run
    */
   static InlineBundle stored(String address, Path run) throws CliException {
-    Path file = PrivateFolder.in(run).resolve(STORED);
+    Path file = PrivateFolder.in(run).resolve(PrivateFolder.TEST);
     String name = InlineAddress.parse(address).map(InlineAddress::name).orElse("test");
     try {
       InlineBundle jar = InlineBundle.of(name, Files.readAllBytes(file));
