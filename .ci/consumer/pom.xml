@@ -39,6 +39,10 @@
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
+      <artifactId>orca-report</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
       <artifactId>orca-junit</artifactId>
       <scope>test</scope>
     </dependency>

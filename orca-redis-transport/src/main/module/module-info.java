@@ -7,6 +7,7 @@ module io.orcastrike.redis {
   requires io.netty.resolver.dns;
   requires io.netty.transport;
   requires java.naming;
+  requires jdk.net; // for Lettuce, which has no descriptor to say so
   requires lettuce.core;
   requires org.slf4j;
   requires static org.jspecify;

@@ -2,5 +2,6 @@
 module com.example.consumer {
   requires io.orcastrike.core;
   requires io.orcastrike.http;
+  requires io.orcastrike.report;
   requires jdk.httpserver;
 }

@@ -21,6 +21,8 @@ module io.orcastrike.report {
       com.fasterxml.jackson.databind;
   opens io.orcastrike.report.compare to
       com.fasterxml.jackson.databind;
+  opens io.orcastrike.report.file to
+      com.fasterxml.jackson.databind;
   opens io.orcastrike.report.internal.capacity to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.report.internal.history to
