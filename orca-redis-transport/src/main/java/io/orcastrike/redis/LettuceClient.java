@@ -20,9 +20,11 @@ import io.netty.resolver.dns.DnsAddressResolverGroup;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
 import io.netty.resolver.dns.SingletonDnsServerAddressStreamProvider;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.orcastrike.api.internal.Waits;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -158,11 +160,9 @@ final class LettuceClient implements AutoCloseable {
   @Override
   public void close() {
     long max = CLOSING.toMillis();
-    lettuce
-        .shutdownAsync(0, max, TimeUnit.MILLISECONDS)
-        .completeOnTimeout(null, max, TimeUnit.MILLISECONDS)
-        .exceptionally(failure -> null)
-        .join();
+    CompletableFuture<Boolean> closed =
+        lettuce.shutdownAsync(0, max, TimeUnit.MILLISECONDS).handle((result, failure) -> true);
+    Waits.completeAfter(CLOSING.toNanos(), closed, false).join();
     resources.shutdown(0, max, TimeUnit.MILLISECONDS).awaitUninterruptibly(max);
   }
 }

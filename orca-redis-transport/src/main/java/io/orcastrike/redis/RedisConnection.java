@@ -13,6 +13,7 @@ import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import io.lettuce.core.pubsub.RedisPubSubListener;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.orcastrike.api.internal.Waits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -137,10 +138,10 @@ final class RedisConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    CompletableFuture.allOf(publishing.closeAsync(), receiving.closeAsync())
-        .completeOnTimeout(null, 1, TimeUnit.SECONDS)
-        .exceptionally(failure -> null)
-        .join();
+    CompletableFuture<Boolean> closed =
+        CompletableFuture.allOf(publishing.closeAsync(), receiving.closeAsync())
+            .handle((result, failure) -> true);
+    Waits.completeAfter(TimeUnit.SECONDS.toNanos(1), closed, false).join();
   }
 
   static void closeAsync(StatefulConnection<?, ?> connection) {

@@ -1,10 +1,13 @@
 package io.orcastrike.redis;
 
 import io.orcastrike.core.internal.loader.MinimumVersion;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -15,6 +18,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Safe for use by many threads.
  */
 public final class RedisTransport implements Transport {
+  /** Each step of connecting has a time limit of its own. */
+  private static final Duration NO_LIMIT = Duration.ofNanos(Long.MAX_VALUE);
+
   private final LettuceClient client;
   private final ChannelSubscriptions readers;
   private final ConnectionMonitor upkeep;
@@ -46,7 +52,21 @@ public final class RedisTransport implements Transport {
     return connect(address, RedisTimeouts.DEFAULT);
   }
 
+  /**
+   * Connects on another thread. Netty would leave a thread local on the caller's, which would keep
+   * the class loader of a web application after it is undeployed.
+   */
   static RedisTransport connect(RedisAddress address, RedisTimeouts timing) throws IOException {
+    try {
+      return TimeLimit.open("connecting to " + address, NO_LIMIT, () -> open(address, timing));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RedisReplies(address.toString()).interrupted(e);
+    }
+  }
+
+  private static RedisTransport open(RedisAddress address, RedisTimeouts timing)
+      throws IOException {
     RedisTransport transport = new RedisTransport(address, timing, false);
     try {
       transport.upkeep.start();
@@ -115,7 +135,8 @@ public final class RedisTransport implements Transport {
       readers.close();
       outbox.close();
       upkeep.close();
-      client.close();
+      // On another thread, for the same reason as when connecting.
+      CompletableFuture.runAsync(client::close, Thread::startVirtualThread).join();
     }
   }
 }

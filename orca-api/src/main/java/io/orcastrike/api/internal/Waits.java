@@ -1,8 +1,13 @@
 package io.orcastrike.api.internal;
 
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
-/** Timed waits that a pause of the JVM does not use up. */
+/** Timed waits, for cases in which those of the JDK do not fit. */
 public final class Waits {
   private static final int SLICES = 10;
 
@@ -28,5 +33,27 @@ public final class Waits {
       }
     }
     return false;
+  }
+
+  /**
+   * Completes a future with a value unless it is done within a time, and returns that future.
+   *
+   * <p>{@link CompletableFuture#completeOnTimeout} does the same on one thread for the whole JVM.
+   * That thread never ends, and keeps the class loader of its first caller from being collected.
+   */
+  public static <T> CompletableFuture<T> completeAfter(
+      long nanos, CompletableFuture<T> future, T value) {
+    Thread.ofVirtual().name("orca-timeout").start(() -> awaitOrComplete(nanos, future, value));
+    return future;
+  }
+
+  private static <T> void awaitOrComplete(long nanos, CompletableFuture<T> future, T value) {
+    try {
+      future.get(nanos, TimeUnit.NANOSECONDS);
+    } catch (TimeoutException | ExecutionException | CancellationException e) {
+      future.complete(value); // no effect if it has failed
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -154,6 +154,14 @@ class EmbeddableTest {
     never("java\\.net\\.URL", "setURLStreamHandlerFactory");
   }
 
+  /** It would keep Orca's class loader; {@code Waits.completeAfter} does not. */
+  @Test
+  void neverStartsTimerThreadOfJdk() {
+    never(
+        "java\\.util\\.concurrent\\.CompletableFuture",
+        "orTimeout|completeOnTimeout|delayedExecutor");
+  }
+
   private static void never(String owner, String methods) {
     noClasses()
         .should()

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.debug;
 
+import io.orcastrike.api.internal.Waits;
 import io.orcastrike.core.internal.engine.IterationListener;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.StepRecorder;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -174,9 +174,7 @@ final class EventLog implements IterationListener {
 
   @Override
   public CompletionStage<?> loadEnd(CompletionStage<?> ofLoad) {
-    return loadEnd
-        .completeOnTimeout(true, hold.toNanos(), TimeUnit.NANOSECONDS)
-        .minimalCompletionStage();
+    return Waits.completeAfter(hold.toNanos(), loadEnd, true).minimalCompletionStage();
   }
 
   /** Ends a loop once its pauses exceed this time. */

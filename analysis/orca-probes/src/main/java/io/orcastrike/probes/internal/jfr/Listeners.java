@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.toSet;
 
+import io.orcastrike.api.internal.Waits;
 import io.orcastrike.core.internal.bundle.Platform;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -94,7 +95,9 @@ final class Listeners {
       throws IOException {
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    CompletableFuture.delayedExecutor(MAX_SECONDS, SECONDS).execute(process::destroyForcibly);
+    var unused =
+        Waits.completeAfter(SECONDS.toNanos(MAX_SECONDS), new CompletableFuture<>(), process)
+            .thenAccept(Process::destroyForcibly);
     try (BufferedReader output = process.inputReader(ISO_8859_1)) {
       return reader.apply(output.lines());
     }

@@ -1,12 +1,12 @@
 package io.orcastrike.http.internal.sse;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.Waits;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.Gaps;
 import io.orcastrike.api.internal.conversation.MessageBuffer;
@@ -281,7 +281,7 @@ public final class EventSource<E> implements EventReader.Listener {
   public void hold() throws IOException, InterruptedException {
     followLoad();
     CompletableFuture<Boolean> until =
-        loadEnd.copy().completeOnTimeout(true, deadline() - System.nanoTime(), NANOSECONDS);
+        Waits.completeAfter(deadline() - System.nanoTime(), loadEnd.copy(), true);
     isIdle = true;
     try {
       while (!finished) {
@@ -362,14 +362,15 @@ public final class EventSource<E> implements EventReader.Listener {
 
   /** Waits until an instant, and tells whether the load ended first. */
   private boolean loadEndsBefore(long nanos) throws InterruptedException {
-    CompletableFuture<Boolean> ended =
-        new CompletableFuture<Boolean>()
-            .completeOnTimeout(false, nanos - System.nanoTime(), NANOSECONDS)
-            .applyToEither(loadEnd, either -> loadEnd.isDone());
+    CompletableFuture<Boolean> timer =
+        Waits.completeAfter(nanos - System.nanoTime(), new CompletableFuture<>(), false);
+    CompletableFuture<Boolean> ended = timer.applyToEither(loadEnd, either -> loadEnd.isDone());
     try {
       return isIdle ? ClientIteration.of(state.iteration()).pauseUntil(ended) : ended.get();
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
+    } finally {
+      timer.complete(false); // ends its thread
     }
   }
 
