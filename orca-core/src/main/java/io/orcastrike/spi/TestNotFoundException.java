@@ -20,7 +20,9 @@ public final class TestNotFoundException extends Exception {
     /** Which repositories are searched. */
     REPOSITORIES,
     /** Whether downloads are turned off. */
-    OFFLINE
+    OFFLINE,
+    /** The folder that keeps downloads. */
+    LOCAL_REPOSITORY
   }
 
   private final @Nullable Setting setting;

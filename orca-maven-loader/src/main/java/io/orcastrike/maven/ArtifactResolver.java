@@ -124,7 +124,7 @@ final class ArtifactResolver {
       return system.resolveVersion(
           session, new VersionRequest(artifact(test, test.version()), repositories.all(), "test"));
     } catch (VersionResolutionException e) {
-      throw new RepositoryErrors(List.of(e))
+      throw new RepositoryErrors(List.of(e), repositories.local())
           .toException(wanted + " cannot be found", repositories.described());
     }
   }
@@ -141,7 +141,7 @@ final class ArtifactResolver {
     } catch (ArtifactDescriptorException e) {
       List<Throwable> thrown = new ArrayList<>(version.getExceptions());
       thrown.add(e);
-      throw new RepositoryErrors(thrown)
+      throw new RepositoryErrors(thrown, repositories.local())
           .toException(
               e.getCause() instanceof ArtifactResolutionException
                   ? wanted + " cannot be found"
@@ -164,7 +164,7 @@ final class ArtifactResolver {
       return system.collectDependencies(session, request.setRequestContext("test")).getRoot();
     } catch (DependencyCollectionException e) {
       String from = request.getRootArtifact() == null ? "" : wanted + " -> ";
-      throw new RepositoryErrors(List.of(e))
+      throw new RepositoryErrors(List.of(e), repositories.local())
           .toException(
               "cannot resolve the dependencies of %s: %s%s"
                   .formatted(wanted, from, ClassPath.path(e)),
@@ -215,7 +215,7 @@ final class ArtifactResolver {
               .map(result -> result.getRequest().getArtifact())
               .findFirst()
               .orElse(requests.getFirst().getArtifact());
-      RepositoryErrors answers = new RepositoryErrors(List.of(e));
+      RepositoryErrors answers = new RepositoryErrors(List.of(e), repositories.local());
       if (test == null) {
         throw answers.toException(
             ClassPath.path(root, missing) + " cannot be found", repositories.described());

@@ -156,6 +156,11 @@ final class Repositories implements AutoCloseable {
     return all;
   }
 
+  DownloadFolder local() {
+    return new DownloadFolder(
+        session().getLocalRepository().getBasedir().toPath().toAbsolutePath());
+  }
+
   /** Returns the ids and URLs. */
   String described() {
     return all.stream().map(RepositoryError::place).collect(Collectors.joining(", "));

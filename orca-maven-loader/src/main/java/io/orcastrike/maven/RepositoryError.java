@@ -27,6 +27,10 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
     DENIED(
         "missing or wrong credentials for this repository ID in settings.xml",
         "<server> with the repository's id in settings.xml"),
+    TLS(
+        "the repository's certificate is from a private CA, or is not valid for this host",
+        "keytool -importcert, to add the CA's certificate to the JVM's cacerts,"
+            + " or to a file that -Djavax.net.ssl.trustStore names"),
     SILENT(
         "the network or the repository is overloaded or unresponsive",
         "the repository's URL in curl"),
@@ -81,7 +85,8 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
   private static RepositoryError ofConnection(RemoteRepository repository, ConnectionError error) {
     Kind kind =
         switch (error.kind()) {
-          case UNKNOWN_HOST, CONNECT_TIMEOUT, TLS, CANNOT_CONNECT -> Kind.UNREACHABLE;
+          case UNKNOWN_HOST, CONNECT_TIMEOUT, CANNOT_CONNECT -> Kind.UNREACHABLE;
+          case TLS -> Kind.TLS;
           case READ_TIMEOUT -> Kind.SILENT;
           case BROKEN -> Kind.OTHER;
         };

@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class RepositoryErrors {
   // One error per repository: the one whose kind sorts first, or the earlier on a tie.
   private final Map<String, RepositoryError> byRepository = new LinkedHashMap<>();
+  private final DownloadFolder local;
+  private boolean causedByLocal;
 
-  RepositoryErrors(List<? extends Throwable> thrown) {
+  RepositoryErrors(List<? extends Throwable> thrown, DownloadFolder local) {
+    this.local = local;
     thrown.forEach(this::read);
   }
 
@@ -51,11 +54,14 @@ final class RepositoryErrors {
   }
 
   private TestNotFoundException toException(String what, RepositoryError.Kind kind, String cause) {
+    if (causedByLocal) {
+      return local.unwritable();
+    }
     TestNotFoundException problem = TestNotFoundException.of(what, this, cause, kind.remedy);
     return switch (kind) {
       case OFFLINE -> problem.withSetting(Setting.OFFLINE);
       case MISSING -> problem.withSetting(Setting.REPOSITORIES);
-      case CHECKSUM, DENIED, SILENT, UNREACHABLE, OTHER -> problem;
+      case CHECKSUM, DENIED, TLS, SILENT, UNREACHABLE, OTHER -> problem;
     };
   }
 
@@ -79,6 +85,7 @@ final class RepositoryErrors {
 
   private void add(@Nullable RemoteRepository repository, Throwable thrown) {
     if (repository != null) {
+      causedByLocal |= local.caused(thrown);
       byRepository.merge(
           repository.getId(),
           RepositoryError.of(repository, thrown),

@@ -79,6 +79,9 @@ final class ResolutionTask {
     if (cause instanceof Error error) {
       throw error;
     }
+    if (repositories.local().caused(cause)) {
+      return repositories.local().unwritable();
+    }
     return TestNotFoundException.of(
         "%s cannot be found: %s".formatted(wanted, Addresses.maskLogins(String.valueOf(cause))),
         repositories.described(),

@@ -4,16 +4,25 @@ import static io.orcastrike.fixtures.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.orcastrike.maven.RepositoryServer.Mode;
 import io.orcastrike.spi.TestNotFoundException;
+import io.orcastrike.spi.TestNotFoundException.Setting;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -237,6 +246,44 @@ class TroubleTest {
   }
 
   @Test
+  void blamesCertificateOfPrivateCa() throws Exception {
+    HttpsServer secure =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    secure.setHttpsConfigurator(new HttpsConfigurator(selfSigned()));
+    secure.start();
+    String url = "https://127.0.0.1:%s/".formatted(secure.getAddress().getPort());
+    try {
+      assertTrouble(
+          machine.loader().repository("acme", url),
+          TEST,
+          "acme (%s): TLS failed: the certificate is not trusted".formatted(url),
+          "likely cause: the repository's certificate",
+          "javax.net.ssl.trustStore");
+    } finally {
+      secure.stop(0);
+    }
+  }
+
+  @Test
+  void namesLocalRepositoryThatCannotBeCreated() throws IOException {
+    Path local = Files.createFile(folder.resolve("file")).resolve("local");
+
+    assertThatThrownBy(() -> loader().localRepository(local).build().find(TEST))
+        .hasMessageContainingAll("cannot write", "where: " + local, "<localRepository>")
+        .isInstanceOfSatisfying(
+            TestNotFoundException.class,
+            thrown -> assertThat(thrown.setting()).contains(Setting.LOCAL_REPOSITORY));
+  }
+
+  @Test
+  void namesLocalRepositoryThatRejectsFolderOfLibrary() throws IOException {
+    Path local = Files.createDirectories(machine.localRepository().root());
+    Files.createFile(local.resolve("org"));
+
+    assertTrouble(loader(), TEST, "cannot write", "where: " + local);
+  }
+
+  @Test
   void failsOfflineWhenNotCached() {
     assertTrouble(
         loader().offline(true),
@@ -296,6 +343,22 @@ class TroubleTest {
     server.mode(Mode.FINE);
 
     assertThat(loader().build().find(TEST).lock()).hasSize(3);
+  }
+
+  private SSLContext selfSigned() throws Exception {
+    Path store = folder.resolve("server.p12");
+    Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
+    List<String> command =
+        new ArrayList<>(List.of(keytool.toString(), "-keystore", store.toString()));
+    command.addAll(List.of("-genkeypair -keyalg EC -dname CN=acme -storepass secret".split(" ")));
+    assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+
+    char[] password = "secret".toCharArray();
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+    keys.init(KeyStore.getInstance(store.toFile(), password), password);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), null, null);
+    return context;
   }
 
   private static void awaitEndOfSearch() throws InterruptedException {

@@ -28,6 +28,7 @@ public final class TestErrorExplainer {
       case SNAPSHOTS -> "--snapshots";
       case REPOSITORIES -> "--repository ID=URL";
       case OFFLINE -> "omit --offline";
+      case LOCAL_REPOSITORY -> "--local-repository DIR";
     };
   }
 
