@@ -13,7 +13,7 @@
   <artifactId>orca-maven-loader</artifactId>
 
   <name>Orca Maven Loader</name>
-  <description>Load tests by their Maven coordinates</description>
+  <description>Load tests by their Maven coordinates, with a private copy of Maven Resolver</description>
 
   <properties>
     <module.name>io.orcastrike.maven</module.name>
@@ -26,20 +26,37 @@
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-core</artifactId>
     </dependency>
+    <!-- Relocated into the jar. Optional, so that other modules do not inherit the originals. -->
     <dependency>
       <groupId>eu.maveniverse.maven.mima</groupId>
       <artifactId>context</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>eu.maveniverse.maven.mima.runtime</groupId>
       <artifactId>standalone-static</artifactId>
+      <optional>true</optional>
       <exclusions>
         <!-- Duplicates the classes of commons-logging, which Spring and many libraries bring. -->
         <exclusion>
           <groupId>org.slf4j</groupId>
           <artifactId>jcl-over-slf4j</artifactId>
         </exclusion>
+        <!-- These two are not needed at run time, and are not in the jar. -->
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_annotations</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm</artifactId>
+        </exclusion>
       </exclusions>
+    </dependency>
+    <!-- Not relocated: it logs passwords at DEBUG, which must not follow from DEBUG for io.orcastrike. -->
+    <dependency>
+      <groupId>org.apache.httpcomponents</groupId>
+      <artifactId>httpclient</artifactId>
     </dependency>
     <dependency>
       <groupId>commons-logging</groupId>
@@ -48,8 +65,8 @@
     </dependency>
     <!-- Named so that users get the version that Orca is tested with. -->
     <dependency>
-      <groupId>org.codehaus.plexus</groupId>
-      <artifactId>plexus-utils</artifactId>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -100,10 +117,14 @@
           </execution>
         </executions>
       </plugin>
-      <!-- For the tests of other modules. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- Or the relocated jar of an earlier build is relocated again. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
         <executions>
+          <!-- For the tests of other modules. -->
           <execution>
             <id>fixtures</id>
             <goals>
@@ -120,6 +141,124 @@
           </execution>
         </executions>
       </plugin>
+      <!-- A host such as Quarkus has Maven classes of its own, in versions that do not fit these. -->
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>${reduce.pom}</createDependencyReducedPom>
+              <artifactSet>
+                <includes>eu.maveniverse.*:*,org.apache.maven*:*,org.codehaus.plexus:*,com.google.code.gson:*</includes>
+              </artifactSet>
+              <filters>
+                <!-- META-INF/maven stays, for vulnerability scanners. This jar has the Apache License already. -->
+                <filter>
+                  <artifact>com.*:*</artifact>
+                  <excludes>META-INF/MANIFEST.MF,META-INF/proguard/**,META-INF/versions/**</excludes>
+                </filter>
+                <filter>
+                  <artifact>eu.*:*</artifact>
+                  <excludes>META-INF/MANIFEST.MF,META-INF/services/**</excludes>
+                </filter>
+                <filter>
+                  <artifact>org.*:*</artifact>
+                  <excludes>META-INF/MANIFEST.MF,META-INF/DEPENDENCIES,META-INF/LICENSE,META-INF/sisu/**,META-INF/versions/**</excludes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>com.google.gson</pattern>
+                  <shadedPattern>io.orcastrike.shaded.com.google.gson</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>eu.maveniverse</pattern>
+                  <shadedPattern>io.orcastrike.shaded.eu.maveniverse</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.maven</pattern>
+                  <shadedPattern>io.orcastrike.shaded.org.apache.maven</shadedPattern>
+                  <!-- Maven groups, which the code has as text. -->
+                  <excludes>org.apache.maven,org.apache.maven.plugins,org.apache.maven.resolver</excludes>
+                </relocation>
+                <relocation>
+                  <pattern>org.codehaus.plexus</pattern>
+                  <shadedPattern>io.orcastrike.shaded.org.codehaus.plexus</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.eclipse.aether</pattern>
+                  <shadedPattern>io.orcastrike.shaded.org.eclipse.aether</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.sonatype.plexus</pattern>
+                  <shadedPattern>io.orcastrike.shaded.org.sonatype.plexus</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>^licenses/</pattern>
+                  <shadedPattern>META-INF/licenses/plexus/</shadedPattern>
+                  <rawString>true</rawString>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/maven/EPL-2.0.txt</resource>
+                  <file>${maven.multiModuleProjectDirectory}/distribution/licenses/EPL-2.0.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/maven/RELOCATED.txt</resource>
+                  <file>${maven.multiModuleProjectDirectory}/distribution/licenses/org.apache.maven/RELOCATED.txt</file>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The tests run against the relocated jar, without the original Maven. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <phase>integration-test</phase>
+          </execution>
+        </executions>
+        <configuration>
+          <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
+          <classpathDependencyExcludes>eu.maveniverse.*:*,org.apache.maven*:*,com.google.code.gson:*</classpathDependencyExcludes>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>publish</id>
+      <activation>
+        <property>
+          <name>publish</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <!-- Shading removes Maven from the POM, which is flattened afterwards. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>flatten</id>
+                <phase>pre-integration-test</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

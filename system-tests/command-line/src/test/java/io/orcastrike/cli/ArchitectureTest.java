@@ -340,7 +340,7 @@ class ArchitectureTest {
     usesOnly(
         Module.MAVEN_LOADER.classes(),
         "maven api.internal spi core.internal.net core.internal.loader.HostLibrary"
-            + " core.internal.loader.TestFiles result.LockedFile",
+            + " core.internal.loader.TestFiles result.LockedFile shaded",
         "javax.net.ssl",
         "eu.maveniverse",
         "org.eclipse.aether",

@@ -27,6 +27,11 @@ class LicensesTest {
   /** These require each library's own copyright notice. MIT-0 requires nothing. */
   private static final Set<String> OWN = Set.of("BSD-2-Clause", "BSD-3-Clause", "MIT");
 
+  /** The groups of the libraries that a RELOCATED.txt names. */
+  private static final String RELOCATED =
+      "io.netty|org.jctools|org.apache.maven(.resolver)?|org.codehaus.plexus|com.google.code.gson"
+          + "|eu.maveniverse.maven.mima(.runtime)?";
+
   private static final String TEXT = "(?i)(?!.*(\\.class|/)$).*(licen[sc]e|notice|copying).*";
   private static final String NATIVE_LIBRARY = ".*\\.(so|dll|dylib|jnilib)";
 
@@ -71,10 +76,19 @@ class LicensesTest {
   /** Orca's jars are also published and copied without the folder. */
   private static void assertCarriesItsOwn(String jar, List<String> entries) {
     assertThat(entries).as(jar).contains("META-INF/LICENSE");
-    if (entries.stream().anyMatch(each -> each.startsWith("io/orcastrike/shaded/"))) {
+    if (entries.stream().anyMatch(each -> each.startsWith("io/orcastrike/shaded/io/netty/"))) {
       assertThat(entries)
           .as(jar)
           .contains("META-INF/licenses/netty/NOTICE.txt", "META-INF/licenses/netty/LICENSES.txt");
+    }
+    if (entries.stream().anyMatch(each -> each.startsWith("io/orcastrike/shaded/org/"))) {
+      assertThat(entries)
+          .as(jar)
+          .contains(
+              "META-INF/NOTICE",
+              "META-INF/licenses/maven/RELOCATED.txt",
+              "META-INF/licenses/maven/EPL-2.0.txt",
+              "META-INF/licenses/plexus/thoughtworks.TXT");
     }
     if (entries.stream().anyMatch(each -> each.matches(NATIVE_LIBRARY))) {
       assertThat(entries).as(jar).contains("META-INF/licenses/netty/LICENSE.boringssl.txt");
@@ -82,7 +96,7 @@ class LicensesTest {
     assertThat(entries)
         .as("libraries within %s", jar)
         .filteredOn(each -> each.startsWith("META-INF/maven/") && each.endsWith("/pom.xml"))
-        .allMatch(each -> each.matches("META-INF/maven/(io.orcastrike|io.netty|org.jctools)/.*"));
+        .allMatch(each -> each.matches("META-INF/maven/(io.orcastrike|" + RELOCATED + ")/.*"));
   }
 
   private static void assertListed(String jar, List<String> entries, Path licenses)

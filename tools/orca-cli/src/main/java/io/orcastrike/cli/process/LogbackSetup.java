@@ -55,6 +55,7 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     loggers.getLogger("io.orcastrike").setLevel(level);
     // Below INFO, client libraries log what they send, including passwords.
     root.setLevel(level.isGreaterOrEqual(Level.INFO) ? level : Level.INFO);
+    loggers.getLogger("io.orcastrike.shaded").setLevel(root.getLevel());
     root.addAppender(appender);
     // These log failures that the transport already retries and reports.
     loggers.getLogger("io.lettuce").setLevel(Level.ERROR);

@@ -20,5 +20,7 @@ class LogbackSetupTest {
 
     assertThat(loggers.getLogger("io.orcastrike.core").isDebugEnabled()).isTrue();
     assertThat(loggers.getLogger("org.apache.http.wire").isDebugEnabled()).isFalse();
+    assertThat(loggers.getLogger("io.orcastrike.shaded.org.eclipse.aether").isDebugEnabled())
+        .isFalse();
   }
 }
