@@ -85,6 +85,18 @@ class ReplayTest {
   }
 
   @Test
+  void keepsReasonsForLeavingOutOfTheIntervals() throws Exception {
+    Scenario leaving = it -> it.leave("from the target");
+
+    new Script().load(iterations(3).users(3), leaving).run().folder(folder).start().await();
+
+    assertThat(folder.resolve(JournalReader.NAME))
+        .content(StandardCharsets.ISO_8859_1)
+        .contains("drone-1")
+        .doesNotContain("from the target");
+  }
+
+  @Test
   void replaysOnlyEndOfRunThatNeverStarted() throws Exception {
     Script script =
         new Script()

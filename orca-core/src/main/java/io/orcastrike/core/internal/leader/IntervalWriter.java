@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.internal.metrics.DroneIntervalMerger;
+import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.SwarmIntervalBuilder;
@@ -11,6 +12,7 @@ import io.orcastrike.core.internal.protocol.SnapshotSplitter;
 import io.orcastrike.core.internal.protocol.TeamMember;
 import io.orcastrike.result.Interval;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Writes the intervals of each drone and of the whole team.
@@ -36,7 +38,7 @@ final class IntervalWriter {
     drones.add(drone, batch.number(), merged, batch.closes());
   }
 
-  /** Notes that a drone has sent its last batch. */
+  /** Notes that a drone has sent its last second. */
   void finish(int drone) {
     drones.finish(drone);
   }
@@ -73,12 +75,17 @@ final class IntervalWriter {
 
   /** Keeps only what sinks receive. Others can read the file, so it has no text from the target. */
   private static MetricsSnapshot figures(MetricsSnapshot interval) {
+    MetricsSnapshot.DroneStats drone =
+        DroneStatsBuilder.builder(interval.drone())
+            .departures(Map.of())
+            .mergedNames(List.of())
+            .build();
     return MetricsSnapshotBuilder.builder()
         .from(interval.from())
         .to(interval.to())
         .workloads(interval.workloads())
         .series(interval.series())
-        .drone(interval.drone())
+        .drone(drone)
         .build();
   }
 }

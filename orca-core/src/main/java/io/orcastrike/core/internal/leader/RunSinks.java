@@ -165,9 +165,12 @@ public final class RunSinks {
     all.forEach(feed -> warnings.addAll(feed.warnings()));
     Deliveries deliveries =
         new Deliveries(statuses, failures, warnings.stream().distinct().toList());
-    boolean isUnsaved =
-        outcomes.stream().anyMatch(feed -> !feed.isWorking() && feed.isResultUnsaved());
-    return isUnsaved ? deliveries.withResultUnsaved() : deliveries;
+    return isResultUnsaved() ? deliveries.withResultUnsaved() : deliveries;
+  }
+
+  /** Tells whether a sink that should save the result has ended without doing so. */
+  public boolean isResultUnsaved() {
+    return outcomes.stream().anyMatch(feed -> !feed.isWorking() && feed.isResultUnsaved());
   }
 
   private static Duration shorter(Duration one, Duration other) {

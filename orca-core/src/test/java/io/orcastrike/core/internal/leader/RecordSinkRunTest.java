@@ -194,6 +194,20 @@ class RecordSinkRunTest {
   }
 
   @Test
+  void removesPrivateFolderWhenOnlyARequiredSinkMissesData() throws Exception {
+    NotedRecordSink sink = noted(new NotedRecordSink());
+    sink.required = true;
+    sink.complete = false;
+
+    Run run = script.run().folder(folder).sink(sink).start();
+    run.await();
+
+    assertThat(run.deliveries().failed()).isTrue();
+    assertThat(PrivateFolder.in(folder)).doesNotExist();
+    assertThat(record(folder)).containsExactlyElementsOf(sink.intervals);
+  }
+
+  @Test
   void reportsFromJournalWhenSinkIsUnreachable() throws Exception {
     ClassPathLoader loader =
         new ClassPathLoader(
