@@ -263,7 +263,7 @@ class HttpRunTest {
   }
 
   @Test
-  void leavesNoRecordWithTheRecipeForCleaningUp(@TempDir Path folder) throws Exception {
+  void goesOnAfterFailedDeleteInTheRecipeForCleaningUp(@TempDir Path folder) throws Exception {
     AtomicLong ids = new AtomicLong();
     Set<String> things = ConcurrentHashMap.newKeySet();
     target.on(
@@ -273,6 +273,8 @@ class HttpRunTest {
             long id = ids.incrementAndGet();
             things.add("/things/" + id);
             Target.answer(exchange, 201, "{\"id\":" + id + "}");
+          } else if (exchange.getRequestURI().getPath().equals("/things/1")) {
+            Target.answer(exchange, 500, "");
           } else {
             Target.answer(
                 exchange, things.remove(exchange.getRequestURI().getPath()) ? 204 : 404, "");
@@ -286,7 +288,9 @@ class HttpRunTest {
 
       assertThat(report.measured().succeeded()).isEqualTo(200);
       assertThat(ids).hasValue(200);
-      assertThat(things).isEmpty();
+      assertThat(things).containsExactly("/things/1");
+      assertThat(report.warnings())
+          .anySatisfy(warning -> assertThat(warning.toString()).contains("1 not deleted"));
     }
   }
 
