@@ -242,7 +242,7 @@ public final class Drone implements Runnable, AutoCloseable {
       boolean mustDeliver = endsBy != 0 && settings.clock().nanos() >= endsBy - DELIVERY_NANOS;
       if (current.isOver() || (mustDeliver && current.isLoadOver())) {
         run = null;
-        MetricsSnapshot snapshot = current.lastSnapshot();
+        MetricsSnapshot snapshot = current.cutRest();
         Message.FinalReport last = current.last();
         ranOutOfMemory |= current.ranOutOfMemory();
         if (!last.endless().isEmpty()) {
@@ -255,7 +255,7 @@ public final class Drone implements Runnable, AutoCloseable {
             last.failure().isEmpty() ? "" : " with an error: " + last.failure());
         perform(machine.ended(snapshot, last, now()));
       } else if (machine.hasRoom()) {
-        current.cut().ifPresent(snapshot -> perform(machine.recorded(snapshot, now())));
+        current.cut().forEach(snapshot -> perform(machine.recorded(snapshot, now())));
       }
     }
     perform(machine.tick(now()));

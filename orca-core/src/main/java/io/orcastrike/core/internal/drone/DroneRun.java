@@ -32,6 +32,12 @@ final class DroneRun {
   /** The delay before taking a snapshot, to catch values recorded at the very end of its second. */
   private static final long AFTER_END = 20_000_000L;
 
+  /**
+   * How long the load's last seconds wait for the cleanup, to be sent with the final report. After
+   * SIGTERM, the leader may give up on a drone half a second after its load has ended.
+   */
+  private static final long CLEANUP_WAIT = 200_000_000L;
+
   private final DroneTestContext test;
   private final Clock clock;
   private final long t0;
@@ -50,6 +56,7 @@ final class DroneRun {
   private boolean aborted;
   private long loadEnd;
   private int cut;
+  private boolean hasCutAll;
 
   /**
    * Begins the load.
@@ -154,13 +161,24 @@ final class DroneRun {
     }
   }
 
-  /** Takes a snapshot of the whole seconds since the previous one, if any. */
-  Optional<MetricsSnapshot> cut() {
+  /** Takes the snapshots that are due. */
+  List<MetricsSnapshot> cut() {
     long now = clock.nanos();
+    if (cleanup == null) {
+      return cutWholeSeconds(now).stream().toList();
+    }
+    if (hasCutAll || now - loadEnd < CLEANUP_WAIT) {
+      return List.of();
+    }
+    MetricsSnapshot lastSeconds = cutRest();
+    MetricsSnapshot afterLoad = cutRest(); // tells the leader not to wait for more seconds
+    return List.of(lastSeconds, afterLoad);
+  }
+
+  /** Takes a snapshot of the whole seconds since the previous one, if any. */
+  private Optional<MetricsSnapshot> cutWholeSeconds(long now) {
     int second = (int) Math.max(0, (now - t0 - AFTER_END) / SECOND);
-    // After an abort, the leader may not wait for the cleanup, and so for the last snapshot.
-    boolean awaitsLast = cleanup != null && (!aborted || cut * SECOND >= loadEnd - t0);
-    if (now - t0 < AFTER_END || second <= cut || awaitsLast) {
+    if (now - t0 < AFTER_END || second <= cut) {
       return Optional.empty();
     }
     long start = t0 + cut * SECOND;
@@ -193,11 +211,16 @@ final class DroneRun {
     return cleanup != null && cleanup.isDone();
   }
 
-  /** Returns the last snapshot. Call once, when the load is over. */
-  MetricsSnapshot lastSnapshot() {
-    int end = (int) Math.max(cut + 1, (loadEnd - t0 + SECOND - 1) / SECOND);
+  /**
+   * Takes all that is left, once the load is over. The first snapshot has the load's last seconds.
+   * Later ones are {@linkplain MetricsSnapshot#isAfterLoad after the load}.
+   */
+  MetricsSnapshot cutRest() {
+    int end = hasCutAll ? cut : (int) Math.max(cut + 1, (loadEnd - t0 + SECOND - 1) / SECOND);
     MetricsSnapshot snapshot =
         recorder.cutAll(end, cut == 0 ? health.sample(clock.nanos()) : DroneHealthData.UNKNOWN);
+    cut = end;
+    hasCutAll = true;
     sums.add(snapshot);
     return snapshot;
   }

@@ -355,7 +355,9 @@ public final class Leader {
       running.mistake().ifPresent(control::end);
     }
     Optional<Threshold> failed = running.results().abortDemanded();
-    if (failed.isPresent() && !reports.isEnding()) {
+    if (running.isOver()) { // an abort would only shorten the cleanup
+      probes.loadEnded();
+    } else if (failed.isPresent() && !reports.isEnding()) {
 
       control.endLoad(StopReason.thresholdFailed(failed.get()));
     }

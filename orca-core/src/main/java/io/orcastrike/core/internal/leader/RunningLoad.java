@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Effect;
@@ -69,8 +70,13 @@ final class RunningLoad {
     int drone = merge.drone();
     Message.Batch batch = merge.batch();
     if (batch.snapshot() != null) {
-      MetricsSnapshot merged = results.aggregation().add(drone, batch.snapshot(), batch.closes());
-      intervals.add(drone, batch, merged);
+      if (batch.snapshot().isAfterLoad()) {
+        results.aggregation().addToTotals(drone, batch.snapshot(), batch.closes());
+        finish(drone);
+      } else {
+        MetricsSnapshot merged = results.aggregation().add(drone, batch.snapshot(), batch.closes());
+        intervals.add(drone, batch, merged);
+      }
       results.writes().add(drone, batch.snapshot().writes());
       if (mistake.isEmpty()) {
         mistake = StopReason.ofMistake(batch.snapshot());
@@ -78,9 +84,18 @@ final class RunningLoad {
     }
     if (batch.last() != null) {
       finalReports.put(drone, batch.last());
-      intervals.finish(drone);
-      results.aggregation().finish(drone);
+      finish(drone);
     }
+  }
+
+  private void finish(int drone) {
+    intervals.finish(drone);
+    results.aggregation().finish(drone);
+  }
+
+  /** Tells whether the load has ended on all drones. Their cleanup may still run. */
+  boolean isOver() {
+    return results.aggregation().drones().stream().allMatch(DroneAggregator::isFinished);
   }
 
   /** Stops waiting for a lost drone's data. Data that still arrives is merged. */
@@ -114,7 +129,7 @@ final class RunningLoad {
 
   /** Returns the progress while iterations are running. */
   Progress progressOfLoad(String runId, ClockReading now, boolean isStopped) {
-    if (isDue(now) && !isStopped) {
+    if (isDue(now) && !isStopped && !isOver()) {
       return progress(runId, now, Progress.State.RUNNING);
     }
     Progress progress = progress(runId, now, Progress.State.FINISHING);

@@ -82,12 +82,12 @@ public final class DroneAggregator {
     return sums.build().equals(recorded);
   }
 
-  /** Notes that nothing more comes. */
+  /** Notes that no more seconds come. */
   void finish() {
     finished = true;
   }
 
-  /** Tells whether the drone has sent everything or was lost. */
+  /** Tells whether the drone has sent all its seconds or was lost. */
   public boolean isFinished() {
     return finished;
   }

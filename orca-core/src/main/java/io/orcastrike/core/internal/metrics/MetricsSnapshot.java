@@ -150,7 +150,7 @@ public record MetricsSnapshot(
    *     drone
    * @param pauses by workload, up to then
    * @param stoppedMicros when each workload that has stopped starting iterations did so
-   * @param userErrors by workload, only in the last snapshot
+   * @param userErrors by workload, only once the load is over
    * @param departures by workload, up to then
    * @param mergedNames a few of the names that the drone could not keep apart so far
    */
@@ -204,6 +204,14 @@ public record MetricsSnapshot(
   /** Returns a copy with other drone stats. */
   MetricsSnapshot withDrone(DroneStats other) {
     return MetricsSnapshotBuilder.builder(this).drone(other).build();
+  }
+
+  /**
+   * Tells whether this covers no second. A drone sends such snapshots only after all the seconds of
+   * its load, with what a slow cleanup has recorded.
+   */
+  public boolean isAfterLoad() {
+    return from == to;
   }
 
   /** Returns the iterations of all workloads, warm-up included. */

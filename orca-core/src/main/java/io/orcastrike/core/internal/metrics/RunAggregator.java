@@ -81,19 +81,25 @@ public final class RunAggregator {
           .computeIfAbsent(second, unused -> new ArrayList<>())
           .add(drones.get(drone).newPauses(received.drone()));
     }
+    MetricsSnapshot added = addToTotals(drone, received, closes);
+    seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
+    drones.get(drone).losses().add(second, added);
+    coverUpTo(reached());
+    return added;
+  }
+
+  /** Does the same as {@link #add}, but leaves the seconds of the run as they are. */
+  public MetricsSnapshot addToTotals(int drone, MetricsSnapshot received, boolean closes) {
     drones.get(drone).add(received, closes);
     MetricsSnapshot added = names.limited(drone, received).of(drone);
     whole.add(added);
     added.slowest().stream().filter(each -> !each.trace().isEmpty()).forEach(slowTraced::add);
-    seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
-    drones.get(drone).losses().add(second, added);
     for (MetricsSnapshot.Journey journey : received.journeys()) {
       journeys
           .computeIfAbsent(
               List.of(journey.workload(), journey.scenario()), unused -> new StepOrder())
           .addAll(journey.steps());
     }
-    coverUpTo(reached());
     return added;
   }
 

@@ -97,10 +97,10 @@ final class ProbeBuffer {
     loadFrom = seconds(t0, now);
   }
 
-  /** Notes that the last iteration has ended. */
+  /** Notes that the last iteration has ended. The earliest time counts. */
   synchronized void end(Instant now) {
     if (start != null) {
-      loadTo = seconds(start, now);
+      loadTo = Math.min(loadTo, seconds(start, now));
     }
   }
 
@@ -205,7 +205,9 @@ final class ProbeBuffer {
     @Override
     public void sampled(Cost cost, Instant time, Optional<Site> site, double weight) {
       synchronized (ProbeBuffer.this) {
-        if (start != null && seconds(start, time) >= measuredFrom) {
+        if (start != null
+            && seconds(start, time) >= measuredFrom
+            && seconds(start, time) <= loadTo) {
           methods
               .computeIfAbsent(cost, any -> new MethodWeights())
               .add(site.map(each -> each.masked(this::masked)), weight);

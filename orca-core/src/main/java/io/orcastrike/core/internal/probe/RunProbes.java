@@ -73,6 +73,11 @@ public final class RunProbes implements AutoCloseable {
     buffer.begin(Instant.EPOCH.plusNanos(t0), now());
   }
 
+  /** Notes that the last iteration has ended. Only the first call counts. */
+  public void loadEnded() {
+    buffer.end(now());
+  }
+
   /** Removes and returns what the probes have recorded, if anything. */
   public Optional<ProbeBatch> take() {
     return buffer.take();
@@ -89,7 +94,7 @@ public final class RunProbes implements AutoCloseable {
   }
 
   void stop(Duration within, BooleanSupplier stopped) throws InterruptedException {
-    buffer.end(now());
+    loadEnded();
     close();
     long end = clock.nanos() + within.toNanos();
     for (Watch watch : watches) {

@@ -194,7 +194,7 @@ public final class MetricsRecorder {
     return cut(to, false, health, inFlight, users, oldestMicros);
   }
 
-  /** Takes everything that is left, whatever its second: the last snapshot. */
+  /** Takes everything that is left, whatever its second, once the load is over. */
   public MetricsSnapshot cutAll(int to, DroneHealth health) {
     return cut(to, true, health, 0, 0, 0);
   }

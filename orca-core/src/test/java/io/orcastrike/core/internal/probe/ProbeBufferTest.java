@@ -2,10 +2,13 @@ package io.orcastrike.core.internal.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Cost;
+import io.orcastrike.core.internal.profile.DumpRecorder;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +25,19 @@ class ProbeBufferTest {
 
     assertThat(buffer.warnings())
         .containsExactly("shop:80: wrong password ***", "db: no table shop");
+  }
+
+  @Test
+  void leavesSamplesOfTheCleanupOutOfTheMethods() {
+    buffer.begin(Instant.EPOCH, Instant.EPOCH);
+    buffer.end(Instant.ofEpochSecond(10));
+    buffer.end(Instant.ofEpochSecond(130));
+    DumpRecorder profile = (DumpRecorder) recorder;
+
+    profile.sampled(Cost.PROCESSOR_MILLIS, Instant.ofEpochSecond(9), Optional.empty(), 1);
+    profile.sampled(Cost.ALLOCATED_BYTES, Instant.ofEpochSecond(11), Optional.empty(), 1);
+
+    assertThat(buffer.takeTotals().methods()).containsOnlyKeys(Cost.PROCESSOR_MILLIS.id());
   }
 
   @Test

@@ -1,0 +1,97 @@
+package io.orcastrike.core;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.DroneContext;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.ResultSink;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs whose cleanup outlasts their load. The simulated clock has no drone that cleans up. */
+@Timeout(60)
+class SlowCleanupTest {
+  private final CountDownLatch mayEnd = new CountDownLatch(1);
+  private final BlockingQueue<Progress> updates = new LinkedBlockingQueue<>();
+  private final List<DroneContext> drones = new CopyOnWriteArrayList<>();
+
+  @Test
+  void showsAllOfTheLoadDuringCleanup() throws Exception {
+    try (Run run = start()) {
+      Progress ended = await(progress -> progress.iterationTotals().succeeded() == 12);
+      Progress later = await(progress -> progress.elapsed().minus(ended.elapsed()).toSeconds() > 4);
+      mayEnd.countDown();
+      RunReport report = run.await();
+
+      assertThat(later.hasCurrentData()).isTrue();
+      assertThat(later.state()).isEqualTo(Progress.State.FINISHING);
+      assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
+      assertThat(report.counters()).containsEntry("deleted", 2L);
+      assertThat(report.timeline()).hasSameSizeAs(later.recent());
+    }
+  }
+
+  @Test
+  void addsNoSecondsWhenAbortedDuringCleanup() throws Exception {
+    try (Run run = start()) {
+      Progress ended = await(progress -> progress.iterationTotals().succeeded() == 12);
+      run.abort("enough");
+      await(progress -> progress.elapsed().minus(ended.elapsed()).toSeconds() > 1);
+      mayEnd.countDown();
+      RunReport report = run.await();
+
+      assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+      assertThat(report.timeline().getLast().toSecond())
+          .isLessThanOrEqualTo((int) report.elapsed().toSeconds() + 1);
+    }
+  }
+
+  private Run start() throws Exception {
+    return new Script()
+        .prepare(drones::add)
+        .load(iterations(12).users(2), Script::step)
+        .cleanup(
+            name -> {
+              mayEnd.await();
+              drones.stream()
+                  .filter(drone -> drone.name().equals(name))
+                  .forEach(drone -> drone.count("deleted", 1));
+            })
+        .run()
+        .drones(2)
+        .sink(new Watcher())
+        .start();
+  }
+
+  private Progress await(Predicate<Progress> wanted) throws InterruptedException {
+    Progress progress = updates.take();
+    while (!wanted.test(progress)) {
+      progress = updates.take();
+    }
+    return progress;
+  }
+
+  private final class Watcher implements ResultSink {
+    @Override
+    public String name() {
+      return "watcher";
+    }
+
+    @Override
+    public void progressed(Progress progress) {
+      updates.add(progress);
+    }
+
+    @Override
+    public void ended(RunReport report) {}
+  }
+}
