@@ -110,15 +110,16 @@ class UnloadingTest {
     }
   }
 
-  /** A leader and a drone, which connect to Redis in both of the ways that there are. */
+  /** A leader and a drone that are connected when they start, so that both use Netty at once. */
   public static final class Application {
     private Application() {}
 
-    @SuppressWarnings("try") // the drone works on threads of its own
+    @SuppressWarnings("try") // the drone and the lazy transport work on threads of their own
     public static void run(String redis, String target, String results) throws Exception {
       ClassPathLoader tests = new ClassPathLoader(() -> new Visits(target));
       try (RedisTransport ofLeader = RedisTransport.connect(RedisAddress.of(redis));
-          RedisTransport ofDrone = RedisTransport.connectLazily(RedisAddress.of(redis));
+          RedisTransport ofDrone = RedisTransport.connect(RedisAddress.of(redis));
+          RedisTransport lazy = RedisTransport.connectLazily(RedisAddress.of(redis));
           SwarmDrone drone = Orca.drone(tests, Swarm.on(ofDrone)).start();
           Run run =
               Orca.test(tests, tests.name())
