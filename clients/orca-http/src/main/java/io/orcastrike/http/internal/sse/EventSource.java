@@ -280,8 +280,11 @@ public final class EventSource<E> implements EventReader.Listener {
 
   public void hold() throws IOException, InterruptedException {
     followLoad();
+    // A timer costs a thread, and most held streams have no time limit.
     CompletableFuture<Boolean> until =
-        Waits.completeAfter(deadline() - System.nanoTime(), loadEnd.copy(), true);
+        limit.equals(NONE)
+            ? loadEnd.copy()
+            : Waits.completeAfter(deadline() - System.nanoTime(), loadEnd.copy(), true);
     isIdle = true;
     try {
       while (!finished) {
