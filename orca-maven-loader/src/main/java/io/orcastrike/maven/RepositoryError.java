@@ -2,7 +2,11 @@ package io.orcastrike.maven;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.net.ConnectionError;
+import java.security.cert.CertificateException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.http.client.HttpResponseException;
 import org.apache.http.conn.ConnectTimeoutException;
 import org.eclipse.aether.repository.RemoteRepository;
@@ -27,7 +31,7 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
     DENIED(
         "missing or wrong credentials for this repository ID in settings.xml",
         "<server> with the repository's id in settings.xml"),
-    TLS(
+    CERTIFICATE(
         "the repository's certificate is from a private CA, or is not valid for this host",
         "keytool -importcert, to add the CA's certificate to the JVM's cacerts,"
             + " or to a file that -Djavax.net.ssl.trustStore names"),
@@ -61,7 +65,7 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
     }
     Optional<ConnectionError> connection = ConnectionError.of(thrown);
     if (connection.isPresent()) {
-      return ofConnection(repository, connection.get());
+      return ofConnection(repository, connection.get(), thrown);
     }
     return thrown instanceof ArtifactNotFoundException
             || thrown instanceof MetadataNotFoundException
@@ -82,15 +86,23 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
     };
   }
 
-  private static RepositoryError ofConnection(RemoteRepository repository, ConnectionError error) {
+  private static RepositoryError ofConnection(
+      RemoteRepository repository, ConnectionError error, Throwable thrown) {
     Kind kind =
         switch (error.kind()) {
           case UNKNOWN_HOST, CONNECT_TIMEOUT, CANNOT_CONNECT -> Kind.UNREACHABLE;
-          case TLS -> Kind.TLS;
+          case TLS -> rejectsCertificate(thrown) ? Kind.CERTIFICATE : Kind.UNREACHABLE;
           case READ_TIMEOUT -> Kind.SILENT;
           case BROKEN -> Kind.OTHER;
         };
     return new RepositoryError(repository, kind, Addresses.maskLogins(error.text()));
+  }
+
+  private static boolean rejectsCertificate(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .anyMatch(
+            each ->
+                each instanceof CertificateException || each instanceof SSLPeerUnverifiedException);
   }
 
   private static RepositoryError status(RemoteRepository repository, int status) {

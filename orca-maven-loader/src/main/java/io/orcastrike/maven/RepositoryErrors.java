@@ -23,7 +23,7 @@ final class RepositoryErrors {
   // One error per repository: the one whose kind sorts first, or the earlier on a tie.
   private final Map<String, RepositoryError> byRepository = new LinkedHashMap<>();
   private final DownloadFolder local;
-  private boolean causedByLocal;
+  private @Nullable TestNotFoundException unwritable;
 
   RepositoryErrors(List<? extends Throwable> thrown, DownloadFolder local) {
     this.local = local;
@@ -54,14 +54,14 @@ final class RepositoryErrors {
   }
 
   private TestNotFoundException toException(String what, RepositoryError.Kind kind, String cause) {
-    if (causedByLocal) {
-      return local.unwritable();
+    if (unwritable != null) {
+      return unwritable;
     }
     TestNotFoundException problem = TestNotFoundException.of(what, this, cause, kind.remedy);
     return switch (kind) {
       case OFFLINE -> problem.withSetting(Setting.OFFLINE);
       case MISSING -> problem.withSetting(Setting.REPOSITORIES);
-      case CHECKSUM, DENIED, TLS, SILENT, UNREACHABLE, OTHER -> problem;
+      case CHECKSUM, DENIED, CERTIFICATE, SILENT, UNREACHABLE, OTHER -> problem;
     };
   }
 
@@ -85,7 +85,9 @@ final class RepositoryErrors {
 
   private void add(@Nullable RemoteRepository repository, Throwable thrown) {
     if (repository != null) {
-      causedByLocal |= local.caused(thrown);
+      if (unwritable == null) {
+        unwritable = local.explain(thrown);
+      }
       byRepository.merge(
           repository.getId(),
           RepositoryError.of(repository, thrown),

@@ -79,8 +79,9 @@ final class ResolutionTask {
     if (cause instanceof Error error) {
       throw error;
     }
-    if (repositories.local().caused(cause)) {
-      return repositories.local().unwritable();
+    TestNotFoundException unwritable = repositories.local().explain(cause);
+    if (unwritable != null) {
+      return unwritable;
     }
     return TestNotFoundException.of(
         "%s cannot be found: %s".formatted(wanted, Addresses.maskLogins(String.valueOf(cause))),

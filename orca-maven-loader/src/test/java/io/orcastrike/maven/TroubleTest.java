@@ -1,6 +1,7 @@
 package io.orcastrike.maven;
 
 import static io.orcastrike.fixtures.Await.until;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,9 @@ import io.orcastrike.spi.TestNotFoundException.Setting;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -265,6 +269,30 @@ class TroubleTest {
   }
 
   @Test
+  void blamesUrlIfPortDoesNotUseTls() throws IOException {
+    try (ServerSocket plain = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+      Thread.startVirtualThread(() -> answerInPlainText(plain));
+      String url = "https://127.0.0.1:%s/".formatted(plain.getLocalPort());
+
+      assertTrouble(
+          machine.loader().repository("acme", url),
+          TEST,
+          "acme (%s): TLS failed".formatted(url),
+          "likely cause: a wrong URL");
+    }
+  }
+
+  @Test
+  void givesReasonOfFileSystemForRejectingLocalRepository() {
+    Path local = folder.toAbsolutePath();
+    IOException full =
+        new FileSystemException(local.resolve("org").toString(), null, "No space left on device");
+
+    assertThat(new DownloadFolder(local).explain(new IOException(full)))
+        .hasMessageContaining("likely cause: No space left on device");
+  }
+
+  @Test
   void namesLocalRepositoryThatCannotBeCreated() throws IOException {
     Path local = Files.createFile(folder.resolve("file")).resolve("local");
 
@@ -343,6 +371,17 @@ class TroubleTest {
     server.mode(Mode.FINE);
 
     assertThat(loader().build().find(TEST).lock()).hasSize(3);
+  }
+
+  private static void answerInPlainText(ServerSocket server) {
+    while (!server.isClosed()) {
+      try (Socket client = server.accept()) {
+        client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
+        client.getInputStream().readAllBytes(); // closing earlier would reset the connection
+      } catch (IOException e) {
+        // The client has given up, or the test is over.
+      }
+    }
   }
 
   private SSLContext selfSigned() throws Exception {
