@@ -15,6 +15,18 @@
   <name>Orca Maven Loader</name>
   <description>Load tests by their Maven coordinates, with a private copy of Maven Resolver</description>
 
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+    <license>
+      <name>EPL-2.0</name>
+      <url>https://www.eclipse.org/legal/epl-2.0/</url>
+      <comments>Applies to the copy of MIMA in the jar. See its META-INF/licenses/maven/RELOCATED.txt.</comments>
+    </license>
+  </licenses>
+
   <properties>
     <module.name>io.orcastrike.maven</module.name>
     <!-- Turkish case rules differ. -->
