@@ -31,7 +31,8 @@ class ProtocolVersionTest {
           entry(16, "1e048fcfe1d3fdf4"),
           entry(17, "bc311aa913b7f465"),
           entry(18, "ca9896cb551086b8"),
-          entry(19, "aec70d5285bfa235"));
+          entry(19, "b67eb493b65e7c04"),
+          entry(20, "aec70d5285bfa235"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
