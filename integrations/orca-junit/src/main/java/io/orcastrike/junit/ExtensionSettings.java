@@ -79,10 +79,14 @@ record ExtensionSettings(
           .or(() -> Optional.ofNullable(variables.get(variable)).filter(text -> !text.isEmpty()))
           .ifPresent(text -> texts.put(key, text));
     }
-    // A bare flag is safe to read as true for these, but not for accepting.
-    for (String flag : List.of("orca.smoke", "orca.baselineReadOnly")) {
-      given.apply(flag).ifPresent(bare -> texts.putIfAbsent(flag, "true"));
+    // An empty value hides the one in junit-platform.properties, so either load could be meant.
+    if (given.apply("orca.smoke").equals(Optional.of(""))) {
+      throw new ParameterException("orca.smoke is empty; set it to true or false");
     }
+    // A bare flag is safe to read as true here, but not for accepting.
+    given
+        .apply("orca.baselineReadOnly")
+        .ifPresent(bare -> texts.putIfAbsent("orca.baselineReadOnly", "true"));
     Parameters read = Parameters.of(texts);
     return new ExtensionSettings(
         read.flag("orca.smoke", false),

@@ -27,10 +27,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * allows. The report is written into a folder of its own, {@code
  * target/orca/<class>/<method>/report.html}, and its location is published.
  *
- * <p>{@code -Dorca.smoke} turns every test into a short, small smoke run, which checks only that
- * the load test works. It fails when iterations do, or when the load does not begin or end as it
- * should. It does not check figures, which a tenth of the load cannot show: the plan's thresholds
- * appear in the report but do not fail the test, and the method is not called.
+ * <p>{@code -Dorca.smoke=true} turns every test into a short, small smoke run, which checks only
+ * that the load test works. It fails when iterations do, or when the load does not begin or end as
+ * it should. It does not check figures, which a tenth of the load cannot show: the plan's
+ * thresholds appear in the report but do not fail the test, and the method is not called.
  *
  * <p>If another extension takes over the method, as {@code @QuarkusTest} does, no load runs and the
  * test fails. Use an {@link OrcaRunner} there.

@@ -173,7 +173,7 @@ class OrcaTestTest {
 
   @Test
   void smokeSettingAppliesToEveryRun() throws Exception {
-    settings.put("orca.smoke", "");
+    settings.put("orca.smoke", "true");
     settings.put("orca.smoke.scale", "0.2");
     EngineExecutionResults results = run(Examples.Bad.class);
 
@@ -190,6 +190,14 @@ class OrcaTestTest {
     EngineExecutionResults results = run(Examples.Bad.class);
 
     assertThat(failure(results, "fails")).hasMessageContaining("at least one successful iteration");
+  }
+
+  @Test
+  void rejectsEmptySmokeSetting() {
+    settings.put("orca.smoke", "");
+
+    assertThat(failure(run(Examples.Good.class), "paysQuickly"))
+        .hasMessageContaining("orca.smoke is empty");
   }
 
   @Test
