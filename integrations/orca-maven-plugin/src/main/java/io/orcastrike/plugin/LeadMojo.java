@@ -64,8 +64,7 @@ public final class LeadMojo extends LoadMojo {
     Map<String, String> urls = new LinkedHashMap<>();
     for (Repository repository : all) {
       if (repository != null && !repository.getId().equals("central")) {
-        // Maven accepts spaces in file URLs.
-        urls.putIfAbsent(repository.getId(), repository.getUrl().replace(" ", "%20"));
+        urls.putIfAbsent(repository.getId(), RepositoryUrls.toUri(repository.getUrl()));
       }
     }
     return urls;
