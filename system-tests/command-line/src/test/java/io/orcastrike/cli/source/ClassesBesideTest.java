@@ -132,6 +132,73 @@ class ClassesBesideTest {
   }
 
   @Test
+  void sendsTheDataOfAnotherPackage() throws Exception {
+    Path shop =
+        write(
+            "src/acme/load/Shop.java",
+            test("package acme.load;", "Shop", "new acme.util.Data().toString()"));
+    write(
+        "src/acme/util/Data.java",
+        """
+        package acme.util;
+        public class Data {
+          public String toString() { return "" + (Data.class.getResource("body.json") != null); }
+        }
+        """);
+    write("src/acme/util/body.json", "{}");
+
+    assertRuns(shop, "true");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void keepsTheLayoutBehindALink() throws Exception {
+    write("real/Shop.java", "//FILES rows.csv\n" + test("", "Shop", "Names.first()"));
+    write("real/Names.java", names("ann"));
+    write("real/rows.csv", "name");
+    Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("real"));
+
+    JavaSource.Compiled compiled = compile(link.resolve("Shop.java"));
+
+    assertThat(compiled.sources())
+        .map(compiled::pathFromRoot)
+        .containsExactly("Shop.java", "Names.java");
+    assertThat(compiled.files().values()).map(compiled::pathFromRoot).containsExactly("rows.csv");
+  }
+
+  /** Kubernetes mounts a ConfigMap as links into a hidden folder. */
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void runsFromLinkedFiles() throws Exception {
+    write("..data/Shop.java", test("", "Shop", "Names.first()"));
+    write("..data/Names.java", names("ann"));
+    for (String name : List.of("Shop.java", "Names.java")) {
+      Files.createSymbolicLink(folder.resolve(name), Path.of("..data", name));
+    }
+
+    assertRuns(folder.resolve("Shop.java"), "ann");
+  }
+
+  @Test
+  void runsANestedTestThatUsesAnotherFile() throws Exception {
+    Path tests =
+        write(
+            "Tests.java",
+            """
+            import io.orcastrike.api.*;
+            public class Tests {
+              public static class Shop implements LoadTest {
+                public Plan plan(Parameters p) { throw new UnsupportedOperationException(); }
+                public String toString() { return Names.first(); }
+              }
+            }
+            """);
+    write("Names.java", names("ann"));
+
+    assertRuns(tests, "ann");
+  }
+
+  @Test
   void namesTheFileThatDoesNotCompile() throws Exception {
     Path shop = write("Shop.java", test("", "Shop", "Names.first()"));
     write("Names.java", "class Names { static String first() { return 1; } }");

@@ -240,14 +240,13 @@ public final class KubernetesCommand {
       for (Path each : source.sources()) {
         files.put(source.pathFromRoot(each), Files.readAllBytes(each));
       }
-      Path folder = file.toAbsolutePath().normalize().resolveSibling("");
       for (Path data : source.files().values()) { // where the leader will look for them
-        if (!data.startsWith(folder)) {
+        if (!data.normalize().startsWith(source.root())) {
           throw CliException.of(
-              "a cluster gets only files in or below the test's folder",
+              "a cluster gets only files in or below " + source.root(),
               data,
               "a //FILES line with .. or an absolute path",
-              "copy or link the file into %s, and list it by its new name".formatted(folder));
+              "copy or link the file into that folder, and list it by its new path");
         }
         files.put(source.pathFromRoot(data), Files.readAllBytes(data));
       }

@@ -98,12 +98,13 @@ public final class JavaSource {
 
     private Compiled(
         SourceTree sources,
+        Optional<String> defaultClass,
         Map<String, byte[]> classes,
         Map<String, Path> files,
         List<Path> libraries) {
       this.root = sources.root();
       this.otherSources = sources.others();
-      this.defaultClass = sources.defaultClass();
+      this.defaultClass = defaultClass;
       this.classes = classes;
       this.files = files;
       this.libraries = libraries;
@@ -114,7 +115,12 @@ public final class JavaSource {
       return Stream.concat(Stream.of(file), otherSources.stream()).toList();
     }
 
-    /** Returns a file's path from the folder in which the packages start, with slashes. */
+    /** Returns the absolute path of the folder in which the packages start. */
+    public Path root() {
+      return root;
+    }
+
+    /** Returns a file's path from the {@link #root}, with slashes. */
     public String pathFromRoot(Path path) {
       return Platform.portable(root.relativize(path.toAbsolutePath().normalize()).toString());
     }
@@ -153,8 +159,9 @@ public final class JavaSource {
    * Returns the files on //FILES lines, and those that the code reads.
    *
    * @param read as {@link NamedFiles} found them
+   * @param root the folder in which the packages start
    */
-  private Map<String, Path> files(Map<String, String> read) throws CliException {
+  private Map<String, Path> files(Map<String, String> read, Path root) throws CliException {
     Map<String, Path> files = new TreeMap<>();
     Path folder = file.toAbsolutePath().resolveSibling("").normalize();
     for (String named : named(FILES)) {
@@ -176,7 +183,7 @@ public final class JavaSource {
       if (source.isPresent() && !Path.of(path).isAbsolute()) {
         String name = normalized(each.getKey());
         if (!files.containsKey(name) && !files.containsKey(normalized(path))) {
-          requireHarmless(path, source.get(), folder);
+          requireHarmless(path, source.get(), root);
         }
         files.putIfAbsent(name, files.getOrDefault(normalized(path), source.get()));
       }
@@ -189,10 +196,10 @@ public final class JavaSource {
   }
 
   /** Rejects a file that may travel only if a //FILES line lists it. */
-  private static void requireHarmless(String name, Path source, Path folder) throws CliException {
+  private static void requireHarmless(String name, Path source, Path root) throws CliException {
     try {
       Path real = source.toRealPath();
-      boolean isOutside = !real.startsWith(folder.toRealPath());
+      boolean isOutside = !real.startsWith(root.toRealPath());
       if (isOutside || PrivateKeys.areIn(source)) {
         throw CliException.of(
             "\"%s\" travels with the test only if a //FILES line lists it".formatted(name),
@@ -275,9 +282,11 @@ public final class JavaSource {
       task.analyze();
       requireNoErrors(diagnostics);
       Map<String, String> read = NamedFiles.in(sources, Trees.instance(task));
+      Optional<String> defaultClass = sources.defaultClass(task);
       task.generate();
       requireNoErrors(diagnostics);
-      return new Compiled(sources, memory.classes(), files(read), libraries);
+      return new Compiled(
+          sources, defaultClass, memory.classes(), files(read, sources.root()), libraries);
     } catch (IOException e) {
       throw new UncheckedIOException("compiling " + file, e);
     }

@@ -1,13 +1,20 @@
 package io.orcastrike.cli.source;
 
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TaskEvent;
 import com.sun.source.util.TaskListener;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.Trees;
+import io.orcastrike.api.LoadTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeMirror;
 
 /** The source files of a {@code .java} test: its own, and those whose classes it uses. */
 final class SourceTree implements TaskListener {
@@ -58,17 +65,30 @@ final class SourceTree implements TaskListener {
 
   /**
    * Returns the class to run if the user names none. Other files may declare tests too, so with
-   * them it is the class that the test's file is named after.
+   * them it is the public class of the test's file, if that is a load test.
+   *
+   * @param task has analyzed the sources, but not yet turned them into classes
    */
-  Optional<String> defaultClass() {
-    String path = packagePath(test()) + file(test()).getFileName();
-    return units.size() == 1
-        ? Optional.empty()
-        : Optional.of(path.replaceFirst("\\.java$", "").replace('/', '.'));
+  Optional<String> defaultClass(JavacTask task) {
+    if (units.size() == 1) {
+      return Optional.empty();
+    }
+    TypeMirror loadTest = task.getElements().getTypeElement(LoadTest.class.getName()).asType();
+    for (Tree declaration : test().getTypeDecls()) {
+      TreePath path = new TreePath(new TreePath(test()), declaration);
+      if (Trees.instance(task).getElement(path) instanceof TypeElement type
+          && type.getModifiers().contains(Modifier.PUBLIC)
+          && !type.getModifiers().contains(Modifier.ABSTRACT)
+          && task.getTypes().isSubtype(type.asType(), loadTest)) {
+        return Optional.of(type.getQualifiedName().toString());
+      }
+    }
+    return Optional.empty();
   }
 
+  /** Keeps symbolic links, as the paths of data files do. The file's URI would resolve them. */
   private static Path file(CompilationUnitTree unit) {
-    return Path.of(unit.getSourceFile().toUri()).normalize();
+    return Path.of(unit.getSourceFile().getName()).toAbsolutePath().normalize();
   }
 
   static Path folder(CompilationUnitTree unit) {
