@@ -1,5 +1,6 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +103,12 @@ public final class PluginSettings {
               .formatted(origin(name + "-file"), file),
           e);
     }
+  }
+
+  /** Tells whether a {@linkplain #secret secret} or its file is set, and not to empty text. */
+  @Experimental
+  public boolean hasSecret(String name) {
+    return text(name).isPresent() || text(name + "-file").isPresent();
   }
 
   /**

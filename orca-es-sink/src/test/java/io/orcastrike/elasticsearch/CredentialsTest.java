@@ -12,6 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.orcastrike.elasticsearch.internal.Credentials;
 import io.orcastrike.fixtures.ManualClock;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.PluginSettings;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,5 +214,19 @@ class CredentialsTest {
   void omitsSecretsFromStringForms() {
     assertThat(new Credentials.ApiKey("s3cret").toString()).doesNotContain("s3cret");
     assertThat(new Credentials.Login("ann", "s3cret").toString()).doesNotContain("s3cret");
+  }
+
+  @Test
+  void acceptsAnEmptyVariableOnlyIfOthersReplaceIt() {
+    PluginSettings empty =
+        PluginSettings.of(
+            Map.of("ORCA_ES_API_KEY", "", "ORCA_ES_USER", "", "ORCA_ES_PASSWORD", ""));
+
+    assertThat(Credentials.of(empty.with("es-user", "ann", "a").with("es-password", "pw", "b")))
+        .isEqualTo(new Credentials.Login("ann", "pw"));
+    assertThat(Credentials.of(empty.with("es-api-key", KEY, "a")))
+        .isEqualTo(new Credentials.ApiKey(KEY));
+    assertThatThrownBy(() -> Credentials.of(empty))
+        .hasMessageContaining("ORCA_ES_API_KEY is empty");
   }
 }

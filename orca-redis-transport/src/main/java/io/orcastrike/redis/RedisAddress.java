@@ -123,15 +123,16 @@ public final class RedisAddress {
    * Returns a copy with the settings {@code redis-user}, {@code redis-password} (a secret, read
    * again for each connection) and {@code trust-certificates}, where they are present.
    *
-   * @throws IllegalArgumentException if a file cannot be read, or the setting for the password or
-   *     the certificates is empty
+   * @throws IllegalArgumentException if a file cannot be read, or the setting for the user, the
+   *     password or the certificates is empty
    */
   public RedisAddress with(PluginSettings settings) {
     RedisAddress address = settings.file("trust-certificates").map(this::trusting).orElse(this);
     return settings.secret(PASSWORD).isEmpty()
         ? address
         : address.as(
-            settings.text("redis-user").orElse(""), () -> settings.secret(PASSWORD).orElseThrow());
+            settings.secret("redis-user").orElse(""),
+            () -> settings.secret(PASSWORD).orElseThrow());
   }
 
   private RedisAddress with(

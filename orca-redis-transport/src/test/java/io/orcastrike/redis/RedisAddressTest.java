@@ -3,8 +3,10 @@ package io.orcastrike.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.spi.PluginSettings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,5 +144,14 @@ class RedisAddressTest {
         .hasMessageContaining("***@")
         .message()
         .doesNotContain("s3c");
+  }
+
+  @Test
+  void rejectsAnEmptyUser() {
+    PluginSettings settings =
+        PluginSettings.of(Map.of("ORCA_REDIS_USER", "", "ORCA_REDIS_PASSWORD", "secret"));
+
+    assertThatThrownBy(() -> RedisAddress.of("redis://host").with(settings))
+        .hasMessageContaining("ORCA_REDIS_USER is empty");
   }
 }

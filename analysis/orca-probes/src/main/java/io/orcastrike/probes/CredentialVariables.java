@@ -1,22 +1,20 @@
 package io.orcastrike.probes;
 
 import io.orcastrike.core.internal.bundle.TestEnvironment;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.List;
+import io.orcastrike.spi.PluginSettings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** The environment variables with a probe's credentials. */
 final class CredentialVariables {
-  private final Map<String, String> environment;
+  private final PluginSettings settings;
   private final String prefix;
 
   /** Uses the variables with the probe's number after the prefix, if there are any. */
   CredentialVariables(Map<String, String> environment, String prefix, int number) {
     String own = prefix + number + "_";
-    this.environment = environment;
+    this.settings = PluginSettings.of(environment);
     this.prefix = new TestEnvironment(environment).named(own).isEmpty() ? prefix : own;
   }
 
@@ -33,21 +31,15 @@ final class CredentialVariables {
 
   /** Returns a variable's value, the content of the file that its _FILE names, or "" if unset. */
   String get(String suffix) {
-    String name = prefix + suffix;
-    String value = environment.getOrDefault(name, "");
-    String file = environment.getOrDefault(name + "_FILE", "");
-    if (value.isEmpty() && file.isEmpty()) {
-      for (String variable : List.of(name, name + "_FILE")) {
-        if (environment.containsKey(variable)) {
-          throw new IllegalArgumentException(variable + " is empty; give it a value, or unset it");
-        }
-      }
-    }
-    try {
-      return file.isEmpty() ? value : TestEnvironment.content(Path.of(file));
-    } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "cannot read the file named by " + name + "_FILE: " + e, e);
-    }
+    return settings.secret(setting(suffix)).orElse("");
+  }
+
+  /** Tells whether a variable or its _FILE has a value. */
+  boolean has(String suffix) {
+    return settings.hasSecret(setting(suffix));
+  }
+
+  private String setting(String suffix) {
+    return prefix.substring("ORCA_".length()) + suffix;
   }
 }

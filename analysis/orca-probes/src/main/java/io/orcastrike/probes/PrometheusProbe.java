@@ -95,7 +95,9 @@ public final class PrometheusProbe implements Probe {
    */
   public PrometheusProbe credentials(Map<String, String> environment, int number) {
     CredentialVariables variables = new CredentialVariables(environment, VARIABLES, number);
-    String token = variables.get("TOKEN");
+    // A login replaces an empty token, which is how a CI server passes a secret that it lacks.
+    boolean usesLogin = variables.has("USER") && !variables.has("TOKEN");
+    String token = usesLogin ? "" : variables.get("TOKEN");
     return token.isEmpty() ? variables.login(this::basic).orElse(this) : bearer(token);
   }
 

@@ -27,15 +27,17 @@ public sealed interface Credentials {
    *     password
    */
   static Credentials of(PluginSettings settings) {
-    String key = settings.secret("es-api-key").orElse("");
+    // A login replaces an empty key, which is how a CI server passes a secret that it lacks.
+    boolean usesLogin = settings.hasSecret("es-user") && !settings.hasSecret("es-api-key");
+    String key = usesLogin ? "" : settings.secret("es-api-key").orElse("");
     if (!key.isEmpty()) {
       return new ApiKey(key);
     }
-    String user = settings.text("es-user").orElse("");
+    String user = settings.secret("es-user").orElse("");
+    String password = settings.secret("es-password").orElse("");
     if (user.isEmpty()) {
       return new None();
     }
-    String password = settings.secret("es-password").orElse("");
     if (password.isEmpty()) {
       throw new IllegalArgumentException(
           "%s is set, but neither %s nor %s is; in a shell: read -rs ORCA_ES_PASSWORD && export ORCA_ES_PASSWORD"

@@ -181,6 +181,7 @@ class ScraperTest {
     Map<String, String> environment =
         Map.of(
             "ORCA_METRICS_TOKEN_FILE", token.toString(),
+            "ORCA_METRICS_2_TOKEN", "",
             "ORCA_METRICS_2_USER", "test",
             "ORCA_METRICS_2_PASSWORD", "123£");
     PrometheusProbe.of(url).credentials(environment, 1).start(recorder).close();
