@@ -253,10 +253,9 @@ public final class Orca {
       return this;
     }
 
-    /** Sets a parameter. */
+    /** Sets a parameter. It replaces an earlier one, even if that differs in case. */
     public Builder parameter(String name, String value) {
-      parameters.put(name, value);
-      return this;
+      return parameters(Map.of(name, value));
     }
 
     /** Sets a parameter to a whole number, such as a port. */

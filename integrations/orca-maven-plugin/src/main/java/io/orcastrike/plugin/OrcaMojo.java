@@ -35,7 +35,10 @@ abstract class OrcaMojo extends AbstractMojo {
   @Parameter(property = "orca.test")
   private @Nullable String test;
 
-  /** The load test's parameters. {@code -Dorca.param.NAME=VALUE} adds or overrides one. */
+  /**
+   * The load test's parameters. {@code -Dorca.param.NAME=VALUE} or the variable {@code
+   * ORCA_PARAM_NAME} adds or overrides one.
+   */
   @Parameter private Map<String, @Nullable String> parameters = Map.of();
 
   /** The factor by which every workload is scaled. */

@@ -22,24 +22,28 @@ record TestParameters(
   private static final String VARIABLE = "ORCA_PARAM_";
 
   /**
-   * Sets their variables, in place of other spellings. Also lists the plain properties, so that
-   * Orca can give a hint if the test asks for a parameter of that name.
+   * Sets their variables. One that the environment already has, in any spelling, overrides the POM
+   * and is overridden by {@code -D}. Also lists the plain properties, so that Orca can give a hint
+   * if the test asks for a parameter of that name.
    */
   void addTo(Map<String, String> environment) {
-    Map<String, String> fromPlugin = new HashMap<>();
-    configured.forEach(
-        (name, value) -> fromPlugin.put(VARIABLE + name, value == null ? "" : value));
-    for (Map<String, String> source :
-        List.of(fromPlugin, variables(ofProject), variables(ofUser))) {
-      source.keySet().forEach(name -> spellings(name, environment).forEach(environment::remove));
-      environment.putAll(source);
-    }
+    Map<String, String> ofPom = new HashMap<>();
+    configured.forEach((name, value) -> ofPom.put(VARIABLE + name, value == null ? "" : value));
+    override(ofPom, variables(ofProject));
+    ofPom.keySet().removeIf(name -> !spellings(name, environment).isEmpty());
+    environment.putAll(ofPom);
+    override(environment, variables(ofUser));
     environment.put(
         "ORCA_LAUNCH_PROPERTIES",
         ofUser.stringPropertyNames().stream()
             .filter(name -> !name.startsWith(PROPERTY) && !isPassedOn(name, environment))
             .sorted()
             .collect(joining("\n")));
+  }
+
+  private static void override(Map<String, String> variables, Map<String, String> overrides) {
+    overrides.keySet().forEach(name -> spellings(name, variables).forEach(variables::remove));
+    variables.putAll(overrides);
   }
 
   private static Map<String, String> variables(Properties properties) {
@@ -55,8 +59,7 @@ record TestParameters(
   /** Tells whether a property reaches its parameter, as through {@code ${target}} in the POM. */
   private boolean isPassedOn(String property, Map<String, String> environment) {
     return spellings(VARIABLE + property, environment).stream()
-        .anyMatch(
-            name -> environment.getOrDefault(name, "").contains(ofUser.getProperty(property)));
+        .anyMatch(name -> environment.getOrDefault(name, "").equals(ofUser.getProperty(property)));
   }
 
   /** Returns the variables that Orca takes for the same parameter. */

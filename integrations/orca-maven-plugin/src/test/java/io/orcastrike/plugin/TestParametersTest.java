@@ -29,11 +29,27 @@ class TestParametersTest {
   }
 
   @Test
+  void prefersEnvironmentToPom() {
+    environment.putAll(Map.of("ORCA_PARAM_TARGET", "staging", "ORCA_PARAM_RATE", "5"));
+    ofProject.putAll(Map.of("orca.param.rate", "50", "orca.param.CITY", "Ulm"));
+
+    new TestParameters(Map.of("target", "dev", "city", "Bonn"), ofProject, ofUser)
+        .addTo(environment);
+
+    assertThat(environment)
+        .isEqualTo(
+            Map.of(
+                "ORCA_PARAM_TARGET", "staging",
+                "ORCA_PARAM_RATE", "5",
+                "ORCA_PARAM_CITY", "Ulm",
+                "ORCA_LAUNCH_PROPERTIES", ""));
+  }
+
+  @Test
   void listsPlainPropertiesThatDoNotReachAParameter() {
     ofUser.putAll(Map.of("target", "staging", "rate", "5", "host", "shop"));
 
-    new TestParameters(Map.of("target", "dev", "host", "shop:80"), ofProject, ofUser)
-        .addTo(environment);
+    new TestParameters(Map.of("rate", "50", "host", "shop"), ofProject, ofUser).addTo(environment);
 
     assertThat(environment).containsEntry("ORCA_LAUNCH_PROPERTIES", "rate\ntarget");
   }

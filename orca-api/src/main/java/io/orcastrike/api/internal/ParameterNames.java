@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Matches the names of parameters. Case is ignored, and all punctuation counts as an underscore,
@@ -27,6 +28,25 @@ public final class ParameterNames {
 
   private static char asInVariable(char character) {
     return Character.isLetterOrDigit(character) ? Character.toUpperCase(character) : '_';
+  }
+
+  /**
+   * Returns parameters by one spelling of their names, such as {@code base-url}, in alphabetical
+   * order. The values of names that match are joined.
+   */
+  public static Map<String, String> normalized(Map<String, String> parameters) {
+    Map<String, String> normalized = new TreeMap<>();
+    new TreeMap<>(parameters)
+        .forEach(
+            (name, value) ->
+                normalized.merge(normalized(name), value, (one, other) -> one + ", " + other));
+    return normalized;
+  }
+
+  private static String normalized(String name) {
+    StringBuilder text = new StringBuilder();
+    name.chars().forEach(each -> text.append(Character.toLowerCase(asInVariable((char) each))));
+    return text.toString().replace('_', '-');
   }
 
   /** Returns the given names that supply a parameter: its exact name, or else all that match. */

@@ -10,7 +10,6 @@ import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,7 @@ final class SetupDifferences {
   }
 
   private static Map<String, String> parameters(RunReport run, Set<String> ignored) {
-    Map<String, String> parameters = new HashMap<>(run.info().parameters());
+    Map<String, String> parameters = ParameterNames.normalized(run.info().parameters());
     ParameterNames.remove(parameters, ignored);
     return parameters;
   }

@@ -27,7 +27,7 @@ public record RunLoad(
   /** Returns the load of a run, without the ignored parameters. */
   public static RunLoad of(RunReport report, Set<String> ignored) {
     RunInfo info = report.info();
-    Map<String, String> parameters = new TreeMap<>(info.parameters());
+    Map<String, String> parameters = ParameterNames.normalized(info.parameters());
     ParameterNames.remove(parameters, ignored);
     List<String> workloads = report.workloads().keySet().stream().sorted().toList();
     return new RunLoad(

@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.internal.ParameterNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,5 +17,12 @@ class RunLoadTest {
             Map.of("rate", "20"), Duration.ofSeconds(90), 0.5, 1, List.of("buy"), List.of("shop"));
 
     assertThat(load.canonical()).isEqualTo("[{rate=20}, PT1M30S, 0.5, 1.0, [buy]]");
+  }
+
+  @Test
+  void hasOneTextForAllSpellingsOfItsParameters() {
+    assertThat(ParameterNames.normalized(Map.of("RATE", "20", "BASE_URL", "a")))
+        .isEqualTo(ParameterNames.normalized(Map.of("rate", "20", "base.url", "a")))
+        .hasToString("{base-url=a, rate=20}");
   }
 }
