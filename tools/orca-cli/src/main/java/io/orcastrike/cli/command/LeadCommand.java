@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Each drone loads the test from a Maven repository or the same path, if its --allow permits;",
-      "a single .java file is sent to drones started with --accept-inline. See orca drone.",
+      "a .java file is sent to drones started with --accept-inline. See orca drone.",
       "",
       "Exit codes: as for orca run, and 3 if the quorum is not reached or the server is"
           + " unreachable."

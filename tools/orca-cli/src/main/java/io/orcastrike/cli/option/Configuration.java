@@ -265,8 +265,7 @@ public final class Configuration {
         return options(parser);
       } catch (JsonProcessingException e) {
         throw CliException.of(
-            "the configuration is not a YAML map of texts: "
-                + withoutExcerpts(e.getOriginalMessage()),
+            "invalid configuration file: " + withoutExcerpts(e.getOriginalMessage()),
             file + (e.getLocation() == null ? "" : ", line " + e.getLocation().getLineNr()),
             "a typo",
             "lines such as \"drones: 3\"");

@@ -8,6 +8,7 @@ import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.TextTable;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Model.OptionSpec;
@@ -49,7 +50,10 @@ public final class ConfigurationPrinter {
       ParseResult parsed,
       Configuration configuration)
       throws CliException {
-    Map<String, String> flags = parsed.matchedOptionValue(option.longestName(), Map.of());
+    Map<String, String> flags =
+        new LinkedHashMap<>(
+            parsed.matchedOptionValue(option.longestName(), Map.<String, String>of()));
+    flags.values().removeIf(value -> key.equals("tag") && value.isEmpty());
     flags.forEach(
         (name, value) ->
             table.row(TextStyle.PLAIN, key + " " + name, shown(option, value), "flag"));

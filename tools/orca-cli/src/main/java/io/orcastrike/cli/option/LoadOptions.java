@@ -78,6 +78,7 @@ public final class LoadOptions {
   /** Adds the parameters and tags of environment and file that no flag gave. */
   public void addFrom(Configuration configuration) throws CliException {
     configuration.map("param", parameters.keySet()).forEach(this::addParameter);
+    tags.values().removeIf(String::isEmpty);
     configuration.map("tag", tags.keySet()).forEach((name, value) -> tags.put(name, value.text()));
   }
 

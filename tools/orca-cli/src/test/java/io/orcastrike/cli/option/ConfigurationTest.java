@@ -119,7 +119,7 @@ class ConfigurationTest {
   void reportsYamlErrorLocation() throws Exception {
     Files.writeString(folder.resolve("bad.yaml"), "drones: 3\nnote: [3\n");
     assertThat(console.run("run", "x.jar", "--config", "bad.yaml")).isEqualTo(2);
-    assertThat(console.err()).contains("the configuration is not a YAML map").contains(", line ");
+    assertThat(console.err()).contains("invalid configuration file").contains(", line ");
   }
 
   @Test
@@ -176,6 +176,12 @@ class ConfigurationTest {
     console.with("ORCA_PARAM_RATE", "1").with("ORCA_PARAM_rate", "2");
     assertThat(console.run("check", "x.jar")).isEqualTo(2);
     assertThat(console.err()).contains("ORCA_PARAM_RATE and ORCA_PARAM_rate");
+  }
+
+  @Test
+  void treatsEmptyTagAsUnset() {
+    console.with("ORCA_TAG_team", "shop");
+    shows("run x.jar --tag team=", "tag team|shop|ORCA_TAG_team");
   }
 
   @Test
