@@ -262,7 +262,11 @@ public final class Configuration {
         if (first != JsonToken.START_OBJECT) {
           throw new JsonParseException(parser, "found a list or a scalar at the top level");
         }
-        return options(parser);
+        Map<String, Object> options = options(parser);
+        if (parser.nextToken() != null && !isBlank(parser)) {
+          throw new JsonParseException(parser, "found a second document; remove the ---");
+        }
+        return options;
       } catch (JsonProcessingException e) {
         throw CliException.of(
             "invalid configuration file: " + withoutExcerpts(e.getOriginalMessage()),
@@ -282,7 +286,7 @@ public final class Configuration {
     private static Map<String, Object> options(YAMLParser parser) throws IOException {
       Map<String, Object> options = new LinkedHashMap<>();
       while (parser.nextToken() == JsonToken.FIELD_NAME) {
-        String key = parser.currentName();
+        String key = newKey(parser, options);
         if (parser.nextToken() == JsonToken.START_OBJECT) {
           options.put(key, texts(parser));
         } else {
@@ -295,11 +299,19 @@ public final class Configuration {
     private static Map<String, String> texts(YAMLParser parser) throws IOException {
       Map<String, String> texts = new LinkedHashMap<>();
       while (parser.nextToken() == JsonToken.FIELD_NAME) {
-        String name = parser.currentName();
+        String name = newKey(parser, texts);
         parser.nextToken();
         texts.put(name, text(parser, name));
       }
       return texts;
+    }
+
+    private static String newKey(YAMLParser parser, Map<String, ?> earlier) throws IOException {
+      String key = parser.currentName();
+      if (earlier.containsKey(key)) {
+        throw new JsonParseException(parser, "\"%s\" is there twice".formatted(key));
+      }
+      return key;
     }
 
     private static String text(YAMLParser parser, String key) throws IOException {
@@ -308,11 +320,16 @@ public final class Configuration {
             parser,
             "\"%s\" has a list, a map or an alias; write one value, in quotes".formatted(key));
       }
+      if (parser.getTypeId() != null) {
+        throw new JsonParseException(
+            parser, "the value of \"%s\" starts with !; put it in quotes".formatted(key));
+      }
       return parser.getText();
     }
 
     private static boolean isBlank(YAMLParser parser) throws IOException {
-      return parser.currentToken() == JsonToken.VALUE_NULL || "".equals(parser.getText());
+      return parser.getTypeId() == null
+          && (parser.currentToken() == JsonToken.VALUE_NULL || "".equals(parser.getText()));
     }
 
     /** Omits the indented lines, which quote the file and so perhaps a password. */

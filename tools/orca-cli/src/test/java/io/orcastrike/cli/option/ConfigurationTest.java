@@ -159,6 +159,20 @@ class ConfigurationTest {
     assertThat(console.err()).contains("write one value");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "seed: 1\n---\nseed: 2",
+        "param: {a: 1}\nparam: {b: 2}",
+        "note: !urgent",
+        "param: {a: !x }"
+      })
+  void rejectsAFileOfWhichAPartWouldBeLost(String yaml) throws Exception {
+    Files.writeString(folder.resolve("a.yaml"), yaml);
+    assertThat(console.run("run", "x.jar", "--show-config", "--config=a.yaml")).isEqualTo(2);
+    assertThat(console.err()).contains("invalid configuration file");
+  }
+
   @Test
   void overridesParametersInAnySpelling() {
     console.with("ORCA_PARAM_RATE", "200").with("ORCA_PARAM_STREET", "Side");
