@@ -1,5 +1,6 @@
 package io.orcastrike.plugin;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Converts the URLs of a POM's repositories for Orca, which is stricter than Maven. */
@@ -21,6 +22,6 @@ final class RepositoryUrls {
     String portable = url.replace('\\', '/').replaceFirst("^file://(?=[A-Za-z]:)", "file:///");
     return NEEDS_ESCAPE
         .matcher(portable)
-        .replaceAll(found -> "%%%02X".formatted((int) found.group().charAt(0)));
+        .replaceAll(found -> String.format(Locale.ROOT, "%%%02X", (int) found.group().charAt(0)));
   }
 }
