@@ -4,16 +4,21 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,7 +41,9 @@ class SlowCleanupTest {
       assertThat(later.state()).isEqualTo(Progress.State.FINISHING);
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
       assertThat(report.counters()).containsEntry("deleted", 2L);
-      assertThat(report.timeline()).hasSameSizeAs(later.recent());
+      assertThat(report.timeline())
+          .as("and a second for the counter")
+          .hasSize(later.recent().size() + 1);
     }
   }
 
@@ -51,14 +58,29 @@ class SlowCleanupTest {
 
       assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
       assertThat(report.timeline().getLast().toSecond())
-          .isLessThanOrEqualTo((int) report.elapsed().toSeconds() + 1);
+          .isLessThanOrEqualTo((int) report.elapsed().toSeconds() + 2); // one for the counter
     }
   }
 
-  private Run start() throws Exception {
+  @Test
+  void judgesWhatCleanupHasCountedInAWindow() throws Exception {
+    try (Run run = start(Metric.counter("deleted").below(1).over(Duration.ofSeconds(1)))) {
+      await(progress -> progress.iterationTotals().succeeded() == 12);
+      mayEnd.countDown();
+
+      assertThat(run.await().verdict()).isEqualTo(Verdict.FAILED);
+    }
+  }
+
+  private Run start(Threshold... thresholds) throws Exception {
+    Plan.Builder plan =
+        Plan.named("slow cleanup")
+            .load("load", iterations(12).users(2))
+            .scenario("step", Script::step);
+    Stream.of(thresholds).forEach(plan::threshold);
     return new Script()
         .prepare(drones::add)
-        .load(iterations(12).users(2), Script::step)
+        .plan(parameters -> plan.build())
         .cleanup(
             name -> {
               mayEnd.await();

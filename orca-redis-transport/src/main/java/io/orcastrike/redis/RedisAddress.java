@@ -123,8 +123,8 @@ public final class RedisAddress {
    * Returns a copy with the settings {@code redis-user}, {@code redis-password} (a secret, read
    * again for each connection) and {@code trust-certificates}, where they are present.
    *
-   * @throws IllegalArgumentException if a file cannot be read, or the setting for the user, the
-   *     password or the certificates is empty
+   * @throws IllegalArgumentException if a file cannot be read, the setting for the password or the
+   *     certificates is empty, or that for the user is empty beside a password
    */
   public RedisAddress with(PluginSettings settings) {
     RedisAddress address = settings.file("trust-certificates").map(this::trusting).orElse(this);

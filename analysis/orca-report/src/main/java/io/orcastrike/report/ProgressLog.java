@@ -147,6 +147,9 @@ public final class ProgressLog implements ResultSink {
     Progress progress = now.progress();
     boolean isCurrent = progress.hasCurrentData();
     if (progress.graceLeft().isPresent()) {
+      if (isCurrent && now.inFlight() == 0) {
+        return "state=finishing"; // as during the test's cleanup
+      }
       Duration left = progress.graceLeft().get();
       return "state=finishing %s %s"
           .formatted(

@@ -71,7 +71,7 @@ final class RunningLoad {
     Message.Batch batch = merge.batch();
     if (batch.snapshot() != null) {
       if (batch.snapshot().isAfterLoad()) {
-        results.aggregation().addToTotals(drone, batch.snapshot(), batch.closes());
+        results.aggregation().addAfterLoad(drone, batch.snapshot(), batch.closes());
         finish(drone);
       } else {
         MetricsSnapshot merged = results.aggregation().add(drone, batch.snapshot(), batch.closes());

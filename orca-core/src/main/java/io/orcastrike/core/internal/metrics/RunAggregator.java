@@ -88,8 +88,19 @@ public final class RunAggregator {
     return added;
   }
 
-  /** Does the same as {@link #add}, but leaves the seconds of the run as they are. */
-  public MetricsSnapshot addToTotals(int drone, MetricsSnapshot received, boolean closes) {
+  /**
+   * Adds a snapshot that covers no second. Its custom metrics count in the next second, where
+   * thresholds over a window can see them.
+   */
+  public void addAfterLoad(int drone, MetricsSnapshot received, boolean closes) {
+    MetricsSnapshot added = addToTotals(drone, received, closes);
+    if (!added.counters().isEmpty() || !added.distributions().isEmpty()) {
+      int second = Math.max(covered, received.from());
+      seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
+    }
+  }
+
+  private MetricsSnapshot addToTotals(int drone, MetricsSnapshot received, boolean closes) {
     drones.get(drone).add(received, closes);
     MetricsSnapshot added = names.limited(drone, received).of(drone);
     whole.add(added);

@@ -255,15 +255,15 @@ public final class Configuration {
 
     static Map<String, Object> read(Path file) throws CliException {
       try (YAMLParser parser = new YAMLFactory().createParser(file.toFile())) {
-        JsonToken first = parser.nextToken();
-        if (first == null || isBlank(parser)) {
+        JsonToken first = nextDocument(parser);
+        if (first == null) {
           return Map.of(); // nothing but comments
         }
         if (first != JsonToken.START_OBJECT) {
           throw new JsonParseException(parser, "found a list or a scalar at the top level");
         }
         Map<String, Object> options = options(parser);
-        if (parser.nextToken() != null && !isBlank(parser)) {
+        if (nextDocument(parser) != null) {
           throw new JsonParseException(parser, "found a second document; remove the ---");
         }
         return options;
@@ -280,6 +280,15 @@ public final class Configuration {
             "a wrong path",
             "ls " + file.toAbsolutePath().getParent());
       }
+    }
+
+    /** Returns the first token of the next document that is not empty; null at the end. */
+    private static @Nullable JsonToken nextDocument(YAMLParser parser) throws IOException {
+      JsonToken token = parser.nextToken();
+      while (token != null && isBlank(parser)) {
+        token = parser.nextToken();
+      }
+      return token;
     }
 
     /** Reads each value as text or as a map of texts. YAML's types would turn 1.10 into 1.1. */

@@ -162,7 +162,7 @@ class ConfigurationTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "seed: 1\n---\nseed: 2",
+        "seed: 1\n---\n---\nseed: 2",
         "param: {a: 1}\nparam: {b: 2}",
         "note: !urgent",
         "param: {a: !x }"

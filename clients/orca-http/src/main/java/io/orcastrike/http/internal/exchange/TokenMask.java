@@ -136,7 +136,9 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
       return false;
     }
     int plain = 0;
-    while (plain < MIN_LENGTH && Character.isLetterOrDigit(token.charAt(plain))) {
+    while (plain < MIN_LENGTH
+        && token.charAt(plain) < 128
+        && Character.isLetterOrDigit(token.charAt(plain))) {
       plain++;
     }
     return text.contains(token.substring(0, plain));
