@@ -1,5 +1,7 @@
 package io.orcastrike.maven;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.context.ContextOverrides.AddRepositoriesOp;
@@ -9,11 +11,13 @@ import eu.maveniverse.maven.mima.runtime.standalonestatic.StandaloneStaticRuntim
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.maven.settings.building.SettingsBuildingException;
 import org.apache.maven.settings.building.SettingsProblem;
@@ -28,6 +32,8 @@ import org.eclipse.aether.repository.RepositoryPolicy;
  * profiles.
  */
 final class Repositories implements AutoCloseable {
+  private static final Pattern ESCAPED_LETTERS = Pattern.compile("(?i)(?:%[89a-f]\\p{XDigit}){2,}");
+
   // The key of the library's connections, which it closes only on garbage collection.
   private static final String CONNECTIONS = "org.eclipse.aether.transport.http.GlobalState";
 
@@ -94,7 +100,7 @@ final class Repositories implements AutoCloseable {
     return options.repositories().entrySet().stream()
         .map(
             each ->
-                new RemoteRepository.Builder(each.getKey(), "default", each.getValue())
+                new RemoteRepository.Builder(each.getKey(), "default", withLetters(each.getValue()))
                     .setReleasePolicy(yes)
                     .setSnapshotPolicy(options.snapshots() ? yes : no)
                     .build())
@@ -177,5 +183,12 @@ final class Repositories implements AutoCloseable {
     } finally {
       context.close();
     }
+  }
+
+  /** Resolver would read the two escapes of a letter such as "ü" in a file URL as two letters. */
+  private static String withLetters(String url) {
+    return url.startsWith("file:")
+        ? ESCAPED_LETTERS.matcher(url).replaceAll(found -> URLDecoder.decode(found.group(), UTF_8))
+        : url;
   }
 }
