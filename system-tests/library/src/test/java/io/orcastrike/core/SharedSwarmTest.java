@@ -297,7 +297,8 @@ class SharedSwarmTest {
   }
 
   @Test
-  @Tag("machine") // waits for the real limit of a cleanup
+  @Tag("machine")
+  @Timeout(210) // waits for the real limit of a cleanup, which is two minutes
   void droneIsUnfitIfCleanupIgnoresInterrupts() throws Exception {
     SwarmDrone drone = start(drone("a").clock(own));
 
