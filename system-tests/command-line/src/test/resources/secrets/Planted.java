@@ -57,6 +57,8 @@ public class Planted implements LoadTest {
   @Override
   public void prepare(DroneContext context) {
     drone = context;
+    // Shows that the log is as verbose as it can be.
+    org.slf4j.LoggerFactory.getLogger("io.orcastrike.planted").debug("preparing");
     String url = parameters.text("url");
     failIf("prepare");
     http = Http.to(url).header("X-Key", secret("header")).sharedConnections(2).open(drone);
