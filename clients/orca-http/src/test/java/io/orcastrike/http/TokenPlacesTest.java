@@ -102,6 +102,21 @@ class TokenPlacesTest {
   }
 
   @Test
+  void replacesATokenOnceIfItsSuccessorContainsIt() throws Exception {
+    AccessToken growing =
+        http.token(
+            "growing",
+            (me, refresh) ->
+                Grant.of("token-" + "1".repeat(granted.incrementAndGet()), Duration.ofHours(1)));
+
+    user.request().query("pass", growing).get("/api");
+
+    assertThat(target.asked())
+        .map(asked -> asked.path())
+        .containsExactly("/api?pass=token-1", "/api?pass=token-11");
+  }
+
+  @Test
   void doesNotRunTheLoginOfAnEarlierIteration() throws Exception {
     user.header("X-Pass", token.value(it));
 

@@ -124,7 +124,7 @@ public record Reply(
         : request.mask().apply(status + " " + hop().address().url());
   }
 
-  /** Returns head and body as text, with only the {@code Authorization} headers masked. */
+  /** Returns head and body as text, with the headers that hold credentials masked. */
   String transcript() {
     return head == null
         ? toString()

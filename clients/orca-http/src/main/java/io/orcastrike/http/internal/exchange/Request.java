@@ -65,10 +65,11 @@ public record Request(
 
   /** Returns a copy with one token in place of another, in its address and its headers. */
   public Request replacing(String token, String other) {
+    String encoded = PercentEncoding.encode(token);
     String target =
-        target()
-            .replace(PercentEncoding.encode(token), PercentEncoding.encode(other))
-            .replace(token, other);
+        target().contains(encoded)
+            ? target().replace(encoded, PercentEncoding.encode(other))
+            : target().replace(token, other);
     List<HeaderField> changed = headers.stream().map(each -> each.replacing(token, other)).toList();
     return new Request(route, hop.to(target), changed, body, timeouts, upgrade, mask);
   }
