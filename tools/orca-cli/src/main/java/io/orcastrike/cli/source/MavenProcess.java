@@ -25,7 +25,7 @@ final class MavenProcess {
       List.of(
           "org.apache.maven.plugins:maven-dependency-plugin:%s:build-classpath"
               .formatted(DEPENDENCY_PLUGIN_VERSION),
-          "-Dmdep.includeScope=runtime",
+          "-DincludeScope=runtime",
           "-Dmdep.outputFile=" + CLASS_PATH_FILE);
 
   private final BuildProcess process;
