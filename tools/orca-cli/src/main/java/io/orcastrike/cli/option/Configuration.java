@@ -216,7 +216,7 @@ public final class Configuration {
                 .formatted(entry.getKey(), entry.getValue() instanceof Map ? " with a map" : ""),
             fileName,
             "a misspelled key",
-            "one of " + String.join(", ", known));
+            "a name from orca help run or orca help drone, without its dashes");
       }
     }
   }

@@ -102,7 +102,7 @@ class ConfigurationTest {
     assertThat(console.run("run", "x.jar", "--config=bad.yaml")).isEqualTo(2);
     assertThat(console.err())
         .contains("unknown configuration key \"dornes\"")
-        .contains("one of accept-inline, ");
+        .contains("orca help run");
   }
 
   @Test
