@@ -258,7 +258,7 @@ public final class LiveBlock {
   }
 
   private String drones() {
-    TerminalLine line = line("drones").add("%s generating the load".formatted(now.working()));
+    TerminalLine line = line("drones").add("%s working".formatted(now.working()));
     line.add(now.late() > 0 ? ", %s not reporting".formatted(now.late()) : "", TextStyle.DOUBTFUL);
     line.add(now.lost() > 0 ? ", %s lost".formatted(now.lost()) : "", TextStyle.BAD);
     now.worstHealth()

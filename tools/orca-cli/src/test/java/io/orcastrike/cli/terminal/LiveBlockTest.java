@@ -98,7 +98,7 @@ class LiveBlockTest {
             "times     of all requests: median 2.50 ms   p95 4.75 ms   max 5.00 ms",
             "failed    none",
             "limits    judged after the warm-up",
-            "drones    2 generating the load, using up to 61% CPU");
+            "drones    2 working, using up to 61% CPU");
   }
 
   @Test

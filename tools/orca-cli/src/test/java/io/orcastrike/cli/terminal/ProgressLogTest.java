@@ -171,7 +171,7 @@ class ProgressLogTest {
                 new TestConsole().console().screenCapabilities(),
                 120))
         .anyMatch(line -> line.matches("now +no current data"))
-        .anyMatch(line -> line.contains("1 generating the load, 1 not reporting"));
+        .anyMatch(line -> line.contains("1 working, 1 not reporting"));
   }
 
   private static String line(Progress progress) {
