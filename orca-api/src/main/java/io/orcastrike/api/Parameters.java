@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * The values given to a run by name, such as {@code --param rate=200}. A test asks for each with
  * its type and, where there is one, its default.
  *
- * <p>If no value has exactly the name asked for, case is ignored and all punctuation counts as an
- * underscore: {@code base-url} finds {@code BASE_URL}. If that finds several values that differ,
- * the call throws {@link ParameterException}. An empty value is empty text, not a missing value.
+ * <p>If no value has exactly the name asked for, case and punctuation are ignored: {@code baseUrl}
+ * and {@code base-url} both find {@code BASE_URL}. If that finds several values that differ, the
+ * call throws {@link ParameterException}. An empty value is empty text, not a missing value.
  *
  * <p>Safe for use by many threads.
  */

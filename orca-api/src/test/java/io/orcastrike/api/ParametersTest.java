@@ -145,7 +145,8 @@ class ParametersTest {
     assertThat(parameters.text("base-url")).isEqualTo("b");
     assertThat(parameters.text("base.url")).isEqualTo("b");
     assertThat(parameters.integer("maxUsers", 1)).isEqualTo(3);
-    assertThat(parameters.text("baseUrl", "none")).isEqualTo("none");
+    assertThat(parameters.text("baseUrl", "none")).isEqualTo("b");
+    assertThat(parameters.text("baseUrl2", "none")).isEqualTo("none");
   }
 
   @Test

@@ -65,11 +65,11 @@ record TestParameters(
   /** Returns the variables that Orca takes for the same parameter. */
   private static List<String> spellings(String variable, Map<String, String> environment) {
     return environment.keySet().stream()
-        .filter(name -> inUpperCase(name).equals(inUpperCase(variable)))
+        .filter(name -> normalized(name).equals(normalized(variable)))
         .toList();
   }
 
-  private static String inUpperCase(String name) {
-    return name.toUpperCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{Nd}]", "_");
+  private static String normalized(String name) {
+    return name.toUpperCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{Nd}]", "");
   }
 }

@@ -2,36 +2,28 @@ package io.orcastrike.api.internal;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
- * Matches the names of parameters. Case is ignored, and all punctuation counts as an underscore,
- * since a CI server may turn {@code base-url} into the variable {@code ORCA_PARAM_BASE_URL}.
+ * Matches the names of parameters. Only letters and digits count, and case is ignored, since the
+ * variable for {@code baseUrl} or {@code base-url} is usually written {@code ORCA_PARAM_BASE_URL}.
  */
 public final class ParameterNames {
+  private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{Nd}]");
+
   private ParameterNames() {}
 
   /** Tells whether two names are spellings of one parameter. */
   public static boolean match(String one, String other) {
-    if (one.length() != other.length()) {
-      return false;
-    }
-    for (int i = 0; i < one.length(); i++) {
-      if (asInVariable(one.charAt(i)) != asInVariable(other.charAt(i))) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static char asInVariable(char character) {
-    return Character.isLetterOrDigit(character) ? Character.toUpperCase(character) : '_';
+    return normalized(one).equals(normalized(other));
   }
 
   /**
-   * Returns parameters by one spelling of their names, such as {@code base-url}, in alphabetical
+   * Returns parameters by one spelling of their names, such as {@code baseurl}, in alphabetical
    * order. The values of names that match are joined.
    */
   public static Map<String, String> normalized(Map<String, String> parameters) {
@@ -44,9 +36,7 @@ public final class ParameterNames {
   }
 
   private static String normalized(String name) {
-    StringBuilder text = new StringBuilder();
-    name.chars().forEach(each -> text.append(Character.toLowerCase(asInVariable((char) each))));
-    return text.toString().replace('_', '-');
+    return PUNCTUATION.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
   }
 
   /** Returns the given names that supply a parameter: its exact name, or else all that match. */

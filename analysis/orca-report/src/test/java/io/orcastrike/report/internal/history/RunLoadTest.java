@@ -22,7 +22,7 @@ class RunLoadTest {
   @Test
   void hasOneTextForAllSpellingsOfItsParameters() {
     assertThat(ParameterNames.normalized(Map.of("RATE", "20", "BASE_URL", "a")))
-        .isEqualTo(ParameterNames.normalized(Map.of("rate", "20", "base.url", "a")))
-        .hasToString("{base-url=a, rate=20}");
+        .isEqualTo(ParameterNames.normalized(Map.of("rate", "20", "baseUrl", "a")))
+        .hasToString("{baseurl=a, rate=20}");
   }
 }
