@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.maven.RepositoryUtils;
 import org.apache.maven.execution.MavenExecutionRequest;
+import org.apache.maven.model.Dependency;
 import org.apache.maven.model.DistributionManagement;
 import org.apache.maven.model.Repository;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -14,6 +17,11 @@ import org.apache.maven.plugins.annotations.Execute;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.eclipse.aether.artifact.Artifact;
+import org.eclipse.aether.artifact.ArtifactTypeRegistry;
+import org.eclipse.aether.collection.CollectRequest;
+import org.eclipse.aether.collection.DependencyCollectionException;
+import org.eclipse.aether.graph.DependencyNode;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the deployed version of the project's load test on a swarm. */
@@ -33,6 +41,7 @@ public final class LeadMojo extends LoadMojo {
 
   @Override
   OrcaProcess process() throws MojoExecutionException {
+    warnOfOtherVersions();
     String coordinates =
         String.join(":", project.getGroupId(), project.getArtifactId(), project.getVersion());
     MavenExecutionRequest request = session.getRequest();
@@ -49,6 +58,54 @@ public final class LeadMojo extends LoadMojo {
     Stream.of("src/main", project.getBuild().getSourceDirectory(), "pom.xml")
         .forEach(source -> process.option("--sources", source));
     return process;
+  }
+
+  /** A test-scoped dependency can decide the version of a library, but drones do not see it. */
+  private void warnOfOtherVersions() throws MojoExecutionException {
+    Map<String, String> tested = versions(dependency -> true);
+    versions(dependency -> !dependency.getScope().equals("test"))
+        .forEach(
+            (library, version) -> {
+              String own = tested.getOrDefault(library, version);
+              if (!own.equals(version)) {
+                getLog()
+                    .warn(
+                        "This build uses %s:%s because of a test-scoped dependency, but drones will use %s. Declare the version that you want in the POM."
+                            .formatted(library, own, version));
+              }
+            });
+  }
+
+  /** Returns the versions that Maven chooses for some of the project's dependencies, by library. */
+  private Map<String, String> versions(Predicate<Dependency> selected)
+      throws MojoExecutionException {
+    ArtifactTypeRegistry types = session.getRepositorySession().getArtifactTypeRegistry();
+    CollectRequest request =
+        new CollectRequest().setRepositories(project.getRemoteProjectRepositories());
+    project.getDependencies().stream()
+        .filter(selected)
+        .forEach(each -> request.addDependency(RepositoryUtils.toDependency(each, types)));
+    Stream.ofNullable(project.getDependencyManagement())
+        .flatMap(management -> management.getDependencies().stream())
+        .forEach(each -> request.addManagedDependency(RepositoryUtils.toDependency(each, types)));
+    Map<String, String> versions = new LinkedHashMap<>();
+    try {
+      addVersions(
+          repositorySystem.collectDependencies(session.getRepositorySession(), request).getRoot(),
+          versions);
+    } catch (DependencyCollectionException e) {
+      throw new MojoExecutionException(
+          "Cannot resolve the test's dependencies: " + e.getMessage(), e);
+    }
+    return versions;
+  }
+
+  private static void addVersions(DependencyNode parent, Map<String, String> versions) {
+    for (DependencyNode node : parent.getChildren()) {
+      Artifact library = node.getArtifact();
+      versions.put(library.getGroupId() + ":" + library.getArtifactId(), library.getVersion());
+      addVersions(node, versions);
+    }
   }
 
   /** Returns the URLs of the repositories of the test and its dependencies, by id. */

@@ -70,7 +70,7 @@ abstract class OrcaMojo extends AbstractMojo {
   @Parameter(defaultValue = "${plugin.version}", readonly = true)
   private String version;
 
-  @Inject private RepositorySystem repositorySystem;
+  @Inject RepositorySystem repositorySystem;
   @Inject private ToolchainManager toolchains;
 
   @Override
@@ -134,7 +134,11 @@ abstract class OrcaMojo extends AbstractMojo {
     process.option("--scale", scale);
     only.forEach(name -> process.option("--only", name));
     return process.parameters(
-        new TestParameters(parameters, project.getProperties(), session.getUserProperties()));
+        new TestParameters(
+            parameters,
+            project.getProperties(),
+            session.getSystemProperties(),
+            session.getUserProperties()));
   }
 
   private static List<String> split(String name, @Nullable String options)

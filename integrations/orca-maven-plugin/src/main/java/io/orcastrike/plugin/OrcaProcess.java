@@ -3,9 +3,11 @@ package io.orcastrike.plugin;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.maven.plugin.MojoExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** One invocation of Orca's command line. It does not outlive a Maven that is stopped. */
@@ -53,8 +55,12 @@ final class OrcaProcess {
   }
 
   /** Sets the test's parameters. Unlike arguments, variables keep their quotes on Windows. */
-  OrcaProcess parameters(TestParameters parameters) {
+  OrcaProcess parameters(TestParameters parameters) throws MojoExecutionException {
     parameters.addTo(builder.environment());
+    if (File.separatorChar == '/') { // Windows passes variables on in UTF-16
+      Charset ofLocale = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+      TestParameters.requireEncodable(builder.environment(), ofLocale);
+    }
     return this;
   }
 

@@ -2,11 +2,13 @@ package io.orcastrike.plugin;
 
 import static java.util.stream.Collectors.joining;
 
+import java.nio.charset.Charset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import org.apache.maven.plugin.MojoExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param configured in the plugin's configuration; null is an empty element
  * @param ofProject the properties in the POM
+ * @param ofSystem the properties of Maven's JVM, as set in {@code MAVEN_OPTS}
  * @param ofUser the properties set with {@code -D}
  */
 record TestParameters(
-    Map<String, @Nullable String> configured, Properties ofProject, Properties ofUser) {
+    Map<String, @Nullable String> configured,
+    Properties ofProject,
+    Properties ofSystem,
+    Properties ofUser) {
   private static final String PROPERTY = "orca.param.";
   private static final String VARIABLE = "ORCA_PARAM_";
 
@@ -32,6 +38,7 @@ record TestParameters(
     override(ofPom, variables(ofProject));
     ofPom.keySet().removeIf(name -> !spellings(name, environment).isEmpty());
     environment.putAll(ofPom);
+    override(environment, variables(ofSystem));
     override(environment, variables(ofUser));
     environment.put(
         "ORCA_LAUNCH_PROPERTIES",
@@ -39,6 +46,23 @@ record TestParameters(
             .filter(name -> !name.startsWith(PROPERTY) && !isPassedOn(name, environment))
             .sorted()
             .collect(joining("\n")));
+  }
+
+  /**
+   * Rejects a parameter that would reach the test with question marks in place of its letters.
+   *
+   * @param charset in which the environment is passed on
+   */
+  static void requireEncodable(Map<String, String> environment, Charset charset)
+      throws MojoExecutionException {
+    for (Map.Entry<String, String> variable : environment.entrySet()) {
+      if (variable.getKey().startsWith(VARIABLE)
+          && !charset.newEncoder().canEncode(variable.getValue())) {
+        throw new MojoExecutionException(
+            "The parameter %s has characters that the locale's encoding, %s, lacks. Set LC_ALL=C.UTF-8."
+                .formatted(variable.getKey().substring(VARIABLE.length()), charset));
+      }
+    }
   }
 
   private static void override(Map<String, String> variables, Map<String, String> overrides) {
