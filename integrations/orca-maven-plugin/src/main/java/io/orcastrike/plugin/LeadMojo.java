@@ -60,17 +60,22 @@ public final class LeadMojo extends LoadMojo {
     return process;
   }
 
-  /** A test-scoped dependency can decide the version of a library, but drones do not see it. */
+  /**
+   * A test-scoped, provided or optional dependency can decide the version of a library, but drones
+   * do not see it.
+   */
   private void warnOfOtherVersions() throws MojoExecutionException {
     Map<String, String> tested = versions(dependency -> true);
-    versions(dependency -> !dependency.getScope().equals("test"))
+    versions(
+            dependency ->
+                !dependency.isOptional() && dependency.getScope().matches("compile|runtime"))
         .forEach(
             (library, version) -> {
               String own = tested.getOrDefault(library, version);
               if (!own.equals(version)) {
                 getLog()
                     .warn(
-                        "This build uses %s:%s because of a test-scoped dependency, but drones will use %s. Declare the version that you want in the POM."
+                        "This build uses %s:%s because of a test-scoped, provided or optional dependency, but drones will use %s. Declare the version that you want in the POM."
                             .formatted(library, own, version));
               }
             });

@@ -216,7 +216,7 @@ public final class Configuration {
                 .formatted(entry.getKey(), entry.getValue() instanceof Map ? " with a map" : ""),
             fileName,
             "a misspelled key",
-            "a name from orca help run or orca help drone, without its dashes");
+            "an option from orca help COMMAND, without the leading --");
       }
     }
   }

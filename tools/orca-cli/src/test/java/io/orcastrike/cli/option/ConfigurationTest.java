@@ -102,7 +102,7 @@ class ConfigurationTest {
     assertThat(console.run("run", "x.jar", "--config=bad.yaml")).isEqualTo(2);
     assertThat(console.err())
         .contains("unknown configuration key \"dornes\"")
-        .contains("orca help run");
+        .contains("orca help COMMAND");
   }
 
   @Test

@@ -7,6 +7,9 @@ import io.orcastrike.http.internal.upgrade.Upgrade;
 import io.orcastrike.http.internal.wire.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +68,10 @@ public record Request(
 
   /** Returns a copy with one token in place of another, in its address and its headers. */
   public Request replacing(String token, String other) {
-    String encoded = PercentEncoding.encode(token);
     String target =
-        target().contains(encoded)
-            ? target().replace(encoded, PercentEncoding.encode(other))
-            : target().replace(token, other);
+        Stream.of(target().split(Pattern.quote(PercentEncoding.encode(token)), -1))
+            .map(between -> between.replace(token, other))
+            .collect(Collectors.joining(PercentEncoding.encode(other)));
     List<HeaderField> changed = headers.stream().map(each -> each.replacing(token, other)).toList();
     return new Request(route, hop.to(target), changed, body, timeouts, upgrade, mask);
   }
