@@ -41,8 +41,6 @@ module io.orcastrike.core {
       io.orcastrike.spring;
   exports io.orcastrike.core.internal.metrics to
       io.orcastrike.testkit;
-  exports io.orcastrike.core.internal.profile to
-      io.orcastrike.probes;
   exports io.orcastrike.core.internal.net to
       io.orcastrike.elasticsearch,
       io.orcastrike.maven,
@@ -56,10 +54,11 @@ module io.orcastrike.core {
   exports io.orcastrike.core.internal.time to
       io.orcastrike.testkit;
   exports io.orcastrike.result.internal to
-      io.orcastrike.report, io.orcastrike.testkit;
+      io.orcastrike.probes, io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.result.internal.wording to
       io.orcastrike.report;
 
+  uses io.orcastrike.spi.Analysis;
   uses io.orcastrike.spi.SinkProvider;
   uses io.orcastrike.spi.TransportProvider;
 

@@ -10,4 +10,7 @@ module io.orcastrike.probes {
   requires static org.jspecify;
 
   exports io.orcastrike.probes;
+
+  provides io.orcastrike.spi.Analysis with
+      io.orcastrike.probes.internal.diagnosis.Observations;
 }

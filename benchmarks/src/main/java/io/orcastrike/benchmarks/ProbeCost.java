@@ -10,9 +10,11 @@ import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.orcastrike.api.Cost;
 import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import io.orcastrike.result.TargetMetric;
+import io.orcastrike.spi.Analysis;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -134,6 +136,29 @@ public final class ProbeCost {
 
     @Override
     public void count(String source, String name, Instant from, Instant to, double amount) {}
+
+    @Override
+    public void sample(Cost cost, Instant time, String method, String label, double weight) {}
+
+    @Override
+    public <A extends Analysis> A analysis(Class<A> type) {
+      throw new UnsupportedOperationException("a metrics page has only numbers");
+    }
+
+    @Override
+    public double second(Instant time) {
+      return 0;
+    }
+
+    @Override
+    public int measuredFrom() {
+      return 0;
+    }
+
+    @Override
+    public String mask(String name) {
+      return name;
+    }
 
     @Override
     public void warn(String text) {

@@ -145,11 +145,19 @@ public interface RunReport {
   List<TargetSeries> targetSeries();
 
   /**
-   * Returns what coincided with slow responses: at most three findings, the most important first,
-   * and then at most one on garbage collection and a lack of processors.
+   * Returns why responses were slow: any deadlock, then what accounts for at least half of the
+   * delayed requests, and then at most one finding on garbage collection and a lack of processors.
    */
   @Experimental
   List<Finding> findings();
+
+  /**
+   * Returns where the delayed requests were. Those are the requests that were in flight in the slow
+   * seconds, beyond their number in the fast ones. If thresholds failed for some steps, only their
+   * requests count. The list is empty unless a run with probes was slow.
+   */
+  @Experimental
+  List<RequestLocation> requestLocations();
 
   /** Returns a profile for each JVM whose request threads were sampled. */
   @Experimental

@@ -80,6 +80,40 @@ public interface Probe {
      */
     void count(String source, String name, Instant from, Instant to, double amount);
 
+    /**
+     * Records a random sample of a cost, so that the result can name the methods behind it. Samples
+     * of the warm-up and after the load are dropped.
+     *
+     * @param method the full name of the application's method; empty if it is unknown
+     * @param label a short name of that method, such as {@code Cart.add}
+     * @param weight how much of the cost the sample stands for; above 0
+     */
+    void sample(Cost cost, Instant time, String method, String label, double weight);
+
+    /**
+     * Returns the run's instance of an analysis, which all its probes share.
+     *
+     * @throws IllegalStateException if the class is not a provider of {@link Analysis}
+     */
+    <A extends Analysis> A analysis(Class<A> type);
+
+    /**
+     * Returns the second of the run for a time. It is negative before the load, and negative
+     * infinity until the load's start is set. Iterations are counted by whole seconds, so a time
+     * before the first iteration is at most 0, and one after the last is at least the end of that
+     * second.
+     */
+    double second(Instant time);
+
+    /** Returns the second of the run at which the warm-up is planned to end. */
+    int measuredFrom();
+
+    /**
+     * Removes the secrets of the test and of this probe from a name that the target has sent. The
+     * other methods do that themselves, but whatever goes to an {@link Analysis} needs this call.
+     */
+    String mask(String name);
+
     /** Adds a warning to the result. Repeats are dropped, as is all beyond the probe's tenth. */
     void warn(String text);
   }

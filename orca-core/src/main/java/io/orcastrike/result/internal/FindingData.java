@@ -23,4 +23,17 @@ public record FindingData(
   public static FindingDataBuilder builder(String text, TargetMetric metric, double share) {
     return FindingDataBuilder.builder().text(text).kind(metric.cause()).metric(metric).share(share);
   }
+
+  /** Returns a finding of any class as this record. */
+  public static FindingData copyOf(Finding it) {
+    return new FindingData(
+        it.text(),
+        it.kind(),
+        it.method(),
+        it.line(),
+        it.resource(),
+        it.handler(),
+        it.metric(),
+        it.share());
+  }
 }

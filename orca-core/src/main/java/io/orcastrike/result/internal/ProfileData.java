@@ -19,4 +19,16 @@ public record ProfileData(
     places = List.copyOf(places);
     stacks = List.copyOf(stacks);
   }
+
+  /** Returns a profile of any class as this record. */
+  public static ProfileData copyOf(Profile it) {
+    return new ProfileData(
+        it.source(),
+        it.slowDumps(),
+        it.fastDumps(),
+        it.pausedShare(),
+        it.longestPause(),
+        it.places(),
+        it.stacks());
+  }
 }

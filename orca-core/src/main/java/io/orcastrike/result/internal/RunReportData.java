@@ -17,6 +17,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Rates;
+import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
@@ -69,6 +70,7 @@ public record RunReportData(
     List<StatementResult> statements,
     List<TargetSeries> targetSeries,
     List<Finding> findings,
+    List<RequestLocation> requestLocations,
     List<Profile> profiles)
     implements RunReport {
   /** Copies the collections. */
@@ -92,6 +94,7 @@ public record RunReportData(
     statements = List.copyOf(statements);
     targetSeries = List.copyOf(targetSeries);
     findings = List.copyOf(findings);
+    requestLocations = List.copyOf(requestLocations);
     profiles = List.copyOf(profiles);
   }
 

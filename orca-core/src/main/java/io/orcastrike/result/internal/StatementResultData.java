@@ -31,4 +31,11 @@ public record StatementResultData(
   public Duration time() {
     return Durations.ofSeconds(millis / 1e3);
   }
+
+  /** Returns a statement of any class as this record. */
+  public static StatementResultData copyOf(StatementResult it) {
+    double millis = it.time().toNanos() / 1e6;
+    return new StatementResultData(
+        it.text(), it.calls(), it.rows(), it.blocks(), millis, it.iterations(), it.tables());
+  }
 }

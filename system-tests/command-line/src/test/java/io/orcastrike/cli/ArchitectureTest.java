@@ -545,7 +545,7 @@ class ArchitectureTest {
     noClasses()
         // These find the optional modules, plug-ins, and the drivers on a test's own class path.
         // HttpProxy reads the environment only for the advice in an error.
-        .that(named("TlsEngines|Http2Engine|Plugins|JdbcDrivers|HttpProxy").negate())
+        .that(named("TlsEngines|Http2Engine|Analyses|Plugins|JdbcDrivers|HttpProxy").negate())
         .should()
         .accessField(System.class, "out")
         .orShould()

@@ -13,10 +13,8 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.StatsTree;
 import io.orcastrike.core.internal.probe.CostHistory;
-import io.orcastrike.core.internal.probe.Diagnosis;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.ProbeTotals;
-import io.orcastrike.core.internal.probe.Statements;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
 import io.orcastrike.core.internal.verdict.LoadPeriods;
@@ -39,6 +37,7 @@ import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.spi.Analysis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +68,7 @@ public final class RunResults {
   private final TargetHistory target;
   private final ThresholdParts parts;
   private final CostHistory costs;
-  private ProbeTotals probed = ProbeTotals.NONE;
+  private ProbeTotals probed = ProbeTotals.none();
 
   /**
    * Creates the results of a run.
@@ -213,20 +212,20 @@ public final class RunResults {
     StatsTree tree = new StatsTree(order().series(aggregation.series()), aggregation.points());
     Measurements run = measurements(tree);
     Evaluation evaluation = evaluator.evaluate(run, end, aggregation.mergedNames());
-    Diagnosis diagnosis =
-        Diagnosis.of(
-            target.load(run.plan().measuredFrom()),
-            target.series(0),
-            probed.dumps(),
-            probed.databases(),
-            parts.failed(evaluation.thresholds()));
+    Analysis.Result diagnosis =
+        probed
+            .analyses()
+            .analyze(
+                new Analysis.Run(
+                    target.load(run.plan().measuredFrom()),
+                    target.series(0),
+                    parts.failed(evaluation.thresholds()),
+                    run.costs(),
+                    costs.countedUntil()));
 
     return RunReportData.builder(info, evaluation.verdict())
         .validity(evaluation.validity())
-        .faults(
-            Stream.of(evaluation.faults(), diagnosis.disturbances(), diagnosis.warnings())
-                .flatMap(List::stream)
-                .toList())
+        .faults(Stream.concat(evaluation.faults().stream(), diagnosis.faults().stream()).toList())
         .elapsed(end.loadTime().orElse(Duration.ofSeconds(aggregation.covered())))
         .iterationTotals(end.totals())
         .workloadTotals(end.workloads())
@@ -245,9 +244,10 @@ public final class RunResults {
         .timeline(aggregation.intervals())
         .probes(probed.probes())
         .costs(run.costs())
-        .statements(Statements.of(probed, costs))
+        .statements(diagnosis.statements())
         .targetSeries(target.thinned())
         .findings(diagnosis.findings())
+        .requestLocations(diagnosis.requestLocations())
         .profiles(diagnosis.profiles())
         .ledgers(end.verified().ledgers())
         .losses(end.losses())

@@ -73,7 +73,7 @@ public final class CostHistory {
     countSettled();
     waiting.forEach(this::ratio); // a process with only a late increase lowers the coverage
     if (isSteady()) {
-      results(ProbeTotals.NONE).stream()
+      results(ProbeTotals.none()).stream()
           .filter(CostResultData::coversRun)
           .forEach(cost -> waiting.removeIf(each -> each.name().equals(cost.name())));
     }
@@ -152,11 +152,12 @@ public final class CostHistory {
         : OptionalDouble.of(Math.sqrt(ratios.stream().mapToDouble(Ratio::variance).sum()));
   }
 
-  /** Returns the second of the run at which the counting of a cost ended. */
-  double countedUntil(String name) {
-    return costs.getOrDefault(name, Map.of()).values().stream()
-        .mapToDouble(ratio -> ratio.to)
-        .reduce(0, Math::max);
+  /** Returns for each cost the second of the run at which its counting ended. */
+  public Map<String, Double> countedUntil() {
+    Map<String, Double> until = new HashMap<>();
+    costs.forEach(
+        (name, ratios) -> ratios.values().forEach(each -> until.merge(name, each.to, Math::max)));
+    return until;
   }
 
   /**

@@ -5,18 +5,13 @@ import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Increase;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
-import io.orcastrike.core.internal.profile.DatabaseRecorder;
-import io.orcastrike.core.internal.profile.DumpHistory;
-import io.orcastrike.core.internal.profile.DumpRecorder;
-import io.orcastrike.core.internal.profile.MethodWeights;
-import io.orcastrike.core.internal.profile.Site;
-import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.spi.Analysis;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
@@ -41,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads.
  */
-final class ProbeBuffer {
+public final class ProbeBuffer {
   /** Masking a password such as "test" in "latest_orders" would garble the name, and reveal it. */
   private static final Pattern WORD = Pattern.compile("[a-z]{1,10}");
 
@@ -67,8 +62,7 @@ final class ProbeBuffer {
   private final List<OfProbe> probes = new ArrayList<>();
   private final Map<Cost, MethodWeights> methods = new EnumMap<>(Cost.class);
   private final Set<String> warnings = new LinkedHashSet<>();
-  private final Map<String, DumpHistory> dumps = new LinkedHashMap<>();
-  private final Map<String, DatabaseHistory> databases = new LinkedHashMap<>();
+  private final Analyses analyses = new Analyses();
   private @Nullable Instant start;
 
   /** The seconds between which iterations may have run. */
@@ -79,7 +73,9 @@ final class ProbeBuffer {
   /** What is needed to notice that a metric has changed. */
   private record Series(int number, Kind kind, String description) {}
 
-  ProbeBuffer(Clock clock, Set<String> required, int measuredFrom, UnaryOperator<String> mask) {
+  /** Creates an empty buffer; the parameters are those of {@link RunProbes}. */
+  public ProbeBuffer(
+      Clock clock, Set<String> required, int measuredFrom, UnaryOperator<String> mask) {
     this.clock = clock;
     this.required = required;
     this.measuredFrom = measuredFrom;
@@ -92,20 +88,20 @@ final class ProbeBuffer {
    * @param now the current time, at which no iteration has started yet, even if {@code t0} has
    *     passed
    */
-  synchronized void begin(Instant t0, Instant now) {
+  public synchronized void begin(Instant t0, Instant now) {
     start = t0;
     loadFrom = seconds(t0, now);
   }
 
   /** Notes that the last iteration has ended. The earliest time counts. */
-  synchronized void end(Instant now) {
+  public synchronized void end(Instant now) {
     if (start != null) {
       loadTo = Math.min(loadTo, seconds(start, now));
     }
   }
 
   /** Removes and returns what was recorded, if anything. */
-  synchronized Optional<ProbeBatch> take() {
+  public synchronized Optional<ProbeBatch> take() {
     if (samples.isEmpty() && increases.isEmpty()) {
       return Optional.empty();
     }
@@ -124,11 +120,9 @@ final class ProbeBuffer {
     ProbeTotals taken =
         new ProbeTotals(
             probes.stream().map(each -> new ProbeResult(each.type, each.hasData)).toList(),
-            List.copyOf(dumps.values()),
-            List.copyOf(databases.values()),
+            analyses,
             largest);
-    dumps.clear();
-    databases.clear();
+
     methods.clear();
     return taken;
   }
@@ -138,12 +132,12 @@ final class ProbeBuffer {
   }
 
   /** Returns a recorder with limits of its own. */
-  synchronized Probe.Recorder recorder(String probe, String type, List<String> secrets) {
+  public synchronized Probe.Recorder recorder(String probe, String type, List<String> secrets) {
     probes.add(new OfProbe(probe, type, secrets));
     return probes.getLast();
   }
 
-  private final class OfProbe implements Probe.Recorder, DumpRecorder, DatabaseRecorder {
+  private final class OfProbe implements Probe.Recorder {
     private final String probe;
     private final String type;
     private final SecretMask credentials;
@@ -203,93 +197,33 @@ final class ProbeBuffer {
     }
 
     @Override
-    public void sampled(Cost cost, Instant time, Optional<Site> site, double weight) {
+    public void sample(Cost cost, Instant time, String method, String label, double weight) {
       synchronized (ProbeBuffer.this) {
         if (start != null
             && seconds(start, time) >= measuredFrom
             && seconds(start, time) <= loadTo) {
           methods
               .computeIfAbsent(cost, any -> new MethodWeights())
-              .add(site.map(each -> each.masked(this::masked)), weight);
+              .add(mask(method), mask(label), weight);
         }
       }
     }
 
     @Override
-    public void dumped(String source, Instant time, ThreadDump dump) {
-      synchronized (ProbeBuffer.this) {
-        if (start == null || time.isBefore(start)) {
-          history(source).addBeforeLoad(dump);
-        } else {
-          history(source).add((int) seconds(start, time), dump);
-        }
-      }
-    }
-
-    private DumpHistory history(String source) {
-      return dumps.computeIfAbsent(
-          source, any -> new DumpHistory(mask.apply(source), this::masked));
+    public <A extends Analysis> A analysis(Class<A> analysis) {
+      return analyses.get(analysis);
     }
 
     @Override
-    public void paused(String source, Instant time, Duration pause) {
+    public double second(Instant time) {
       synchronized (ProbeBuffer.this) {
-        if (start != null && !time.isBefore(start)) {
-          history(source).addPause(pause);
-        }
+        return start == null ? Double.NEGATIVE_INFINITY : reading(start, time);
       }
     }
 
     @Override
-    public void pinned(String source, Instant time, Site site, Duration duration) {
-      synchronized (ProbeBuffer.this) {
-        if (start != null && seconds(start, time) >= measuredFrom) {
-          history(source).addPinned(site, duration);
-        }
-      }
-    }
-
-    @Override
-    public void executed(String source, Instant from, Instant to, Map<String, Usage> statements) {
-      Usage all = statements.values().stream().reduce(Usage.NONE, Usage::plus);
-      count(source, Cost.DATABASE_STATEMENTS.id(), from, to, (double) all.calls());
-      count(source, Cost.DATABASE_BLOCKS.id(), from, to, (double) all.blocks());
-      synchronized (ProbeBuffer.this) {
-        // Begin at the same reading as CostHistory, so that statements and costs cover the same
-        // time.
-        if (start != null && reading(start, measuredFrom == 0 ? to : from) > measuredFrom) {
-          database(source).add(reading(start, from), reading(start, to), statements);
-        }
-      }
-    }
-
-    @Override
-    public void observed(String source, Instant time, Map<Session, Integer> sessions) {
-      for (State state : List.of(State.RUNNING, State.BLOCKED)) {
-        int count =
-            sessions.entrySet().stream()
-                .filter(each -> each.getKey().state() == state)
-                .mapToInt(Map.Entry::getValue)
-                .sum();
-        set(DatabaseHistory.metric(source, state), time, time, count);
-      }
-      synchronized (ProbeBuffer.this) {
-        if (start != null && !time.isBefore(start)) {
-          database(source).add((int) seconds(start, time), sessions);
-        }
-      }
-    }
-
-    @Override
-    public void sized(String source, Map<String, Long> tables) {
-      synchronized (ProbeBuffer.this) {
-        database(source).setTables(tables);
-      }
-    }
-
-    private DatabaseHistory database(String source) {
-      return databases.computeIfAbsent(
-          source, any -> new DatabaseHistory(mask.apply(source), this::masked));
+    public int measuredFrom() {
+      return measuredFrom;
     }
 
     private void record(
@@ -373,14 +307,14 @@ final class ProbeBuffer {
       return next;
     }
 
-    /** Masks a name from the target, such as that of a metric, a method or a table. */
-    private String masked(String text) {
-      return credentialsInNames.apply(mask.apply(text));
+    @Override
+    public String mask(String name) {
+      return credentialsInNames.apply(mask.apply(name));
     }
 
     /** Masks before it clips, since a part of a secret would not be recognized. */
     private String harmless(String name) {
-      String masked = required.contains(name) ? mask.apply(name) : masked(name);
+      String masked = required.contains(name) ? mask.apply(name) : mask(name);
       if (masked.length() <= MAX_TEXT || required.contains(masked)) {
         return masked;
       }
@@ -393,9 +327,9 @@ final class ProbeBuffer {
           TextClipper.name(mask.apply(metric.source()), MAX_TEXT),
           harmless(metric.name()),
           metric.kind(),
-          TextClipper.text(masked(metric.description()), MAX_TEXT),
+          TextClipper.text(mask(metric.description()), MAX_TEXT),
           metric.cause(),
-          TextClipper.name(masked(metric.resource()), MAX_TEXT));
+          TextClipper.name(mask(metric.resource()), MAX_TEXT));
     }
 
     @Override
@@ -416,9 +350,7 @@ final class ProbeBuffer {
   }
 
   /**
-   * Returns the second of the run at which a counter was read. Iterations are counted by whole
-   * seconds. So a reading before the first iteration is moved back to second 0, and a reading after
-   * the last is moved to the end of that second. The two readings then enclose all iterations.
+   * Returns the {@linkplain Probe.Recorder#second second of the run} at which a counter was read.
    */
   private double reading(Instant t0, Instant time) {
     double second = seconds(t0, time);

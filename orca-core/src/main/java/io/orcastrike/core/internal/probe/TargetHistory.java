@@ -7,6 +7,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
+import io.orcastrike.spi.LoadSlot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class TargetHistory {
   private static final int MAX_DECIMALS = 300;
   private static final int MAX_RECENT = 120;
 
-  private final List<LoadSlot> load = new ArrayList<>();
+  private final List<LoadSlotData> load = new ArrayList<>();
   private final Map<Integer, Slots> series = new TreeMap<>();
 
   /**
@@ -77,9 +78,9 @@ public final class TargetHistory {
     if (second.startedIterations() > 0) {
       lastStart = second.fromSecond();
     }
-    append(LoadSlot.of(second, micros, parts));
+    append(LoadSlotData.of(second, micros, parts));
     if (load.size() > MAX_SLOTS) {
-      List<LoadSlot> finer = List.copyOf(load);
+      List<LoadSlotData> finer = List.copyOf(load);
       load.clear();
       grain *= 2;
       finer.forEach(this::append);
@@ -88,7 +89,7 @@ public final class TargetHistory {
     }
   }
 
-  private void append(LoadSlot next) {
+  private void append(LoadSlotData next) {
     load.add(next.fromSecond() % grain == 0 ? next : load.removeLast().join(next));
   }
 
@@ -126,7 +127,7 @@ public final class TargetHistory {
 
   /** Returns the load from a second on, at full resolution. */
   public List<LoadSlot> load(int fromSecond) {
-    return load.stream().filter(each -> each.fromSecond() >= fromSecond).toList();
+    return List.copyOf(load.stream().filter(each -> each.fromSecond() >= fromSecond).toList());
   }
 
   /** Returns the last second so far in which an iteration started. */
@@ -146,7 +147,7 @@ public final class TargetHistory {
   double iterations(double from, double to) {
     double sum = 0;
     for (int at = (int) (from / grain); at < load.size() && load.get(at).fromSecond() < to; at++) {
-      LoadSlot slot = load.get(at);
+      LoadSlotData slot = load.get(at);
       double overlap = Math.min(to, slot.toSecond()) - Math.max(from, slot.fromSecond());
       sum += (slot.started() + slot.ended()) / 2.0 * Math.max(0, overlap) / slot.seconds();
     }

@@ -1,4 +1,4 @@
-/** Runs probes, keeps their series, and finds what coincided with slow responses. */
+/** Runs probes, and keeps their series and the costs of an iteration. */
 @NullMarked
 package io.orcastrike.core.internal.probe;
 

@@ -61,7 +61,7 @@ class JourneyCostsTest {
   }
 
   private static CostResult only(CostHistory costs) {
-    return costs.results(ProbeTotals.NONE).getFirst();
+    return costs.results(ProbeTotals.none()).getFirst();
   }
 
   private CostHistory run(int[] starts, int warmUp, int end) {

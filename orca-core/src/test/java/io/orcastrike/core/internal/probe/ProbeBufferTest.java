@@ -3,12 +3,10 @@ package io.orcastrike.core.internal.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Cost;
-import io.orcastrike.core.internal.profile.DumpRecorder;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -32,10 +30,9 @@ class ProbeBufferTest {
     buffer.begin(Instant.EPOCH, Instant.EPOCH);
     buffer.end(Instant.ofEpochSecond(10));
     buffer.end(Instant.ofEpochSecond(130));
-    DumpRecorder profile = (DumpRecorder) recorder;
 
-    profile.sampled(Cost.PROCESSOR_MILLIS, Instant.ofEpochSecond(9), Optional.empty(), 1);
-    profile.sampled(Cost.ALLOCATED_BYTES, Instant.ofEpochSecond(11), Optional.empty(), 1);
+    recorder.sample(Cost.PROCESSOR_MILLIS, Instant.ofEpochSecond(9), "", "", 1);
+    recorder.sample(Cost.ALLOCATED_BYTES, Instant.ofEpochSecond(11), "", "", 1);
 
     assertThat(buffer.takeTotals().methods()).containsOnlyKeys(Cost.PROCESSOR_MILLIS.id());
   }

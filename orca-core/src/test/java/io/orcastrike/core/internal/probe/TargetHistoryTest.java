@@ -12,6 +12,7 @@ import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
 import io.orcastrike.result.internal.IntervalData;
 import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.LoadSlot;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.time.Instant;

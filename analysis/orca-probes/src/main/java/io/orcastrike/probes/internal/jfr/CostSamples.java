@@ -2,8 +2,7 @@ package io.orcastrike.probes.internal.jfr;
 
 import io.orcastrike.api.Cost;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.internal.profile.DumpRecorder;
-import io.orcastrike.core.internal.profile.Site;
+import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.probes.internal.threads.RecordedStacks;
 import io.orcastrike.spi.Probe.Recorder;
 import java.time.Instant;
@@ -64,12 +63,12 @@ final class CostSamples {
     RecordedStackTrace trace = event.getStackTrace();
     if (trace != null
         && weight > 0
-        && !ThreadCosts.servesProbe(String.valueOf(thread.getJavaName()))
-        && recorder instanceof DumpRecorder profile) {
+        && !ThreadCosts.servesProbe(String.valueOf(thread.getJavaName()))) {
       Optional<Site> site = stacks.method(trace);
       samples++;
       cut += site.isEmpty() ? 1 : 0;
-      profile.sampled(cost, time, site, weight);
+      recorder.sample(
+          cost, time, site.map(Site::method).orElse(""), site.map(Site::label).orElse(""), weight);
     }
   }
 

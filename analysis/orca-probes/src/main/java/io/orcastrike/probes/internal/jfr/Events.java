@@ -1,6 +1,5 @@
 package io.orcastrike.probes.internal.jfr;
 
-import io.orcastrike.core.internal.profile.DumpRecorder;
 import io.orcastrike.probes.internal.threads.RecordedStacks;
 import io.orcastrike.probes.internal.threads.Sampler;
 import io.orcastrike.result.Finding;
@@ -249,8 +248,8 @@ final class Events {
   private void pinned(RecordedEvent event) {
     pinned += seconds(event.getDuration()) / processors;
     RecordedStackTrace trace = event.getStackTrace();
-    if (trace != null && recorder instanceof DumpRecorder profile) {
-      profile.pinned(source, time(event), stacks.site(trace), event.getDuration());
+    if (trace != null) {
+      sampler.pinned(time(event), stacks.site(trace), event.getDuration());
     }
   }
 

@@ -4,7 +4,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.net.ConnectionError;
-import io.orcastrike.core.internal.profile.DatabaseRecorder;
+import io.orcastrike.probes.internal.diagnosis.Observations;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder;
 import io.orcastrike.spi.Probe.Recorder;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,16 +43,15 @@ public final class DatabasePoller implements AutoCloseable {
     this.address = address;
     this.recorder = recorder;
     this.database = database;
-    statements = new StatementReader(address.source(), database);
-    sessions = new SessionReader(address.source(), database, statements);
+    statements = new StatementReader(database);
+    sessions = new SessionReader(database, statements);
   }
 
   /** Starts reading, and waits briefly for the first reading, from which statements count. */
   public static DatabasePoller start(DatabaseAddress address, Recorder recorder)
       throws InterruptedException {
-    if (!(recorder instanceof DatabaseRecorder database)) {
-      throw new IllegalArgumentException("recorder must be that of a run");
-    }
+    DatabaseRecorder database =
+        recorder.analysis(Observations.class).ofDatabase(address.source(), recorder);
     DatabasePoller poller = new DatabasePoller(address, recorder, database);
     poller.thread.start();
     try {
@@ -101,7 +101,7 @@ public final class DatabasePoller implements AutoCloseable {
   private boolean connectAndPoll() throws InterruptedException {
     boolean isAfterLoad = false;
     try (Statistics statistics = new Statistics(address.connect())) {
-      database.sized(address.source(), statistics.tables());
+      database.sized(statistics.tables());
       readStatements(statistics);
       tried.countDown();
       // At random times, so as not to fall in step with a steady load.
@@ -115,7 +115,7 @@ public final class DatabasePoller implements AutoCloseable {
       }
       isAfterLoad = true;
       readStatements(statistics);
-      database.sized(address.source(), statistics.tables());
+      database.sized(statistics.tables());
       return true;
     } catch (SQLException e) {
       String state = Objects.requireNonNullElse(e.getSQLState(), "");

@@ -1,9 +1,9 @@
 package io.orcastrike.probes.internal.postgres;
 
-import io.orcastrike.core.internal.profile.DatabaseRecorder;
-import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
-import io.orcastrike.core.internal.profile.DatabaseRecorder.State;
 import io.orcastrike.probes.internal.postgres.Statistics.Backend;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.State;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -25,13 +25,12 @@ final class SessionReader {
 
   private record Sample(Instant time, Map<Integer, Backend> backends) {}
 
-  private final String source;
   private final DatabaseRecorder recorder;
   private final StatementReader statements;
   private final Deque<Sample> held = new ArrayDeque<>();
 
-  SessionReader(String source, DatabaseRecorder recorder, StatementReader statements) {
-    this.source = source;
+  SessionReader(DatabaseRecorder recorder, StatementReader statements) {
+
     this.recorder = recorder;
     this.statements = statements;
   }
@@ -64,7 +63,7 @@ final class SessionReader {
         sessions.merge(session(backend, sample.backends), 1, Integer::sum);
       }
     }
-    recorder.observed(source, sample.time, sessions);
+    recorder.observed(sample.time, sessions);
   }
 
   /** Those that wait for a row queue behind each other, so the blocker is the last in the chain. */

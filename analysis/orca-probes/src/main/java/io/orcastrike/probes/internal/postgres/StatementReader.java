@@ -1,8 +1,8 @@
 package io.orcastrike.probes.internal.postgres;
 
-import io.orcastrike.core.internal.profile.DatabaseRecorder;
-import io.orcastrike.core.internal.profile.DatabaseRecorder.Usage;
 import io.orcastrike.probes.internal.postgres.Statistics.Entry;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.Usage;
 import io.orcastrike.result.StatementResult;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -25,7 +25,6 @@ final class StatementReader {
 
   private static final SqlText UNKNOWN = new SqlText(StatementResult.OTHER, true);
 
-  private final String source;
   private final DatabaseRecorder recorder;
   private final Map<Long, SqlText> texts = new HashMap<>();
   private Map<Entry, Usage> totals = Map.of();
@@ -33,8 +32,8 @@ final class StatementReader {
   private @Nullable Instant lastTime;
   private boolean sawAny;
 
-  StatementReader(String source, DatabaseRecorder recorder) {
-    this.source = source;
+  StatementReader(DatabaseRecorder recorder) {
+
     this.recorder = recorder;
   }
 
@@ -66,7 +65,7 @@ final class StatementReader {
     if (lastTime != null && isWhole) {
       Map<String, Usage> statements = byText(used);
       sawAny |= !statements.isEmpty();
-      recorder.executed(source, lastTime, now, statements);
+      recorder.executed(lastTime, now, statements);
     }
     lastUsed = used.keySet();
     totals = next;

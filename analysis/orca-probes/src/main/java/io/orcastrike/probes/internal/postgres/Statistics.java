@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.postgres;
 
-import io.orcastrike.core.internal.profile.DatabaseRecorder.State;
-import io.orcastrike.core.internal.profile.DatabaseRecorder.Usage;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.State;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.Usage;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

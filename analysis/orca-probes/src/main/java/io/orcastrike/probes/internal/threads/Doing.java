@@ -1,6 +1,6 @@
 package io.orcastrike.probes.internal.threads;
 
-import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.Activity;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.threads;
 
-import io.orcastrike.core.internal.profile.Activity;
-import io.orcastrike.core.internal.profile.DatabaseRecorder;
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.orcastrike.probes.internal.threads;
 
-import io.orcastrike.core.internal.profile.Site;
+import io.orcastrike.probes.internal.profile.Site;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

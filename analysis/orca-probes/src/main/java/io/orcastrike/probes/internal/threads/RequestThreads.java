@@ -3,10 +3,10 @@ package io.orcastrike.probes.internal.threads;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
-import io.orcastrike.core.internal.profile.Activity;
-import io.orcastrike.core.internal.profile.SampledThread;
-import io.orcastrike.core.internal.profile.ThreadDump;
-import io.orcastrike.core.internal.profile.ThreadDump.Pool;
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.ThreadDump;
+import io.orcastrike.probes.internal.profile.ThreadDump.Pool;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -3,9 +3,11 @@ package io.orcastrike.probes.internal.threads;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.orcastrike.core.internal.profile.Activity;
-import io.orcastrike.core.internal.profile.DumpRecorder;
-import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.probes.internal.diagnosis.Observations;
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.DumpRecorder;
+import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.Probe.Recorder;
 import java.io.BufferedReader;
@@ -52,6 +54,7 @@ public final class Sampler {
 
   private final String source;
   private final Recorder recorder;
+  private final DumpRecorder dumps;
   private final Path file;
   private final DumpParser parser;
   private final PauseBudget budget = new PauseBudget();
@@ -71,6 +74,7 @@ public final class Sampler {
   public Sampler(String source, List<String> packages, Recorder recorder, Path folder) {
     this.source = source;
     this.recorder = recorder;
+    this.dumps = recorder.analysis(Observations.class).ofJvm(source, recorder);
     this.file = folder.resolve("threads.txt").toAbsolutePath();
     this.parser = new DumpParser(packages);
   }
@@ -78,9 +82,12 @@ public final class Sampler {
   /** Notes for how long a dump has paused the JVM, which decides when the next ones are taken. */
   public void paused(Instant time, Duration pause) {
     budget.add(time, pause);
-    if (recorder instanceof DumpRecorder dumps) {
-      dumps.paused(source, time, pause);
-    }
+    dumps.paused(time, pause);
+  }
+
+  /** Notes where a virtual thread kept its carrier while it waited, and for how long. */
+  public void pinned(Instant time, Site site, Duration duration) {
+    dumps.pinned(time, site, duration);
   }
 
   /** Samples until the latch opens, or a call fails. */
@@ -202,9 +209,7 @@ public final class Sampler {
               .reduce(0, Integer::sum);
       set(ThreadDump.Pool.metric(source), from, to, workers);
     }
-    if (recorder instanceof DumpRecorder dumps) {
-      dumps.dumped(source, to, dump);
-    }
+    dumps.dumped(to, dump);
   }
 
   /** A dump shows one instant. Only a threshold, which needs every second, gets it for longer. */

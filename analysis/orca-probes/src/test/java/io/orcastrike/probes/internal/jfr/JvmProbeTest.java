@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.probes.JvmProbe;
+import io.orcastrike.probes.internal.profile.Site;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -1,16 +1,17 @@
 package io.orcastrike.probes.internal.jfr;
 
 import io.orcastrike.api.Cost;
-import io.orcastrike.core.internal.profile.DumpRecorder;
-import io.orcastrike.core.internal.profile.Site;
-import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.probes.internal.diagnosis.Observations;
+import io.orcastrike.probes.internal.profile.DumpRecorder;
+import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.TargetMetric;
+import io.orcastrike.spi.Analysis;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,17 +51,17 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   }
 
   @Override
-  public void dumped(String source, Instant time, ThreadDump dump) {
+  public void dumped(Instant time, ThreadDump dump) {
     dumps.add(dump);
   }
 
   @Override
-  public void paused(String source, Instant time, Duration pause) {
+  public void paused(Instant time, Duration pause) {
     pauses.add(pause);
   }
 
   @Override
-  public void pinned(String source, Instant time, Site site, Duration duration) {
+  public void pinned(Instant time, Site site, Duration duration) {
     pinned.add(site);
   }
 
@@ -70,8 +71,36 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   }
 
   @Override
-  public void sampled(Cost cost, Instant time, Optional<Site> site, double weight) {
-    site.ifPresent(at -> sampled.merge(cost.id() + " " + at.label(), weight, Double::sum));
+  public void sample(Cost cost, Instant time, String method, String label, double weight) {
+    if (!method.isEmpty()) {
+      sampled.merge(cost.id() + " " + label, weight, Double::sum);
+    }
+  }
+
+  @Override
+  public <A extends Analysis> A analysis(Class<A> type) {
+    return type.cast(
+        new Observations() {
+          @Override
+          public synchronized DumpRecorder ofJvm(String source, Probe.Recorder recorder) {
+            return Totals.this;
+          }
+        });
+  }
+
+  @Override
+  public double second(Instant time) {
+    return 0;
+  }
+
+  @Override
+  public int measuredFrom() {
+    return 0;
+  }
+
+  @Override
+  public String mask(String name) {
+    return name;
   }
 
   @Override

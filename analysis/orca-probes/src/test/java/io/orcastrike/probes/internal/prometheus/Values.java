@@ -1,6 +1,8 @@
 package io.orcastrike.probes.internal.prometheus;
 
+import io.orcastrike.api.Cost;
 import io.orcastrike.result.TargetMetric;
+import io.orcastrike.spi.Analysis;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,5 +56,28 @@ final class Values implements Probe.Recorder {
   @Override
   public void warn(String text) {
     warnings.addIfAbsent(text); // as every recorder drops repeats
+  }
+
+  @Override
+  public void sample(Cost cost, Instant time, String method, String label, double weight) {}
+
+  @Override
+  public <A extends Analysis> A analysis(Class<A> type) {
+    throw new UnsupportedOperationException("a metrics page has only numbers");
+  }
+
+  @Override
+  public double second(Instant time) {
+    return 0;
+  }
+
+  @Override
+  public int measuredFrom() {
+    return 0;
+  }
+
+  @Override
+  public String mask(String name) {
+    return name;
   }
 }

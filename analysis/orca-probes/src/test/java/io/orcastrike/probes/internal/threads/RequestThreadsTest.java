@@ -3,10 +3,10 @@ package io.orcastrike.probes.internal.threads;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.core.internal.profile.Activity;
-import io.orcastrike.core.internal.profile.SampledThread;
-import io.orcastrike.core.internal.profile.Site;
-import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.Profile.Frame;
 import java.util.List;
 import java.util.stream.IntStream;

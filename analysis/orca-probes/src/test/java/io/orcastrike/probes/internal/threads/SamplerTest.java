@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.Filter;
 import io.orcastrike.api.Iteration.Action;
-import io.orcastrike.core.internal.profile.Activity;
-import io.orcastrike.core.internal.profile.SampledThread;
-import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.probes.internal.jfr.Totals;
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.ThreadDump;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;

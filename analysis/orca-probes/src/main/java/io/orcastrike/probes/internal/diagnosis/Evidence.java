@@ -1,0 +1,87 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static io.orcastrike.probes.internal.diagnosis.SlowSeconds.mean;
+import static java.util.stream.Collectors.toMap;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.TargetSeries.Point;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * What one series shows in the slow seconds and in the fast ones. Only seconds in which it has data
+ * count, because an overloaded target often fails to answer a probe.
+ *
+ * @param slow its mean in the slow seconds; for a capacity or HTTP calls, its median
+ * @param fast its mean in the fast seconds; 0 without any
+ * @param before its mean in the fast seconds; without any, its first value
+ */
+record Evidence(TargetMetric metric, double slow, double fast, double before) {
+
+  /** Returns nothing if the series has no data in the slow seconds. */
+  static Optional<Evidence> of(TargetSeries series, SlowSeconds seconds) {
+    Map<Integer, Double> values =
+        series.points().stream().collect(toMap(Point::fromSecond, Point::mean, Math::max));
+    List<Second> slow = covered(seconds.slow(), values);
+    List<Second> fast = covered(seconds.fast(), values);
+    if (slow.isEmpty()) {
+      return Optional.empty();
+    }
+    ToDoubleFunction<Second> value = s -> values.getOrDefault(s.slot().fromSecond(), 0.0);
+    double before = fast.isEmpty() ? series.points().getFirst().mean() : mean(fast, value);
+    // Use the median where one second would distort the mean. A capacity cannot exceed 100%, so one
+    // partly slow second would pull a full capacity below the limit. And the whole time of a long
+    // HTTP call counts for the second in which it ends.
+    boolean isMedian = series.metric().kind() == Kind.SHARE || isHttpCalls(series.metric());
+    double level = isMedian ? median(slow, value) : mean(slow, value);
+    return Optional.of(new Evidence(series.metric(), level, mean(fast, value), before));
+  }
+
+  static boolean isHttpCalls(TargetMetric metric) {
+    return metric.kind() == Kind.PENDING && metric.cause() == Finding.Kind.HTTP_CALL;
+  }
+
+  /** Returns by how much the slow seconds exceed the fast ones. */
+  double excess() {
+    return slow - fast;
+  }
+
+  /**
+   * Tells whether the value at least doubled, and grew by at least this amount. Steady background
+   * activity does neither.
+   */
+  boolean rose(double amount) {
+    return slow >= 2 * before && slow - before >= amount;
+  }
+
+  Suspect suspect(double share) {
+    return new Suspect(metric, text(), slow, Math.min(1, share));
+  }
+
+  String text() {
+    String description = metric.description();
+    return switch (metric.kind()) {
+      case WAITING, RUNNING -> Suspect.threadsWere(slow) + " " + description;
+      case PENDING -> Suspect.were(slow, "call") + " " + description;
+      case PAUSED ->
+          "the target was " + description + " for " + Formats.percent(slow) + " of the time";
+      default -> description + " was at " + Formats.percent(slow);
+    };
+  }
+
+  private static List<Second> covered(List<Second> seconds, Map<Integer, Double> values) {
+    return seconds.stream().filter(s -> values.containsKey(s.slot().fromSecond())).toList();
+  }
+
+  /** Returns the highest value that at least half of the items reach. */
+  static <T> double median(List<T> items, ToDoubleFunction<T> value) {
+    return items.stream().mapToDouble(value).sorted().toArray()[items.size() / 2];
+  }
+}

@@ -1,0 +1,66 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.ThreadDump;
+import io.orcastrike.result.Profile.Place;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Counts the threads at each line of code. Unlike findings, places are ranked by that count alone.
+ */
+final class Places {
+  private static final int MAX_PLACES = 5;
+
+  /** The pool is empty for threads that handle a request. */
+  private record Key(String label, String activity, String pool) {}
+
+  private Places() {}
+
+  /** Returns the places with the most threads in the slow dumps of one JVM, the fullest first. */
+  static List<Place> of(List<ThreadDump> slow, List<ThreadDump> fast) {
+    Map<Key, Threads> usual = byPlace(fast);
+    return byPlace(slow).entrySet().stream()
+        .sorted(Comparator.comparingDouble(each -> -each.getValue().count()))
+        .limit(MAX_PLACES)
+        .map(each -> place(each.getKey(), each.getValue(), usual))
+        .toList();
+  }
+
+  private static Map<Key, Threads> byPlace(List<ThreadDump> dumps) {
+    Map<Key, Threads> places = new LinkedHashMap<>();
+    for (ThreadDump dump : dumps) {
+      add(places, "", dump.threads(), dumps.size());
+      dump.pools().forEach(pool -> add(places, pool.name(), pool.workers(), dumps.size()));
+    }
+    return places;
+  }
+
+  private static void add(
+      Map<Key, Threads> places, String pool, Map<SampledThread, Integer> threads, int dumps) {
+    threads.forEach(
+        (thread, number) -> {
+          Key key = new Key(thread.site().label(), thread.description(), pool);
+          places.computeIfAbsent(key, any -> new Threads()).add(thread, 1.0 * number / dumps);
+        });
+  }
+
+  private static Place place(Key key, Threads threads, Map<Key, Threads> usual) {
+    Threads holders = threads.blockers();
+    Optional<String> holder =
+        holders.count() > 0 && !holders.site().label().equals(threads.site().label())
+            ? Optional.of(holders.site().label())
+            : Optional.empty();
+    return new Place(
+        key.label,
+        Optional.of(key.pool).filter(name -> !name.isEmpty()),
+        key.activity,
+        threads.libraryMethod(),
+        holder,
+        threads.count(),
+        usual.getOrDefault(key, new Threads()).count());
+  }
+}

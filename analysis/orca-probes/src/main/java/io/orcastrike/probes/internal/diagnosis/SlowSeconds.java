@@ -1,0 +1,304 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static java.util.Comparator.comparingDouble;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.spi.LoadSlot;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntPredicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/**
+ * The slow seconds of a run, and the fast ones to compare them with. Times are in seconds.
+ *
+ * @param load all slots after the warm-up
+ * @param slow empty in a healthy run
+ * @param fast empty if the run was slow throughout
+ * @param failed the parts in which a threshold on time or throughput failed; their latency decides
+ *     which seconds are slow
+ */
+record SlowSeconds(
+    List<LoadSlot> load, List<Second> slow, List<Second> fast, Set<Selector> failed) {
+  /** A p95 below this is never slow. */
+  private static final double FLOOR = 0.05;
+
+  /** In a run without a failed threshold on time or throughput, a p95 below this is never slow. */
+  private static final double FLOOR_IF_PASSED = 0.5;
+
+  /** Such a run also needs this many slow seconds. */
+  private static final int SECONDS_IF_PASSED = 3;
+
+  /** How many times slower than the run's best tenth a slow second is. */
+  private static final double CONTRAST = 3;
+
+  /**
+   * If even the best tenth is this slow, the whole run counts as slow, unless its peaks hold {@link
+   * #MUCH} of the waiting.
+   */
+  private static final double ALWAYS_SLOW = 0.25;
+
+  /** The share of the waiting from which peaks or a cold start are the main problem. */
+  private static final double MUCH = 1 / 3.0;
+
+  /** A slow start that is over by this second is a cold start. */
+  private static final int COLD_SECONDS = 10;
+
+  private static final int ONSET_SECONDS = 10;
+  private static final int MAX_NAMED = 3;
+
+  /**
+   * One slot of the load.
+   *
+   * @param latency the p95 of the requests that were under way
+   * @param waiting the average number of requests that waited for the target, by Little's law
+   */
+  record Second(LoadSlot slot, double latency, double waiting) {}
+
+  /**
+   * Chooses the slow seconds. Usually they are the peaks: the seconds that are several times slower
+   * than the run's best tenth. If the run was slow throughout, nearly all seconds after a cold
+   * start are slow, and none is fast.
+   *
+   * <p>The constants are tuned, not derived. {@code RecordedRunsTest} checks the resulting findings
+   * on recorded runs with known faults.
+   */
+  static SlowSeconds of(List<LoadSlot> load, Set<Selector> failed) {
+    List<Second> all = underWay(load.stream().map(slot -> measure(slot, failed)).toList());
+    if (all.isEmpty()) {
+      return new SlowSeconds(load, List.of(), List.of(), failed);
+    }
+    double floor = failed.isEmpty() ? Math.max(FLOOR_IF_PASSED, 2 * byDesign(load)) : FLOOR;
+    double best = all.stream().mapToDouble(Second::latency).sorted().toArray()[all.size() / 10];
+    double limit = Math.max(floor, CONTRAST * best);
+    List<Second> warm = withoutColdStart(all, limit);
+    List<Second> peaks = atLeast(warm, limit);
+    boolean hasPeaks =
+        sum(peaks, second -> second.slot.seconds()) >= (failed.isEmpty() ? SECONDS_IF_PASSED : 1);
+    boolean peaksDominate = hasPeaks && shareOfWaiting(peaks, warm) >= MUCH;
+    boolean coldStartDominates = 1 - shareOfWaiting(warm, all) > MUCH;
+    boolean isAlwaysVerySlow = best >= ALWAYS_SLOW && !peaksDominate;
+    boolean isEven = !hasPeaks && !coldStartDominates;
+    if (best >= floor && (isAlwaysVerySlow || isEven)) {
+      return new SlowSeconds(load, atLeast(warm, best), List.of(), failed);
+    }
+    List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
+    return new SlowSeconds(
+        load, hasPeaks ? worst(peaks) : List.of(), keptUp(fast, load) ? fast : List.of(), failed);
+  }
+
+  /** Returns the usual latency of the slowest part with a threshold of its own; 0 without any. */
+  private static double byDesign(List<LoadSlot> load) {
+    return load.stream()
+        .flatMap(slot -> slot.parts().entrySet().stream())
+        .filter(part -> part.getValue().latency() > 0)
+        .collect(groupingBy(Map.Entry::getKey))
+        .values()
+        .stream()
+        .mapToDouble(slots -> Evidence.median(slots, part -> part.getValue().latency()))
+        .max()
+        .orElse(0);
+  }
+
+  private static double shareOfWaiting(List<Second> part, List<Second> all) {
+    return sum(part, Second::waiting) / sum(all, Second::waiting);
+  }
+
+  SlowSeconds withoutFast() {
+    return new SlowSeconds(load, slow, List.of(), failed);
+  }
+
+  /**
+   * Tells whether even the fast seconds may have been slow. The second before a slow one can look
+   * fast because its slowest requests have not ended.
+   */
+  boolean neverFast() {
+    IntPredicate isSlow = isSlow();
+    return fast.stream()
+        .allMatch(second -> second.latency >= FLOOR || isSlow.test(second.slot.toSecond()));
+  }
+
+  /** Returns the clause with which a finding describes the slow seconds. */
+  String when() {
+    if (2 * sum(slow, s -> s.slot.failed()) > sum(slow, s -> s.slot.requests())) {
+      return "in the slowest seconds, when most requests failed";
+    }
+    double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
+    BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));
+    List<String> names =
+        failed.stream()
+            .filter(part -> !failed.contains(Selector.ALL) && waiting(part) < waiting())
+            .map(part -> part.step().or(part::scenario).orElseThrow())
+            .toList();
+    String parts =
+        names.stream().limit(MAX_NAMED).collect(joining(" or "))
+            + (names.size() > MAX_NAMED ? " or others" : "");
+    return "while p95%s was above %s"
+        .formatted(
+            parts.isEmpty() ? "" : " in " + parts,
+            Formats.duration(Duration.ofNanos(round.movePointRight(9).longValue())));
+  }
+
+  private double waiting(Selector part) {
+    return mean(slow, second -> second.slot.part(part).waited() / second.slot.seconds());
+  }
+
+  /** Returns how many requests waited in the scenarios and steps whose own thresholds failed. */
+  double waitingInFailed() {
+    return failedParts().mapToDouble(this::waiting).sum();
+  }
+
+  private Stream<Selector> failedParts() {
+    return failed.stream().filter(part -> !part.equals(Selector.ALL));
+  }
+
+  /**
+   * Tells whether a handler more likely serves a part that failed than any other. A handler has
+   * about as many threads as its step has requests under way.
+   */
+  boolean fitsFailedPart(double threads) {
+    DoubleUnaryOperator distance = requests -> Math.abs(Math.log1p(threads) - Math.log1p(requests));
+    double nearestOther =
+        load.getFirst().parts().keySet().stream()
+            .filter(part -> !failed.contains(part))
+            .mapToDouble(part -> distance.applyAsDouble(waiting(part)))
+            .reduce(distance.applyAsDouble(Math.max(0, waiting() - waitingInFailed())), Math::min);
+    return failedParts().anyMatch(part -> distance.applyAsDouble(waiting(part)) <= nearestOther);
+  }
+
+  /** Returns how many requests waited in the slow seconds. */
+  double waiting() {
+    return mean(slow, Second::waiting);
+  }
+
+  /**
+   * Returns how many more requests waited in the slow seconds than in the fast ones. Callers divide
+   * by it, so it is at least half of {@link #waiting()}, and never 0.
+   */
+  double moreWaiting() {
+    return Math.max(waiting() - mean(fast, Second::waiting), Math.max(waiting() / 2, 0.01));
+  }
+
+  /** Returns how many times more requests ended in a slow second than in a fast one; at least 1. */
+  double throughputRatio() {
+    ToDoubleFunction<Second> ended = second -> 1.0 * second.slot.requests() / second.slot.seconds();
+    return Math.max(1, mean(slow, ended) / Math.max(1, mean(fast, ended)));
+  }
+
+  IntPredicate isSlow() {
+    return contains(slow);
+  }
+
+  /** Selects all but the fast seconds, from shortly before the first slow one to the last. */
+  IntPredicate isNearlySlow() {
+    int from = slow.getFirst().slot.fromSecond() - ONSET_SECONDS;
+    int to = slow.getLast().slot.toSecond();
+    return isFast().negate().and(second -> second >= from && second < to);
+  }
+
+  IntPredicate isFast() {
+    return contains(fast);
+  }
+
+  private static IntPredicate contains(List<Second> seconds) {
+    BitSet numbers = new BitSet();
+    seconds.forEach(second -> numbers.set(second.slot.fromSecond(), second.slot.toSecond()));
+    return second -> second >= 0 && numbers.get(second); // a reading may precede the load
+  }
+
+  static double mean(List<Second> seconds, ToDoubleFunction<Second> value) {
+    return seconds.stream().mapToDouble(value).average().orElse(0);
+  }
+
+  private static double sum(List<Second> seconds, ToDoubleFunction<Second> value) {
+    return seconds.stream().mapToDouble(value).sum();
+  }
+
+  /**
+   * Leaves out idle slots. A latency is recorded when the request ends, but was caused earlier, so
+   * it also counts for the slots that the request spanned.
+   */
+  private static List<Second> underWay(List<Second> measured) {
+    List<Second> seconds = new ArrayList<>();
+    double began = Double.MAX_VALUE;
+    double spanning = 0;
+    for (Second own : measured.reversed()) {
+      LoadSlot slot = own.slot;
+      boolean spanned = began < slot.toSecond() - 0.25; // more than its very end
+      double latency = Math.max(own.latency, spanned ? spanning : 0);
+      double ownBegan = (slot.fromSecond() + slot.toSecond()) / 2.0 - own.latency;
+      if (ownBegan < began) {
+        began = ownBegan;
+        spanning = own.latency;
+      }
+      if (latency > 0) {
+        seconds.add(new Second(slot, latency, own.waiting));
+      }
+    }
+    return seconds.reversed();
+  }
+
+  private static Second measure(LoadSlot slot, Set<Selector> failed) {
+    double latency =
+        failed.stream().mapToDouble(part -> slot.part(part).latency()).max().orElse(slot.latency());
+    return new Second(slot, latency, slot.waited() / slot.seconds());
+  }
+
+  private static List<Second> withoutColdStart(List<Second> all, double limit) {
+    List<Second> warm = all.stream().dropWhile(second -> second.latency >= limit).toList();
+    boolean recovered = warm.size() > all.size() / 2;
+    return recovered && warm.getFirst().slot.fromSecond() <= COLD_SECONDS ? warm : all;
+  }
+
+  /** Returns the slowest seconds that hold 90% of the waiting. Milder ones blur the evidence. */
+  private static List<Second> worst(List<Second> slow) {
+    double mild = sum(slow, Second::waiting) / 10;
+    for (Second second : slow.stream().sorted(comparingDouble(Second::latency)).toList()) {
+      mild -= second.waiting;
+      if (mild < 0) {
+        return atLeast(slow, second.latency);
+      }
+    }
+    return slow;
+  }
+
+  /**
+   * Tells whether the target finished at least 90% of the requests that began in the fast seconds.
+   * If not, they are no fair comparison: the first seconds of an overload are the fastest, although
+   * the target is already saturated.
+   */
+  private static boolean keptUp(List<Second> fast, List<LoadSlot> load) {
+    IntPredicate isFast = contains(fast);
+    double began = load.stream().mapToDouble(slot -> beganIn(isFast, slot)).sum();
+    return sum(fast, second -> second.slot.requests()) >= 0.9 * began;
+  }
+
+  /** Estimates from their mean time how many of a slot's requests began in the selected seconds. */
+  private static double beganIn(IntPredicate selected, LoadSlot slot) {
+    double from = slot.fromSecond() - slot.waited() / Math.max(1, slot.requests());
+    double to = from + slot.seconds();
+    double overlap = 0;
+    for (int second = (int) Math.floor(from); second < to; second++) {
+      if (selected.test(Math.max(0, second))) {
+        overlap += Math.min(to, second + 1) - Math.max(from, second);
+      }
+    }
+    return slot.requests() * overlap / slot.seconds();
+  }
+
+  private static List<Second> atLeast(List<Second> seconds, double latency) {
+    return seconds.stream().filter(second -> second.latency >= latency).toList();
+  }
+}

@@ -1,0 +1,162 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.probes.internal.profile.ThreadDump;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The average number of threads with each stack, over some dumps. */
+final class Threads {
+  private final Map<SampledThread, Double> counts = new LinkedHashMap<>();
+  private double count;
+
+  /** Adds the average of one JVM's dumps. */
+  void add(List<ThreadDump> dumps) {
+    dumps.forEach(dump -> add(dump.threads(), dumps.size()));
+  }
+
+  /** Adds the threads of one of so many dumps. */
+  void add(Map<SampledThread, Integer> threads, int dumps) {
+    threads.forEach((thread, number) -> add(thread, 1.0 * number / dumps));
+  }
+
+  /** Adds pinned threads, each of which counts by the seconds that it was pinned. */
+  void addPinned(Map<Site, Duration> times) {
+    times.forEach(
+        (site, time) ->
+            add(
+                new SampledThread(List.of(), site, Activity.CARRIER, "", "", null),
+                time.toMillis() / 1e3));
+  }
+
+  void add(SampledThread thread, double number) {
+    counts.merge(thread, number, Double::sum);
+    count += number;
+  }
+
+  double count() {
+    return count;
+  }
+
+  /** Tells whether a dump has any of them. */
+  boolean appearIn(ThreadDump dump) {
+    return dump.threads().keySet().stream().anyMatch(counts::containsKey);
+  }
+
+  /** Returns one of them; there must be one. */
+  SampledThread any() {
+    return counts.keySet().iterator().next();
+  }
+
+  Threads only(Predicate<SampledThread> wanted) {
+    return by(wanted::test).getOrDefault(true, new Threads());
+  }
+
+  <K> Map<K, Threads> by(Function<SampledThread, K> key) {
+    Map<K, Threads> groups = new LinkedHashMap<>();
+    counts.forEach(
+        (thread, number) ->
+            groups.computeIfAbsent(key.apply(thread), any -> new Threads()).add(thread, number));
+    return groups;
+  }
+
+  /** Returns the groups with the same key, the largest first. */
+  List<Threads> ranked(Function<SampledThread, ?> key) {
+    return by(key).values().stream().sorted(Comparator.comparingDouble(g -> -g.count)).toList();
+  }
+
+  /** Returns the largest group with the same key; there must be one. */
+  Threads usual(Function<SampledThread, ?> key) {
+    return ranked(key).getFirst();
+  }
+
+  Threads inUsualMethod() {
+    return usual(thread -> thread.site().method());
+  }
+
+  boolean isMostOf(Threads all) {
+    return count > all.count / 2;
+  }
+
+  /** Returns their most frequent site. */
+  Site site() {
+    return usual(thread -> thread.site().label()).usual(SampledThread::site).any().site();
+  }
+
+  /**
+   * Returns a line such as {@code called from A, from B}, or no line. A is the caller that most of
+   * the threads share, which is the likely culprit if their own method is a common helper. B is
+   * their handler, which shows what they were working on.
+   */
+  List<String> callers() {
+    String handler = handler();
+    if (handler.equals(site().method())) {
+      return List.of(); // a caller is usually a wrapper around the method's lambda
+    }
+    Threads sameCaller = inUsualMethod().usual(thread -> thread.site().caller());
+    Set<String> labels = new LinkedHashSet<>();
+    labels.add(sameCaller.isMostOf(this) ? sameCaller.any().site().caller() : "");
+    if (!handler.isEmpty()) {
+      Threads inJob = only(thread -> thread.site().handler().equals(handler));
+      Threads usual = inJob.usual(thread -> thread.site().caller());
+      labels.add(usual.usual(thread -> thread.site().entry()).any().site().entry());
+    }
+    labels.remove("");
+    return labels.isEmpty() ? List.of() : List.of("called from " + String.join(", from ", labels));
+  }
+
+  /** Returns the innermost library method that most of them share. */
+  Optional<String> libraryMethod() {
+    Map<String, Double> inside = new HashMap<>();
+    Map<String, Double> depths = new HashMap<>();
+    counts.forEach(
+        (thread, number) -> {
+          int depth = 0;
+          for (String method : thread.libraryMethods()) {
+            inside.merge(method, number, Double::sum);
+            depths.merge(method, number * depth++, Double::sum);
+          }
+        });
+    return inside.entrySet().stream()
+        .filter(each -> each.getValue() > count / 2)
+        .max(
+            Comparator.comparingDouble(
+                each -> depths.getOrDefault(each.getKey(), 0.0) / each.getValue()))
+        .map(Map.Entry::getKey);
+  }
+
+  /** Returns their most frequent description. */
+  String description() {
+    return usual(SampledThread::description).any().description();
+  }
+
+  /** Returns the handler of most of them; empty if there is none. */
+  String handler() {
+    Threads usual = usual(thread -> thread.site().handler());
+    return usual.isMostOf(this) ? usual.any().site().handler() : "";
+  }
+
+  /** Returns their blockers, each counted as often as it blocks. */
+  Threads blockers() {
+    Threads blockers = new Threads();
+    counts.forEach(
+        (thread, number) -> {
+          SampledThread blocker = thread.blocker();
+          if (blocker != null) {
+            blockers.add(blocker, number);
+          }
+        });
+    return blockers;
+  }
+}

@@ -1,0 +1,64 @@
+package io.orcastrike.probes.internal.profile;
+
+import io.orcastrike.result.Profile.Frame;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thread in a dump.
+ *
+ * @param frames as in a profile's stack
+ * @param libraryMethods the labels of those that the site has called, outermost first
+ * @param description follows "3 threads were", as in {@code waiting for PostgreSQL}
+ * @param resource the name of what it waits for, such as {@code PostgreSQL}; or empty
+ * @param blocker a thread that holds what this one waits for, if that is known
+ */
+public record SampledThread(
+    List<Frame> frames,
+    Site site,
+    List<String> libraryMethods,
+    Activity activity,
+    String description,
+    String resource,
+    @Nullable SampledThread blocker) {
+
+  /** Creates a thread that is in no library. */
+  public SampledThread(
+      List<Frame> frames,
+      Site site,
+      Activity activity,
+      String description,
+      String resource,
+      @Nullable SampledThread blocker) {
+    this(frames, site, List.of(), activity, description, resource, blocker);
+  }
+
+  /** Returns the end of the chain of blockers. */
+  public SampledThread root() {
+    return blocker == null ? this : blocker.root();
+  }
+
+  int framesInChain() {
+    return frames.size() + libraryMethods.size() + (blocker == null ? 0 : blocker.framesInChain());
+  }
+
+  SampledThread masked(UnaryOperator<String> mask) {
+    return new SampledThread(
+        frames.stream()
+            .map(
+                at ->
+                    new Frame(
+                        mask.apply(at.type()),
+                        mask.apply(at.method()),
+                        at.line(),
+                        at.application()))
+            .toList(),
+        site.masked(mask),
+        libraryMethods.stream().map(mask).toList(),
+        activity,
+        mask.apply(description),
+        mask.apply(resource),
+        blocker == null ? null : blocker.masked(mask));
+  }
+}

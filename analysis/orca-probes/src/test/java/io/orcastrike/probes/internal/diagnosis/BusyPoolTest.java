@@ -1,0 +1,108 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.JOB;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.RESERVE;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.slowInSecondHalf;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.texts;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.thread;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.whenSlow;
+import static io.orcastrike.probes.internal.profile.Activity.THREAD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.ThreadDump;
+import io.orcastrike.result.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/** Findings that follow a future, or a request without a thread, to a thread pool. */
+class BusyPoolTest {
+  private final TargetModel target = slowInSecondHalf();
+
+  private static ThreadDump withPool(Map<SampledThread, Integer> requests, int busy, int size) {
+    var pool = new ThreadDump.Pool("mailer", busy == size ? size : 0, Map.of(JOB, busy));
+    return new ThreadDump(requests, 0, false, 0, busy == 0 ? List.of() : List.of(pool));
+  }
+
+  @Test
+  void followsFutureToThePoolThatFilledUp() {
+    var joining = whenSlow(Map.of(thread("Orders.buy", THREAD, null), 250));
+    target.dumps(s -> withPool(joining.apply(s), s < 15 ? 1 : 2, 2));
+
+    assertThat(texts(target))
+        .containsExactly(
+            """
+            Job.run (line 88) kept all 2 threads of mailer busy while sleeping
+            250 threads were waiting for another thread\
+            """);
+    assertThat(target.findings(true).getFirst().resource()).contains("mailer");
+  }
+
+  /** The pool's threads came through {@code Job.run}, as they do if they run its lambda. */
+  @Test
+  void followsFutureToPoolThatWasAlwaysFullOnlyIfItRunsTheWaitingMethodsTask() {
+    assertThat(kindWithAlwaysFullPool("Job.run")).isEqualTo(Finding.Kind.THREAD_POOL);
+    assertThat(kindWithAlwaysFullPool("Orders.buy")).isEqualTo(Finding.Kind.FUTURE);
+  }
+
+  @Test
+  void prefersPoolThatFilledUpToOneThatWasAlwaysFull() {
+    var joining = whenSlow(Map.of(thread("Job.run", THREAD, null), 250));
+    var audit = new ThreadDump.Pool("audit", 2, Map.of(JOB, 2));
+    var billing = new ThreadDump.Pool("billing", 2, Map.of(RESERVE, 2));
+    IntFunction<List<ThreadDump.Pool>> pools =
+        s -> s < 0 ? List.of() : s < 15 ? List.of(audit) : List.of(audit, billing);
+    target.dumpsFromBeforeLoad(s -> new ThreadDump(joining.apply(s), 0, false, 0, pools.apply(s)));
+
+    assertThat(target.findings(true).getFirst().resource()).contains("billing");
+  }
+
+  private static Finding.Kind kindWithAlwaysFullPool(String waitingIn) {
+    var joining = whenSlow(Map.of(thread(waitingIn, THREAD, null), 250));
+    return slowInSecondHalf()
+        .dumpsFromBeforeLoad(s -> withPool(joining.apply(s), s < 0 ? 0 : 2, 2))
+        .findings(true)
+        .getFirst()
+        .kind();
+  }
+
+  @Test
+  void namesFullPoolForRequestsWithoutThread() {
+    var slow = new TargetModel(start -> 2.5);
+    slow.dumpsFromBeforeLoad(s -> withPool(Map.of(), s < 0 ? 0 : 2, 2));
+
+    assertThat(slow.findings(true))
+        .extracting(Finding::kind, Finding::method)
+        .containsExactly(tuple(Finding.Kind.THREAD_POOL, Optional.of("Job.run")));
+  }
+
+  @Test
+  void namesPoolWithIdleThreadsOnlyIfItAccountsForTheRequests() {
+    target.dumps(s -> withPool(Map.of(), s < 15 ? 0 : 10, 999));
+    assertThat(texts(target)).isEmpty();
+
+    target.dumps(s -> withPool(Map.of(), s < 15 ? 0 : 240, 999));
+    assertThat(target.findings(true)).extracting(Finding::kind).containsExactly(Finding.Kind.SLEEP);
+  }
+
+  @Test
+  void ignoresPoolThatWasAsBusyInFastSecondsOrBeforeTheLoad() {
+    IntFunction<ThreadDump> busy = s -> withPool(Map.of(), 2, 2);
+
+    assertThat(target.dumps(busy).findings(true)).isEmpty();
+    assertThat(new TargetModel(start -> 2.5).dumpsFromBeforeLoad(busy).findings(true)).isEmpty();
+    assertThat(new TargetModel(start -> 2.5).dumps(busy).findings(true)).isEmpty();
+  }
+
+  @Test
+  void ignoresFullPoolIfRequestThreadsAccountForTheWaiting() {
+    var requests = whenSlow(Map.of(RESERVE, 240));
+    target.dumps(s -> withPool(requests.apply(s), s < 15 ? 0 : 2, 2));
+
+    assertThat(texts(target)).singleElement().asString().doesNotContain("mailer");
+  }
+}

@@ -1,0 +1,200 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orcastrike.core.internal.probe.LoadSlotDataBuilder;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.State;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.Usage;
+import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.StatementResult;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.spi.LoadSlot;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DatabaseFindingsTest {
+  private static final Session IDLE = new Session(State.IDLE, "", null);
+  private static final Session SCAN = new Session(State.RUNNING, "select a from t", null);
+  private static final Session HOLDER = new Session(State.IDLE_IN_TRANSACTION, "LOCK …", null);
+  private static final Session WAITER = new Session(State.BLOCKED, "delete from t", HOLDER);
+
+  @Test
+  void namesStatementThatOccupiesSmallPool() {
+    assertThat(slowWhile(Map.of(SCAN, 3)))
+        .singleElement()
+        .returns(Kind.STATEMENT, Finding::kind)
+        .returns(Optional.of("select a from t"), Finding::resource)
+        .extracting(Finding::text)
+        .asString()
+        .startsWith("in the database, 3 sessions were running \"select a from t\"");
+  }
+
+  @Test
+  void doesNotNameTheUnlistedStatementsAsOne() {
+    assertThat(slowWhile(Map.of(new Session(State.RUNNING, StatementResult.OTHER, null), 3)))
+        .singleElement()
+        .returns(Optional.empty(), Finding::resource)
+        .extracting(Finding::text)
+        .asString()
+        .contains("running a statement whose text is unknown");
+  }
+
+  @Test
+  void saysWhatTheBlockerWasDoing() {
+    assertThat(slowWhile(Map.of(WAITER, 9, HOLDER, 1)))
+        .singleElement()
+        .returns(Kind.DATABASE_LOCK, Finding::kind)
+        .extracting(Finding::text)
+        .asString()
+        .startsWith(
+            """
+            the holder of a database lock was idle in a transaction after "LOCK …"
+            in the database, 9 sessions were waiting for a lock in "delete from t"
+            """);
+  }
+
+  @Test
+  void ignoresBackgroundJobAndIdleTransactions() {
+    assertThat(slowWhile(Map.of(SCAN, 1, IDLE, 10))).isEmpty();
+    assertThat(slowWhile(Map.of(HOLDER, 10))).isEmpty();
+  }
+
+  @Test
+  void ignoresStatementThatRunsAsMuchInFastSeconds() {
+    assertThat(spike().sessions(s -> Map.of(SCAN, 8)).findings(true)).isEmpty();
+  }
+
+  @Test
+  void continuesFindingThatEndsAtTheDatabase() {
+    List<Finding> findings = join(Map.of(SCAN, 8), suspect(Kind.NETWORK_IO, "PostgreSQL"));
+
+    assertThat(findings).extracting(Finding::kind).containsExactly(Kind.STATEMENT);
+    assertThat(findings.getFirst().method()).contains("Pets.find");
+    assertThat(findings.getFirst().text())
+        .startsWith("in the database, 8 sessions")
+        .endsWith("\nthreads waited");
+  }
+
+  @Test
+  void explainsPoolOnlyIfItsConnectionsWereBusy() {
+    Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
+
+    assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(pool.finding());
+    assertThat(join(Map.of(WAITER, 9, HOLDER, 1), pool))
+        .extracting(Finding::kind)
+        .containsExactly(Kind.DATABASE_LOCK);
+    assertThat(join(Map.of(SCAN, 10), suspect(Kind.CONNECTION_LEAK, "main")))
+        .extracting(Finding::kind)
+        .containsExactly(Kind.STATEMENT);
+  }
+
+  @Test
+  void keepsBlameOnPoolWhoseConnectionsRunStatement() {
+    assertThat(join(Map.of(SCAN, 2), suspect(Kind.CONNECTION_POOL, "main")))
+        .singleElement()
+        .returns(Kind.CONNECTION_POOL, Finding::kind)
+        .returns(Optional.of("main"), Finding::resource)
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("2 sessions were running \"select a from t\"");
+  }
+
+  @Test
+  void namesStatementThatTakesMostOfTheDatabasesTimeOnFewConnections() {
+    Map<Session, Integer> sessions = Map.of(SCAN, 2, HOLDER, 8);
+    Suspect heldElsewhere = suspect(Kind.CONNECTION_POOL, "main");
+
+    assertThat(join(sessions, barePool()))
+        .singleElement()
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("\nin the database, 2 sessions were running \"select a from t\"");
+    assertThat(join(sessions, heldElsewhere))
+        .startsWith(heldElsewhere.finding())
+        .extracting(Finding::kind)
+        .containsExactly(Kind.CONNECTION_POOL, Kind.STATEMENT);
+  }
+
+  @Test
+  void putsLockBeforeThePoolThatItEmptied() {
+    Map<Session, Integer> sessions = Map.of(WAITER, 4, HOLDER, 1, IDLE, 5);
+
+    assertThat(join(sessions, barePool(), suspect(Kind.NETWORK_IO, "PostgreSQL")))
+        .extracting(Finding::kind, Finding::method)
+        .containsExactly(
+            tuple(Kind.DATABASE_LOCK, Optional.of("Pets.find")),
+            tuple(Kind.CONNECTION_POOL, Optional.empty()));
+    assertThat(join(sessions, suspect(Kind.CONNECTION_POOL, "main")))
+        .extracting(Finding::kind)
+        .containsExactly(Kind.DATABASE_LOCK);
+  }
+
+  @Test
+  void trustsTimeOfShortStatementsThatSamplesMissed() {
+    Map<Session, Integer> sessions = Map.of(IDLE, 10);
+
+    assertThat(join(sessions, new Usage(20, 0, 0, 3_000)))
+        .singleElement()
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("3 sessions were running \"select a from t\"");
+    assertThat(join(sessions, new Usage(1, 0, 0, 3_000))).isEmpty();
+  }
+
+  @Test
+  void doesNotCompareWithSecondsInWhichTheLockHadJustBegun() {
+    var periodic =
+        new TargetModel(time -> time < 9 ? 0.1 : time % 3 < 1.4 ? 0.02 : 2.99 - time % 3)
+            .sessions(s -> s < 9 ? Map.of(IDLE, 3) : Map.of(WAITER, 5, HOLDER, 1));
+
+    assertThat(periodic.findings(true)).extracting(Finding::kind).contains(Kind.DATABASE_LOCK);
+  }
+
+  private static Suspect barePool() {
+    return suspect(new Suspect.Blame(Kind.CONNECTION_POOL, "main"));
+  }
+
+  private static TargetModel spike() {
+    return new TargetModel(time -> time >= 15 && time < 25 ? 1 : 0.005);
+  }
+
+  private static List<Finding> slowWhile(Map<Session, Integer> sessions) {
+    return spike().sessions(s -> s >= 15 && s < 26 ? sessions : Map.of(IDLE, 3)).findings(true);
+  }
+
+  /** Adds the sessions to other findings, for a run in which 100 requests always waited. */
+  private static List<Finding> join(Map<Session, Integer> sessions, Suspect... others) {
+    return join(sessions, Usage.NONE, others);
+  }
+
+  /** The same, with what the scan used in each second. */
+  private static List<Finding> join(Map<Session, Integer> sessions, Usage scan, Suspect... others) {
+    DatabaseHistory database = new DatabaseHistory("db", text -> text);
+    IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
+    IntStream.range(0, 10).forEach(s -> database.add(s, s + 1, Map.of(SCAN.statement(), scan)));
+    LoadSlot slot = LoadSlotDataBuilder.builder().toSecond(10).requests(1_000).build();
+    SlowSeconds seconds =
+        new SlowSeconds(
+            List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
+    return DatabaseFindings.addTo(List.of(others), seconds, List.of(database)).stream()
+        .map(each -> each.finding())
+        .toList();
+  }
+
+  private static Suspect suspect(Kind kind, String resource) {
+    return suspect(new Suspect.Blame(kind, resource, Optional.of(new Site("Pets.find", "")), ""));
+  }
+
+  private static Suspect suspect(Suspect.Blame blame) {
+    TargetMetric metric = new TargetMetric("jvm", "waits", TargetMetric.Kind.WAITING, "waiting");
+    return new Suspect(metric, List.of("threads waited"), 1, 0.9, blame);
+  }
+}

@@ -1,0 +1,327 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.HASH;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.JOB;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.LIST;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.RESERVE;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.methods;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.slowInSecondHalf;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.texts;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.thread;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.whenSlow;
+import static io.orcastrike.probes.internal.profile.Activity.LOCK;
+import static io.orcastrike.probes.internal.profile.Activity.POOL;
+import static io.orcastrike.probes.internal.profile.Activity.SLEEP;
+import static io.orcastrike.probes.internal.profile.Activity.SOCKET;
+import static io.orcastrike.result.Finding.Kind.CPU;
+import static io.orcastrike.result.TargetMetric.Kind.NUMBER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.TargetMetric;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/** Findings that follow a wait to the holder of a lock, a connection or a carrier. */
+class TrailsTest {
+  private static final TargetMetric IN_USE =
+      new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
+
+  private final TargetModel target = slowInSecondHalf();
+
+  @Test
+  void namesPoolOnceWithItsSizeAndItsHolders() {
+    String pool = POOL.description() + " (size 10)";
+    target
+        .dumps(
+            whenSlow(
+                Map.of(
+                    thread("Orders.list", POOL, RESERVE),
+                    90,
+                    thread("Cart.add", POOL, RESERVE),
+                    60,
+                    RESERVE,
+                    100)),
+            0)
+        .series(POOL.metric("metrics").withResource("main"), pool, second -> second < 15 ? 0 : 400);
+
+    assertThat(texts(target))
+        .containsExactly(
+            "Billing.reserve (line 88) held the database connections while waiting for the network\n150 threads were %s"
+                .formatted(pool));
+  }
+
+  @Test
+  void suggestsLeakIfNobodyHoldsConnections() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200)), 0);
+
+    assertThat(texts(target))
+        .singleElement()
+        .asString()
+        .startsWith("database connections may have leaked")
+        .doesNotContain("Orders");
+  }
+
+  @Test
+  void namesOwnerOfLockRatherThanItsVictims() {
+    SampledThread owner = thread("Cache.refresh", SLEEP, null);
+    target.dumps(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 199, owner, 1)), 0);
+
+    assertThat(texts(target))
+        .containsExactly(
+            "Cache.refresh (line 88) held a lock while sleeping\n"
+                + "199 threads were waiting for a lock");
+  }
+
+  @Test
+  void doesNotBlameOtherCallersOfTheMethodThatOwnsALock() {
+    SampledThread calling = thread("Http.call", SOCKET, null);
+    SampledThread waiting = thread("Cache.get", LOCK, calling);
+    target.dumps(s -> s < 15 ? Map.of(calling, 200) : Map.of(calling, 200, waiting, 150), 0);
+
+    assertThat(texts(target))
+        .singleElement()
+        .asString()
+        .startsWith("Http.call (line 88) held a lock")
+        .endsWith("150 threads were waiting for a lock");
+  }
+
+  @Test
+  void namesChainOfLocksOnceAfterMoreCallersOfItsOwnersMethod() {
+    SampledThread first = thread("Cache.get", LOCK, RESERVE);
+    SampledThread second = thread("Cart.add", LOCK, first);
+    target.dumps(whenSlow(Map.of(RESERVE, 130, first, 60, second, 60)), 0);
+
+    assertThat(target.findings(true))
+        .extracting(Finding::kind)
+        .containsExactly(SOCKET.cause(), Finding.Kind.LOCK);
+  }
+
+  @Test
+  void saysWhichJobCalledTheOwnersMethod() {
+    target.dumps(whenSlow(Map.of(waitingForHelper("", "Job.run", 7), 200)), 0);
+
+    assertThat(texts(target).getFirst())
+        .startsWith(
+            "Http.call (line 88) held a lock while sleeping\ncalled from Job.run (line 7)\n");
+  }
+
+  @Test
+  void namesMethodBetweenSharedHelperAndJob() {
+    target.dumps(whenSlow(Map.of(waitingForHelper("Cache.refresh", "Job.run", 7), 200)), 0);
+
+    assertThat(texts(target).getFirst())
+        .isEqualTo(
+            """
+            Http.call (line 88) held a lock while sleeping
+            called from Cache.refresh, from Job.run (line 7)
+            200 threads were waiting for a lock\
+            """);
+  }
+
+  @Test
+  void namesLineOfJobThatCallsTheNamedMethod() {
+    Map<SampledThread, Integer> waiting =
+        Map.of(
+            waitingForHelper("Cache.refresh", "Job.run", 7), 70,
+            waitingForHelper("Cache.refresh", "Job.run", 8), 50,
+            waitingForHelper("Mail.send", "Job.run", 9), 80);
+    target.dumps(whenSlow(waiting), 0);
+
+    assertThat(texts(target).getFirst())
+        .contains("called from Cache.refresh, from Job.run (line 7)\n");
+  }
+
+  @Test
+  void namesNoCallerIfOwnerIsTheOutermostMethod() {
+    target.dumps(whenSlow(Map.of(waitingForHelper("Retry.run", "Http.call", 7), 200)), 0);
+
+    assertThat(texts(target).getFirst())
+        .startsWith("Http.call (line 88) held")
+        .doesNotContain("called from");
+  }
+
+  private static SampledThread waitingForHelper(String caller, String job, int line) {
+    String entry = job + " (line " + line + ")";
+    SampledThread owner = calledFrom(caller, job, entry, thread("Http.call", SLEEP, null));
+    return thread("Cache.get", LOCK, owner);
+  }
+
+  @Test
+  void namesLockOnceIfOnlySomeDumpsShowItsOwner() {
+    target.dumps(
+        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s % 3 == 0 ? JOB : null), 200)).apply(s), 0);
+
+    assertThat(texts(target))
+        .singleElement()
+        .asString()
+        .startsWith("Job.run (line 88) held a lock");
+  }
+
+  @Test
+  void showsOwnerThatWasRarelySeenWithoutBlamingIt() {
+    target.dumps(
+        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s == 20 ? JOB : null), 200)).apply(s), 0);
+
+    assertThat(methods(target)).containsExactly("Cache.get");
+    assertThat(target.diagnosis(true).profiles().getFirst().places().getFirst().holder())
+        .contains("Job.run (line 88)");
+  }
+
+  @Test
+  void ranksSeveralHoldersOnlyWithEnoughDumps() {
+    Map<SampledThread, Integer> waiting =
+        Map.of(
+            thread("Cart.add", POOL, RESERVE), 80,
+            thread("Cart.add", POOL, LIST), 60,
+            thread("Cart.add", POOL, JOB), 60);
+    IntFunction<Finding> withDumpEvery =
+        seconds ->
+            new TargetModel(start -> 2.5)
+                .dumps(s -> s % seconds == 0 ? TargetModel.dump(waiting, 0, false) : null)
+                .findings(true)
+                .getFirst();
+
+    assertThat(withDumpEvery.apply(1).method()).contains("Billing.reserve");
+    assertThat(withDumpEvery.apply(8).method()).isEmpty();
+    assertThat(withDumpEvery.apply(8).text()).startsWith("several methods held");
+  }
+
+  @Test
+  void namesNoMethodThatWasNotSeenToHoldConnection() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200, RESERVE, 10)), 0);
+
+    assertThat(texts(target).getFirst()).contains("may be held by other requests, or have leaked");
+    assertThat(target.findings(true).getFirst().method()).isEmpty();
+  }
+
+  @Test
+  void comparesPossibleHoldersWithThePoolWhileItWasEmpty() {
+    SampledThread waiter = thread("Orders.list", POOL, null);
+    IntFunction<Finding.Kind> besideOthers =
+        others ->
+            new TargetModel(start -> 2.5)
+                .dumps(s -> s < 20 ? Map.of(JOB, 6) : Map.of(waiter, 600, JOB, others), 0)
+                .series(IN_USE, "in use", s -> s < 20 ? 1 : 20)
+                .findings(true)
+                .getFirst()
+                .kind();
+
+    assertThat(besideOthers.apply(6)).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+    assertThat(besideOthers.apply(15)).isEqualTo(Finding.Kind.CONNECTION_POOL);
+  }
+
+  @Test
+  void blamesComputationOnTheCarriersRatherThanWhatRunsShort() {
+    SampledThread ready = thread("Billing.reserve", Activity.CARRIER, HASH);
+    SampledThread waiter = thread("Orders.list", POOL, ready);
+    SampledThread behindPinned = thread("Billing.reserve", Activity.CARRIER, JOB);
+
+    assertThat(first(Map.of(ready, 200, HASH, 2)).kind()).isEqualTo(CPU);
+    assertThat(first(Map.of(waiter, 200, ready, 20, HASH, 2)))
+        .returns(CPU, Finding::kind)
+        .returns(Optional.of("Passwords.hash"), Finding::method);
+    assertThat(first(Map.of(behindPinned, 200, JOB, 2)).kind())
+        .isEqualTo(Finding.Kind.CARRIER_THREAD);
+  }
+
+  @Test
+  void namesNoHandlerThatMerelyWaitsForACarrier() {
+    SampledThread ready = calledFrom("Shop.export", thread("Export.write", Activity.CARRIER, HASH));
+
+    Finding finding = first(Map.of(ready, 200, HASH, 2));
+
+    assertThat(finding.method()).contains("Passwords.hash");
+    assertThat(finding.handler()).isEmpty();
+    assertThat(finding.text()).doesNotContain("Shop.export");
+  }
+
+  @Test
+  void givesHandlerOfMostVictimsAsFieldOnly() {
+    SampledThread holder = thread("Catalog.price", SOCKET, null);
+    Finding finding =
+        first(
+            Map.of(
+                calledFrom("Shop.buy", thread("Catalog.price", POOL, holder)), 90,
+                calledFrom("Shop.browse", thread("Catalog.price", POOL, holder)), 40,
+                calledFrom("Shop.browse", thread("Catalog.describe", POOL, holder)), 70));
+
+    assertThat(finding.handler()).contains("Shop.browse");
+    assertThat(finding.text()).doesNotContain("Shop.");
+  }
+
+  private static SampledThread calledFrom(String handler, SampledThread thread) {
+    return calledFrom(handler, handler, handler, thread);
+  }
+
+  private static SampledThread calledFrom(
+      String caller, String handler, String entry, SampledThread thread) {
+    Site site = new Site(thread.site().method(), 88, thread.site().label(), caller, handler, entry);
+    return new SampledThread(
+        thread.frames(), site, thread.activity(), thread.description(), "", thread.blocker());
+  }
+
+  private static Finding first(Map<SampledThread, Integer> threads) {
+    return new TargetModel(start -> 2.5).dumps(second -> threads, 0).findings(true).getFirst();
+  }
+
+  @Test
+  void givesHolderAndHandlerAsFields() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 10)), 0);
+
+    Finding finding = target.findings(true).getFirst();
+
+    assertThat(finding.kind()).isEqualTo(Finding.Kind.CONNECTION_POOL);
+    assertThat(finding.method()).contains("Billing.reserve");
+    assertThat(finding.line()).hasValue(88);
+    assertThat(finding.handler()).contains("Orders.list");
+  }
+
+  @Test
+  void namesJobThatHoldsTheConnections() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, JOB), 200)), 0);
+
+    assertThat(texts(target).getFirst())
+        .startsWith("Job.run (line 88) held the database connections while sleeping")
+        .doesNotContain("leak");
+  }
+
+  @Test
+  void namesRequestsThatWaitForSecondConnection() {
+    SampledThread second = thread("Desk.takeTwo", POOL, null);
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, second), 200, second, 4)), 0);
+
+    assertThat(texts(target).getFirst())
+        .startsWith(
+            "Desk.takeTwo (line 88) held the database connections while waiting for a second")
+        .doesNotContain("leak");
+  }
+
+  @Test
+  void suggestsLeakIfHoldersDoNotAccountForThePool() {
+    target
+        .dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 1)), 0)
+        .series(IN_USE, "in use", second -> 10);
+
+    assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+    assertThat(target.findings(true).getFirst().method()).isEmpty();
+  }
+
+  @Test
+  void suggestsNoLeakIfRequestsInSeveralMethodsCouldHoldThePool() {
+    target
+        .dumps(
+            whenSlow(Map.of(thread("Cart.add", POOL, null), 200, RESERVE, 3, LIST, 3, JOB, 4)), 0)
+        .series(IN_USE, "in use", second -> 10);
+
+    assertThat(target.findings(true))
+        .extracting(Finding::kind, Finding::method)
+        .containsExactly(tuple(Finding.Kind.CONNECTION_POOL, Optional.empty()));
+  }
+}

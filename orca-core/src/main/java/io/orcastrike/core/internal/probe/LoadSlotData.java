@@ -1,0 +1,73 @@
+package io.orcastrike.core.internal.probe;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Interval;
+import io.orcastrike.spi.LoadSlot;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The implementation of {@link LoadSlot}.
+ *
+ * @param ended how many iterations succeeded or failed
+ */
+@RecordBuilder
+public record LoadSlotData(
+    int fromSecond,
+    int toSecond,
+    long started,
+    long ended,
+    long users,
+    long requests,
+    long failed,
+    double latency,
+    double waited,
+    Map<Selector, Part> parts)
+    implements LoadSlot {
+
+  private static Part part(Distribution micros) {
+    return new Part(micros.percentile(95).orElse(0) / 1e6, micros.sum() / 1e6);
+  }
+
+  private static Part joinParts(Part earlier, Part later) {
+    return new Part(
+        Math.max(earlier.latency(), later.latency()), earlier.waited() + later.waited());
+  }
+
+  /** Takes the times of all requests that ended, since one that timed out has waited too. */
+  public static LoadSlotData of(
+      Interval second, Distribution micros, Map<Selector, Distribution> parts) {
+    Part all = part(micros);
+    Map<Selector, Part> measured = new HashMap<>();
+    parts.forEach((part, times) -> measured.put(part, part(times)));
+    return LoadSlotDataBuilder.builder()
+        .fromSecond(second.fromSecond())
+        .toSecond(second.toSecond())
+        .started(second.startedIterations())
+        .ended(second.succeededIterations() + second.failedIterations())
+        .users(second.users())
+        .requests(micros.count())
+        .failed(second.failedRequests())
+        .latency(all.latency())
+        .waited(all.waited())
+        .parts(measured)
+        .build();
+  }
+
+  LoadSlotData join(LoadSlotData later) {
+    Map<Selector, Part> joined = new HashMap<>(parts);
+    later.parts.forEach((part, times) -> joined.merge(part, times, LoadSlotData::joinParts));
+    return LoadSlotDataBuilder.builder(later)
+        .fromSecond(fromSecond)
+        .started(started + later.started)
+        .ended(ended + later.ended)
+        .requests(requests + later.requests)
+        .failed(failed + later.failed)
+        .latency(Math.max(latency, later.latency))
+        .waited(waited + later.waited)
+        .parts(joined)
+        .build();
+  }
+}

@@ -1,0 +1,59 @@
+package io.orcastrike.spi;
+
+import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Selector;
+import java.util.Map;
+
+/**
+ * The load in one second of a run. In a run of more than two hours, a slot has several seconds.
+ *
+ * <p>Immutable.
+ */
+@Experimental
+public interface LoadSlot {
+  /** Returns the second of the run at which the slot begins. */
+  int fromSecond();
+
+  /** Returns the second at which the next slot begins. */
+  int toSecond();
+
+  /** Returns how many iterations started. */
+  long started();
+
+  /** Returns how many users were running at the slot's end. */
+  long users();
+
+  /** Returns how many requests ended. An iteration without steps counts as one. */
+  long requests();
+
+  /** Returns how many of those requests failed. */
+  long failed();
+
+  /** Returns the p95 of those requests in the slot's slowest second, in seconds. */
+  double latency();
+
+  /** Returns the total time of those requests, in seconds. */
+  double waited();
+
+  /** Returns the same two figures for each scenario and step with a threshold of its own. */
+  Map<Selector, Part> parts();
+
+  /**
+   * The {@linkplain LoadSlot#latency latency} and {@linkplain LoadSlot#waited total time} of some
+   * of the requests, in seconds.
+   */
+  @Experimental
+  record Part(double latency, double waited) {}
+
+  /** Returns the figures of one of the {@link #parts}, or of {@link Selector#ALL}; else zeros. */
+  default Part part(Selector of) {
+    return of.equals(Selector.ALL)
+        ? new Part(latency(), waited())
+        : parts().getOrDefault(of, new Part(0, 0));
+  }
+
+  /** Returns the slot's length. */
+  default int seconds() {
+    return toSecond() - fromSecond();
+  }
+}
