@@ -42,7 +42,7 @@ public interface Finding {
   /** Returns the metric that shows it. */
   TargetMetric metric();
 
-  /** Returns how much of the waiting time it could account for, 0 to 1. */
+  /** Returns how many of the delayed requests it accounts for, as a share from 0 to 1. */
   double share();
 
   /** What requests spent their time on. Later versions may add kinds. */
@@ -62,19 +62,21 @@ public interface Finding {
     LOCK,
     /** Threads that wait for each other's locks. */
     DEADLOCK,
-    /** Waiting for a connection from a database's pool. */
+    /** Waiting for a connection from a pool. */
     CONNECTION_POOL,
-    /** The same, while no thread seems to hold the connections. */
+    /** Waiting for a pool or a semaphore that no thread was seen to use. */
     CONNECTION_LEAK,
-    /** Waiting for a pool whose threads are all busy. */
+    /** Waiting for one of a limited number of threads. */
     THREAD_POOL,
+    /** Waiting for an event loop that another request blocks. */
+    EVENT_LOOP,
     /** Virtual threads that wait for a carrier thread, as when the carriers are pinned. */
     CARRIER_THREAD,
     /** Waiting for a future or another thread. */
     FUTURE,
     /** Waiting for a semaphore, or for a pool of other objects. */
     SEMAPHORE,
-    /** Waiting for room in a queue. */
+    /** Waiting in a queue, or for room in one. */
     QUEUE,
     /** Waiting for the response to an outgoing HTTP request. */
     HTTP_CALL,

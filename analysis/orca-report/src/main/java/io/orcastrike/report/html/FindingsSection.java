@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.table.LocationTable;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunReport;
@@ -12,7 +13,9 @@ final class FindingsSection {
   private FindingsSection() {}
 
   static void write(HtmlWriter html, RunReport report) {
-    if (report.findings().isEmpty() && PlaceTable.of(report).isEmpty()) {
+    if (report.findings().isEmpty()
+        && report.requestLocations().isEmpty()
+        && PlaceTable.of(report).isEmpty()) {
       return;
     }
     Lanes lanes = report.timeline().isEmpty() ? Lanes.NONE : Lanes.of(report);
@@ -28,6 +31,13 @@ final class FindingsSection {
       html.end();
     }
     html.end();
+    LocationTable.of(report)
+        .ifPresent(
+            it -> {
+              html.begin("div", "class", "places").element("h3", LocationTable.TITLE);
+              HtmlTable.write(html, "locations", LocationTable.TITLE, it.table());
+              html.end();
+            });
     TargetSection.writeEvidence(html, report);
     html.end();
   }

@@ -1,7 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.RequestTime.MIN_SAMPLES;
-import static java.util.stream.Collectors.counting;
+import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Accounting.MIN_SAMPLES;
+import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.orcastrike.api.internal.Formats;
@@ -11,19 +12,18 @@ import io.orcastrike.probes.internal.profile.ThreadDump.Pool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 
 /**
- * The busy threads of a pool that filled up in the slow seconds, or had at least twice its usual
- * work. A dump does not show who submitted a task, so this coincidence is the only link between a
- * pool and the slow requests.
+ * The busy threads of a pool that rose to a limit in the slow seconds, or had at least twice their
+ * usual work. A dump does not show who submitted a task, so this coincidence is the only link
+ * between a pool and the slow requests.
  *
- * @param fullSize the pool's size if it filled up; else 0
+ * @param limit the number of busy threads if it stood still; else 0
  */
-record BusyPool(String source, String pool, int fullSize, Threads threads) {
-  /** A pool counts as full if it has no idle thread in at least this share of the slow dumps. */
-  private static final double MOSTLY = 2 / 3.0;
-
+record BusyPool(String source, String pool, long limit, Threads threads) {
   /**
    * Returns the busy pools of one JVM.
    *
@@ -39,14 +39,16 @@ record BusyPool(String source, String pool, int fullSize, Threads threads) {
     byName(slow)
         .forEach(
             (name, now) -> {
-              List<Pool> then = before.getOrDefault(name, List.of());
-              double wasFull =
-                  1.0 * then.stream().filter(pool -> pool.fullSize() > 0).count() / usual.size();
-              int size = fullSize(now, Math.max(MOSTLY, 2 * wasFull) * slow.size());
+              DoubleStream busy =
+                  now.stream().mapToDouble(pool -> average(List.of(pool), 1).count());
+              long limit =
+                  Limit.steadyLevel(
+                      DoubleStream.concat(busy, DoubleStream.generate(() -> 0)).limit(slow.size()));
               Threads threads = average(now, slow.size());
+              double then = average(before.getOrDefault(name, List.of()), usual.size()).count();
               if (now.size() >= MIN_SAMPLES
-                  && (size > 0 || threads.count() >= 2 * average(then, usual.size()).count())) {
-                found.add(new BusyPool(source, name, size, threads));
+                  && (then < 0.9 * limit || threads.count() >= 2 * then)) {
+                found.add(new BusyPool(source, name, limit, threads));
               }
             });
     return List.copyOf(found);
@@ -57,18 +59,6 @@ record BusyPool(String source, String pool, int fullSize, Threads threads) {
         dumps.stream().flatMap(dump -> dump.pools().stream()).collect(groupingBy(Pool::name)));
   }
 
-  /**
-   * Returns the size at which a pool was full in at least so many dumps; else 0. The size must be
-   * the same in all of them, because a pool that grows on demand has no idle threads either.
-   */
-  private static int fullSize(List<Pool> seen, double dumps) {
-    return seen.stream().collect(groupingBy(Pool::fullSize, counting())).entrySet().stream()
-        .filter(size -> size.getValue() >= dumps)
-        .mapToInt(Map.Entry::getKey)
-        .max()
-        .orElse(0);
-  }
-
   private static Threads average(List<Pool> seen, int dumps) {
     Threads threads = new Threads();
     seen.forEach(pool -> threads.add(pool.workers(), dumps));
@@ -76,15 +66,16 @@ record BusyPool(String source, String pool, int fullSize, Threads threads) {
   }
 
   /**
-   * Tells whether the pool has enough busy threads to explain so many waiting requests.
-   *
-   * <p>A pool with idle threads has no queue, so each waiting request has a busy thread there; this
-   * check is lenient, and accepts half that number. A full pool can queue any number of requests,
-   * but half of its threads must be running other tasks. Otherwise it may be the server's own
-   * request pool.
+   * Returns the pool if it could explain so many waiting requests. At a limit, it can queue any
+   * number. Otherwise each request needs a busy thread, of which half must be seen. An even load
+   * also keeps that number steady, so it is no limit unless the requests outnumber the threads.
    */
-  boolean couldHoldUp(double requests) {
-    return threads.count() >= (fullSize > 0 ? fullSize : requests) / 2;
+  Optional<BusyPool> explaining(double requests) {
+    if (limit > 0 && requests >= (1 + NOTABLE) * limit) {
+      return Optional.of(this);
+    }
+    return Optional.of(new BusyPool(source, pool, 0, threads))
+        .filter(any -> threads.count() >= HALF * requests);
   }
 
   /** Tells whether the pool's threads run a lambda of the given method. */
@@ -94,17 +85,13 @@ record BusyPool(String source, String pool, int fullSize, Threads threads) {
 
   /** Tells whether the pool's threads mostly wait for yet other threads. */
   boolean passesOn() {
-    return threads.usual(thread -> thread.activity()).any().activity() == Activity.THREAD;
+    return threads.activity() == Activity.THREAD;
   }
 
-  /** Returns {@code kept all 2 threads of mailer busy}. */
+  /** Returns {@code kept mailer at its limit of 2 threads}. */
   String action() {
-    String which =
-        switch (fullSize) {
-          case 0 -> "threads";
-          case 1 -> "the only thread";
-          default -> "all " + Formats.plural(fullSize, "thread");
-        };
-    return "kept " + which + " of " + pool + " busy";
+    return limit == 0
+        ? "kept threads of %s busy".formatted(pool)
+        : "kept %s at its limit of %s".formatted(pool, Formats.plural(limit, "thread"));
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.api.internal.Formats;
@@ -18,20 +19,17 @@ import java.util.stream.Stream;
 /**
  * Describes, in one finding, conditions that slow down all of a target's code: garbage collection
  * and a lack of processors. They may be the cause of a slow run or its effect, and measurements
- * cannot tell which. So they are listed after the other findings, and never ranked among them.
+ * cannot tell which. So they are stated as measured, after the other findings.
  */
 final class Conditions {
+  /** A capacity counts as used up from this share on. */
+  static final double FULL = 0.85;
+
   private static final Set<Kind> KINDS =
       Set.of(Kind.GARBAGE_COLLECTION, Kind.CPU_THROTTLING, Kind.CPU_CONTENTION);
 
-  /** The least share of the time in pauses that is worth a mention. */
+  /** The least share of the time in throttling, or in thread dumps, that is worth a mention. */
   private static final double PAUSES = 0.05;
-
-  /**
-   * The least value that is worth a mention for the other conditions, such as the share of the CPU
-   * that other processes use.
-   */
-  private static final double HALF = 0.5;
 
   private Conditions() {}
 
@@ -43,16 +41,20 @@ final class Conditions {
    * Returns the finding for the slow seconds, if there is one. The highest figure comes first, but
    * other processes come last, since they are no fault of the target.
    */
-  static Optional<Suspect> of(List<TargetSeries> series, SlowSeconds seconds) {
+  static Optional<Suspect> of(
+      List<TargetSeries> series, List<Evidence> evidence, SlowSeconds seconds) {
     Stream<Suspect> measured =
-        series.stream()
-            .filter(one -> includes(one.metric()))
-            .flatMap(one -> Evidence.of(one, seconds).stream())
-            .filter(one -> one.slow() >= (isPause(one.metric()) ? PAUSES : HALF))
-            .map(one -> new Suspect(one.metric(), text(one), one.slow(), Math.min(1, one.slow())));
+        evidence.stream()
+            .filter(one -> includes(one.metric()) && matters(one, seconds))
+            .map(one -> suspect(one, evidence));
+    long heaps = series.stream().filter(Conditions::isHeap).count();
     Set<Kind> mentioned = EnumSet.noneOf(Kind.class);
     List<Suspect> all =
-        Stream.concat(measured, series.stream().flatMap(one -> fullHeap(one, seconds)))
+        Stream.concat(
+                measured,
+                series.stream()
+                    .filter(Conditions::isHeap)
+                    .flatMap(one -> fullHeap(one, seconds, heaps > 1)))
             .sorted(
                 Comparator.comparing((Suspect one) -> one.blame().kind() == Kind.CPU_CONTENTION)
                     .thenComparingDouble(one -> -one.share()))
@@ -62,51 +64,68 @@ final class Conditions {
     return all.stream().findFirst().map(first -> first.with(lines, first.blame()));
   }
 
+  private static boolean matters(Evidence one, SlowSeconds seconds) {
+    return switch (one.metric().cause()) {
+      case CPU_THROTTLING -> one.slow() >= PAUSES;
+      case CPU_CONTENTION -> one.slow() >= HALF;
+      default ->
+          one.metric().kind() == TargetMetric.Kind.PAUSED
+              ? seconds.explainedByPauses(one.slow()) >= HALF
+              : one.slow() >= HALF * seconds.delayed();
+    };
+  }
+
+  private static Suspect suspect(Evidence one, List<Evidence> all) {
+    return one.metric().cause() == Kind.CPU_CONTENTION
+        ? new Suspect(
+            one.metric(),
+            "the target had to share its machine's CPU with other processes",
+            one.slow())
+        : one.suspect(Math.min(1, one.slow()), all);
+  }
+
+  /** Returns the machine on which other processes took most of the CPU, if there is one. */
+  static Optional<Fault> busyMachine(List<Evidence> evidence) {
+    return evidence.stream()
+        .filter(one -> one.metric().cause() == Kind.CPU_CONTENTION && one.slow() >= HALF)
+        .max(comparingDouble(Evidence::slow))
+        .map(one -> new Fault.TargetMachineBusy(one.metric().source(), one.slow()));
+  }
+
   /** Returns what slowed the target down from outside: other processes, and Orca's own dumps. */
-  static List<Fault> disturbances(
-      List<TargetSeries> series, List<Profile> profiles, SlowSeconds seconds) {
-    Optional<Fault> others =
-        series.stream()
-            .filter(one -> one.metric().cause() == Kind.CPU_CONTENTION)
-            .flatMap(one -> Evidence.of(one, seconds).stream())
-            .filter(one -> one.slow() >= HALF)
-            .max(comparingDouble(Evidence::slow))
-            .map(one -> new Fault.TargetMachineBusy(one.metric().source(), one.slow()));
+  static List<Fault> disturbances(List<Evidence> evidence, List<Profile> profiles) {
     Optional<Fault> dumps =
         profiles.stream()
             .filter(one -> one.pausedShare() >= PAUSES)
             .max(comparingDouble(Profile::pausedShare))
             .map(one -> new Fault.TargetPausedByDumps(one.source(), one.pausedShare()));
-    return Stream.concat(others.stream(), dumps.stream()).toList();
+    return Stream.concat(busyMachine(evidence).stream(), dumps.stream()).toList();
   }
 
-  private static boolean isPause(TargetMetric metric) {
-    return metric.kind() == TargetMetric.Kind.PAUSED;
-  }
-
-  private static String text(Evidence evidence) {
-    return evidence.metric().cause() == Kind.CPU_CONTENTION
-        ? "the target had to share its machine's CPU with other processes"
-        : evidence.text();
+  private static boolean isHeap(TargetSeries series) {
+    return series.metric().kind() == TargetMetric.Kind.RETAINED_SHARE;
   }
 
   /**
    * Reports a heap that was full at its last reading up to the end of the slow seconds. That
    * reading may be older than they are, since a JVM that is out of memory stops answering.
    */
-  private static Stream<Suspect> fullHeap(TargetSeries heap, SlowSeconds seconds) {
+  private static Stream<Suspect> fullHeap(
+      TargetSeries heap, SlowSeconds seconds, boolean isOneOfSeveral) {
     int end = seconds.slow().getLast().slot().toSecond();
+    String where = isOneOfSeveral ? ", on " + heap.metric().source() : "";
     return heap.points().reversed().stream()
-        .filter(point -> heap.metric().kind() == TargetMetric.Kind.RETAINED_SHARE)
         .filter(point -> point.fromSecond() < end)
         .limit(1)
         .map(last -> Math.min(1, last.max()))
-        .filter(used -> used >= Findings.FULL)
-        .map(used -> fullHeap(heap.metric(), used));
-  }
-
-  private static Suspect fullHeap(TargetMetric metric, double used) {
-    String text = "the heap was still " + Formats.percent(used) + " full after garbage collection";
-    return new Suspect(metric, List.of(text), used, used, new Suspect.Blame(Kind.HEAP, ""));
+        .filter(used -> used >= FULL)
+        .map(
+            used -> {
+              String text =
+                  "the heap was still %s full after garbage collection%s"
+                      .formatted(Formats.percent(used), where);
+              return new Suspect(
+                  heap.metric(), List.of(text), used, new Suspect.Blame(Kind.HEAP, ""));
+            });
   }
 }

@@ -34,10 +34,10 @@ final class DatabaseFindings {
    * What sessions spent their time on.
    *
    * @param lines the evidence as clauses, the culprit first
-   * @param share of the waiting time that it could account for, 0 to 1
+   * @param share of the delayed requests that it could account for, 0 to 1
    * @param ofConnections the share of the connections that it occupied
    * @param fillsPool whether it occupied most connections, so that requests may queue for one
-   * @param isNotable whether it explains the slow seconds without other evidence
+   * @param isNotable whether it stands out from the database's usual work
    */
   private record Cause(
       String source,
@@ -68,13 +68,13 @@ final class DatabaseFindings {
     List<Suspect> symptoms = all.stream().filter(each -> leadsTo(each.blame(), cause)).toList();
     Optional<Suspect> start =
         symptoms.stream().min(comparing(each -> each.blame().site().isEmpty()));
-    if (start.isEmpty() && !cause.isNotable) {
+    if (start.isEmpty() && (!cause.isNotable || cause.share < Accounting.HALF)) {
       return others;
     }
     Kind kind = cause.state == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT;
     Blame blame = new Blame(kind, known(cause.statement));
     TargetMetric metric = DatabaseHistory.metric(cause.source, cause.state);
-    Suspect alone = new Suspect(metric, cause.lines, 0, cause.share, blame);
+    Suspect alone = new Suspect(metric, cause.lines, cause.share, blame);
     // Rank the statement below any finding that names an unrelated method. The dumps show the
     // requests there, while the statement may come from another client of the database.
     Predicate<Suspect> comesLater =
@@ -90,8 +90,8 @@ final class DatabaseFindings {
   private static Suspect join(Suspect start, Suspect end) {
     Blame blame = start.blame();
     // A pool that is simply too small is also full of running statements. So the pool keeps the
-    // blame, unless the statements wait for a lock.
-    if (blame.kind() == Kind.CONNECTION_POOL && end.blame().kind() != Kind.DATABASE_LOCK) {
+    // blame, unless the statements wait for a lock. The same holds for any other limit.
+    if (blame.kind() != Kind.NETWORK_IO && end.blame().kind() != Kind.DATABASE_LOCK) {
       return start.with(Suspect.concat(start.lines(), end.lines()), blame);
     }
     return start.with(
@@ -105,9 +105,10 @@ final class DatabaseFindings {
    */
   private static boolean leadsTo(Blame blame, Cause cause) {
     return switch (blame.kind()) {
-      case NETWORK_IO -> blame.resource().equals(DatabaseRecorder.POSTGRESQL);
+      case NETWORK_IO, THREAD_POOL, EVENT_LOOP, CARRIER_THREAD ->
+          blame.resource().equals(DatabaseRecorder.POSTGRESQL);
       case CONNECTION_POOL ->
-          cause.isNotable && (blame.site().isEmpty() || cause.ofConnections >= Findings.NOTABLE);
+          cause.isNotable && (blame.site().isEmpty() || cause.ofConnections >= Accounting.NOTABLE);
       default -> false;
     };
   }
@@ -137,13 +138,13 @@ final class DatabaseFindings {
     Session group = largest(more);
     double excess = more.getOrDefault(group, 0.0);
     double count = during.getOrDefault(group, 0.0);
-    if (excess < Math.max(sum(more), 1) / 2 || count * samples < RequestTime.MIN_SAMPLES) {
+    if (excess < Math.max(sum(more), 1) / 2 || count * samples < Accounting.MIN_SAMPLES) {
       return Optional.empty();
     }
     boolean hasDoubled = excess >= count / 2;
     double ofConnections = count / sum(slow);
     boolean fillsPool = hasDoubled && ofConnections > 0.5 && count > 1;
-    double ofWaiting = excess / seconds.moreWaiting();
+    double ofWaiting = excess / seconds.delayed();
     // If far more sessions are busy than requests are waiting, they work for another client.
     boolean isNotable =
         fillsPool

@@ -7,6 +7,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
+import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.spi.LoadSlot;
 import java.util.ArrayList;
@@ -19,16 +20,18 @@ import java.util.stream.Stream;
 /**
  * What the probes say about a run.
  *
- * @param findings at most three, the most important first, and then the {@link Conditions}
- * @param warnings about leaks, and about a slow run that has too few dumps or no finding
+ * @param findings deadlocks, then the causes, and then the {@link Conditions}
+ * @param locations of the delayed requests; none if the run was not slow
+ * @param warnings about leaks, and about a slow run that has too few dumps or no cause
  * @param disturbances what made a slow run slower, through no fault of the target
  */
-public record Diagnosis(
+record Diagnosis(
     List<Finding> findings,
+    List<RequestLocation> locations,
     List<Profile> profiles,
     List<Fault> warnings,
     List<Fault> disturbances) {
-  private static final int MAX_FINDINGS = 3;
+  private static final int MAX_DEADLOCKS = 3;
 
   /**
    * Diagnoses a run. This is a pure function.
@@ -39,68 +42,64 @@ public record Diagnosis(
    *     pinned
    * @param failed the parts of the load in which a threshold on time or throughput failed
    */
-  public static Diagnosis of(
+  static Diagnosis of(
       List<LoadSlot> load,
       List<TargetSeries> series,
       List<DumpHistory> dumps,
       List<DatabaseHistory> databases,
       Set<Selector> failed) {
     if (series.isEmpty() || load.isEmpty()) {
-      return new Diagnosis(List.of(), List.of(), List.of(), List.of());
+      return new Diagnosis(List.of(), List.of(), List.of(), List.of(), List.of());
     }
     SlowSeconds seconds = SlowSeconds.of(load, failed);
-    List<Finding> findings = findings(seconds, series, dumps, databases);
     List<Profile> profiles =
         dumps.stream().filter(DumpHistory::sawLoad).map(one -> profile(one, seconds)).toList();
+    List<Suspect> found =
+        new ArrayList<>(
+            dumps.stream()
+                .flatMap(one -> RequestLines.deadlock(one).stream())
+                .limit(MAX_DEADLOCKS)
+                .toList());
     List<Fault> warnings = new ArrayList<>();
     Leaks.of(load, series)
         .forEach(text -> warnings.add(new Fault.Message(Notice.Kind.DIAGNOSIS, text)));
-    if (!seconds.slow().isEmpty()) {
-      Set<String> silent = silent(seconds, series);
-      List<String> unknown = tooFewDumps(dumps, seconds, silent);
-      if (!silent.isEmpty()) {
-        unknown.add("no data came from " + String.join(" or ", silent) + " " + seconds.when());
-      } else if (findings.isEmpty() && unknown.isEmpty()) {
-        unknown.add("nothing stood out in the service " + seconds.when());
-      }
-      unknown.stream().map(Fault.CauseUnknown::new).forEach(warnings::add);
+    if (seconds.slow().isEmpty()) {
+      return new Diagnosis(findings(found), List.of(), profiles, warnings, List.of());
     }
+
+    Causes causes = new Causes(seconds, series, dumps, databases);
+    if (causes.list().isEmpty() && seconds.neverFast()) {
+      causes = new Causes(seconds.withoutFast(), series, dumps, databases);
+    }
+    List<Evidence> evidence = Evidence.of(series, seconds);
+    Stream.concat(causes.list().stream(), Conditions.of(series, evidence, seconds).stream())
+        .forEach(one -> found.add(one.and(seconds.when())));
+    Set<String> silent = silent(series, evidence);
+    List<String> unknown = tooFewDumps(dumps, seconds, silent);
+    if (!silent.isEmpty()) {
+      unknown.add("no data came from " + String.join(" or ", silent) + " " + seconds.when());
+    } else if (unknown.isEmpty()
+        && found.stream().allMatch(one -> one.blame().kind() == Finding.Kind.CPU_CONTENTION)) {
+      unknown.add(causes.whyUnknown());
+    }
+    unknown.stream().map(Fault.CauseUnknown::new).forEach(warnings::add);
     return new Diagnosis(
-        findings,
+        findings(found),
+        causes.locations(),
         profiles,
         warnings,
-        seconds.slow().isEmpty() ? List.of() : Conditions.disturbances(series, profiles, seconds));
+        Conditions.disturbances(evidence, profiles));
   }
 
-  private static List<Finding> findings(
-      SlowSeconds seconds,
-      List<TargetSeries> series,
-      List<DumpHistory> dumps,
-      List<DatabaseHistory> databases) {
-    Stream<Suspect> deadlocks = dumps.stream().flatMap(one -> RequestTime.deadlock(one).stream());
-    if (seconds.slow().isEmpty()) {
-      return deadlocks.limit(MAX_FINDINGS).map(Suspect::finding).toList();
-    }
-    List<Suspect> suspects = new Findings(seconds, series, dumps).find();
-    if (suspects.isEmpty() && seconds.neverFast()) {
-      suspects = new Findings(seconds.withoutFast(), series, dumps).find();
-    }
-    String when = seconds.when();
-    Stream<Suspect> causes =
-        DatabaseFindings.addTo(suspects, seconds, databases).stream().map(one -> one.and(when));
-    List<Suspect> all =
-        new ArrayList<>(Stream.concat(deadlocks, causes).limit(MAX_FINDINGS).toList());
-    Conditions.of(series, seconds).map(one -> one.and(when)).ifPresent(all::add);
-    return all.stream().map(Suspect::finding).toList();
+  private static List<Finding> findings(List<Suspect> suspects) {
+    return suspects.stream().map(Suspect::finding).toList();
   }
 
   /** Returns the sources that sent nothing in the slow seconds. */
-  private static Set<String> silent(SlowSeconds seconds, List<TargetSeries> series) {
+  private static Set<String> silent(List<TargetSeries> series, List<Evidence> evidence) {
     Set<String> silent = new LinkedHashSet<>();
     series.forEach(one -> silent.add(one.metric().source()));
-    series.stream()
-        .filter(one -> Evidence.of(one, seconds).isPresent())
-        .forEach(one -> silent.remove(one.metric().source()));
+    evidence.forEach(one -> silent.remove(one.metric().source()));
     return silent;
   }
 
@@ -110,8 +109,8 @@ public record Diagnosis(
     List<String> warnings = new ArrayList<>();
     for (DumpHistory one : histories) {
       boolean wasSampled = one.sawLoad() || !one.beforeLoad().isEmpty();
-      int dumps = one.of(RequestTime.slowSeconds(one, seconds)).size();
-      if (wasSampled && dumps < RequestTime.MIN_SAMPLES && !silent.contains(one.source())) {
+      int dumps = one.of(RequestLines.slowSeconds(one, seconds)).size();
+      if (wasSampled && dumps < Accounting.MIN_SAMPLES && !silent.contains(one.source())) {
         warnings.add(
             ("the slow seconds have %s of %s, too few to be sure. The longer a dump pauses the JVM,"
                     + " the later Orca takes the next, so run longer, and on a machine with idle"
@@ -125,7 +124,7 @@ public record Diagnosis(
   private static Profile profile(DumpHistory history, SlowSeconds seconds) {
     int from = seconds.load().getFirst().fromSecond();
     int to = seconds.load().getLast().toSecond();
-    IntPredicate slow = RequestTime.slowSeconds(history, seconds);
+    IntPredicate slow = RequestLines.slowSeconds(history, seconds);
     IntPredicate fast =
         seconds.slow().isEmpty() ? second -> second >= from && second < to : seconds.isFast();
     return history.profile(slow, fast, to, Places.of(history.of(slow), history.of(fast)));

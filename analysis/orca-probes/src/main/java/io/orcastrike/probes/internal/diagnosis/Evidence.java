@@ -22,11 +22,16 @@ import java.util.function.ToDoubleFunction;
  * @param slow its mean in the slow seconds; for a capacity or HTTP calls, its median
  * @param fast its mean in the fast seconds; 0 without any
  * @param before its mean in the fast seconds; without any, its first value
+ * @param standsStill whether it had one value in nearly all slow seconds, although the number of
+ *     requests in flight varied
  */
-record Evidence(TargetMetric metric, double slow, double fast, double before) {
+record Evidence(TargetMetric metric, double slow, double fast, double before, boolean standsStill) {
+  /** Leaves out the series that have no data in the slow seconds. */
+  static List<Evidence> of(List<TargetSeries> series, SlowSeconds seconds) {
+    return series.stream().flatMap(one -> of(one, seconds).stream()).toList();
+  }
 
-  /** Returns nothing if the series has no data in the slow seconds. */
-  static Optional<Evidence> of(TargetSeries series, SlowSeconds seconds) {
+  private static Optional<Evidence> of(TargetSeries series, SlowSeconds seconds) {
     Map<Integer, Double> values =
         series.points().stream().collect(toMap(Point::fromSecond, Point::mean, Math::max));
     List<Second> slow = covered(seconds.slow(), values);
@@ -41,10 +46,18 @@ record Evidence(TargetMetric metric, double slow, double fast, double before) {
     // HTTP call counts for the second in which it ends.
     boolean isMedian = series.metric().kind() == Kind.SHARE || isHttpCalls(series.metric());
     double level = isMedian ? median(slow, value) : mean(slow, value);
-    return Optional.of(new Evidence(series.metric(), level, mean(fast, value), before));
+    boolean standsStill =
+        Limit.steadyLevel(slow.stream().mapToDouble(value)) > 0
+            && Limit.steadyLevel(slow.stream().mapToDouble(Second::waiting)) == 0;
+    return Optional.of(
+        new Evidence(series.metric(), level, mean(fast, value), before, standsStill));
   }
 
-  static boolean isHttpCalls(TargetMetric metric) {
+  boolean isHttpCalls() {
+    return isHttpCalls(metric);
+  }
+
+  private static boolean isHttpCalls(TargetMetric metric) {
     return metric.kind() == Kind.PENDING && metric.cause() == Finding.Kind.HTTP_CALL;
   }
 
@@ -61,18 +74,27 @@ record Evidence(TargetMetric metric, double slow, double fast, double before) {
     return slow >= 2 * before && slow - before >= amount;
   }
 
-  Suspect suspect(double share) {
-    return new Suspect(metric, text(), slow, Math.min(1, share));
+  /** Returns an amount for each source that has a series of this name. */
+  Map<String, Double> inAllSources(List<Evidence> all, ToDoubleFunction<Evidence> amount) {
+    return all.stream()
+        .filter(each -> each.metric.name().equals(metric.name()))
+        .collect(toMap(each -> each.metric.source(), amount::applyAsDouble, Math::max));
   }
 
-  String text() {
+  /** Returns a suspect that quotes this series, and names its source if there are several. */
+  Suspect suspect(double share, List<Evidence> all) {
+    return new Suspect(metric, text(slow), share).on(inAllSources(all, Evidence::slow));
+  }
+
+  /** Describes a value of this series. */
+  String text(double value) {
     String description = metric.description();
     return switch (metric.kind()) {
-      case WAITING, RUNNING -> Suspect.threadsWere(slow) + " " + description;
-      case PENDING -> Suspect.were(slow, "call") + " " + description;
+      case WAITING, RUNNING -> Suspect.threadsWere(value) + " " + description;
+      case PENDING -> Suspect.were(value, "call") + " " + description;
       case PAUSED ->
-          "the target was " + description + " for " + Formats.percent(slow) + " of the time";
-      default -> description + " was at " + Formats.percent(slow);
+          "the target was " + description + " for " + Formats.percent(value) + " of the time";
+      default -> description + " was at " + Formats.percent(value);
     };
   }
 

@@ -33,7 +33,7 @@ public class Observations implements Analysis {
         Diagnosis.of(run.load(), run.series(), List.copyOf(dumps.values()), watched, run.failed());
     return new Result(
         diagnosis.findings(),
-        List.of(),
+        diagnosis.locations(),
         diagnosis.profiles(),
         Statements.of(watched, run),
         Suspect.concat(diagnosis.disturbances(), diagnosis.warnings()));

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /**
  * The slow seconds of a run, and the fast ones to compare them with. Times are in seconds.
@@ -55,6 +54,9 @@ record SlowSeconds(
 
   /** A slow start that is over by this second is a cold start. */
   private static final int COLD_SECONDS = 10;
+
+  /** Pauses that take less of the time are the normal work of a collector. */
+  private static final double MIN_PAUSES = 0.1;
 
   private static final int ONSET_SECONDS = 10;
   private static final int MAX_NAMED = 3;
@@ -152,43 +154,82 @@ record SlowSeconds(
   }
 
   private double waiting(Selector part) {
-    return mean(slow, second -> second.slot.part(part).waited() / second.slot.seconds());
+    return waiting(slow, part);
   }
 
-  /** Returns how many requests waited in the scenarios and steps whose own thresholds failed. */
+  private static double waiting(List<Second> seconds, Selector part) {
+    return mean(seconds, second -> second.slot.part(part).waited() / second.slot.seconds());
+  }
+
+  /** Returns the scenarios and steps whose own thresholds failed, or else all requests. */
+  private List<Selector> failedParts() {
+    List<Selector> parts = failed.stream().filter(part -> !part.equals(Selector.ALL)).toList();
+    return parts.isEmpty() ? List.of(Selector.ALL) : parts;
+  }
+
+  /** Returns how many of the requests that broke their limit were in flight in the slow seconds. */
   double waitingInFailed() {
-    return failedParts().mapToDouble(this::waiting).sum();
+    return waitingInFailed(slow);
   }
 
-  private Stream<Selector> failedParts() {
-    return failed.stream().filter(part -> !part.equals(Selector.ALL));
+  private double waitingInFailed(List<Second> seconds) {
+    double sum = failedParts().stream().mapToDouble(part -> waiting(seconds, part)).sum();
+    return Math.min(sum, mean(seconds, Second::waiting));
   }
 
   /**
-   * Tells whether a handler more likely serves a part that failed than any other. A handler has
-   * about as many threads as its step has requests under way.
+   * Tells whether a handler seems to serve requests that kept their limits. A handler has about as
+   * many threads as its step has requests in flight. So its threads must be within a factor of two
+   * of such a step, and further from every step that failed.
    */
-  boolean fitsFailedPart(double threads) {
+  boolean fitsOtherRequests(double threads) {
+    if (failedParts().contains(Selector.ALL)) {
+      return false;
+    }
     DoubleUnaryOperator distance = requests -> Math.abs(Math.log1p(threads) - Math.log1p(requests));
     double nearestOther =
         load.getFirst().parts().keySet().stream()
             .filter(part -> !failed.contains(part))
             .mapToDouble(part -> distance.applyAsDouble(waiting(part)))
-            .reduce(distance.applyAsDouble(Math.max(0, waiting() - waitingInFailed())), Math::min);
-    return failedParts().anyMatch(part -> distance.applyAsDouble(waiting(part)) <= nearestOther);
+            .reduce(distance.applyAsDouble(waiting() - waitingInFailed()), Math::min);
+    return nearestOther <= Math.log(2)
+        && failedParts().stream()
+            .allMatch(part -> distance.applyAsDouble(waiting(part)) > nearestOther);
   }
 
-  /** Returns how many requests waited in the slow seconds. */
+  /** Returns how many requests were in flight in the slow seconds. */
   double waiting() {
     return mean(slow, Second::waiting);
   }
 
   /**
-   * Returns how many more requests waited in the slow seconds than in the fast ones. Callers divide
-   * by it, so it is at least half of {@link #waiting()}, and never 0.
+   * Returns by how much {@link #waitingInFailed()} exceeds the same figure of the fast seconds. A
+   * fixed number of users may leave both alike, so it is at least half of the former. It is never
+   * 0.
    */
-  double moreWaiting() {
-    return Math.max(waiting() - mean(fast, Second::waiting), Math.max(waiting() / 2, 0.01));
+  double delayed() {
+    double waiting = waitingInFailed();
+    return Math.max(waiting - waitingInFailed(fast), Math.max(waiting / 2, 0.01));
+  }
+
+  /**
+   * Returns how much of the slow time some pauses explain.
+   *
+   * @param share of the slow seconds that the pauses took
+   */
+  double explainedByPauses(double share) {
+    // A slow period fills only a part of its first and last second, so the first is left out. If
+    // that is its only second, the period was as long as its responses.
+    IntPredicate isSlow = isSlow();
+    ToDoubleFunction<Second> slowTime =
+        second -> {
+          LoadSlot slot = second.slot;
+          double first = isSlow.test(slot.toSecond()) ? 0 : Math.min(1, second.latency);
+          return slot.seconds() - 1 + (isSlow.test(slot.fromSecond() - 1) ? 1 : first);
+        };
+    return share < MIN_PAUSES
+        ? 0
+        : share * sum(slow, second -> second.slot.seconds()) / sum(slow, slowTime);
   }
 
   /** Returns how many times more requests ended in a slow second than in a fast one; at least 1. */

@@ -7,7 +7,9 @@ import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.internal.FindingData;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -16,10 +18,11 @@ import java.util.stream.Stream;
  * A candidate for a finding.
  *
  * @param lines the evidence as clauses, the culprit first
- * @param level the value of what it measures in the slow seconds, such as a number of threads
- * @param share of the waiting time that it could account for, 0 to 1
+ * @param share of the delayed requests that it accounts for; above 1 if it has more threads
  */
-record Suspect(TargetMetric metric, List<String> lines, double level, double share, Blame blame) {
+record Suspect(TargetMetric metric, List<String> lines, double share, Blame blame) {
+  private static final int MAX_NAMED = 2;
+
   /** The fields of a {@link Finding}. A text is empty if it is unknown. */
   record Blame(Finding.Kind kind, String resource, Optional<Site> site, String handler) {
     Blame(Finding.Kind kind, String resource) {
@@ -28,12 +31,12 @@ record Suspect(TargetMetric metric, List<String> lines, double level, double sha
   }
 
   /** Creates a suspect of which only the metric is known. */
-  Suspect(TargetMetric metric, String text, double level, double share) {
-    this(metric, List.of(text), level, share, new Blame(metric.cause(), metric.resource()));
+  Suspect(TargetMetric metric, String text, double share) {
+    this(metric, List.of(text), share, new Blame(metric.cause(), metric.resource()));
   }
 
   Suspect with(List<String> otherLines, Blame otherBlame) {
-    return new Suspect(metric, otherLines, level, share, otherBlame);
+    return new Suspect(metric, otherLines, share, otherBlame);
   }
 
   /** Returns a copy with another line at the end. */
@@ -52,7 +55,7 @@ record Suspect(TargetMetric metric, List<String> lines, double level, double sha
   Finding finding() {
     String text = lines.stream().map(each -> each.replaceAll("\\R", " ")).collect(joining("\n"));
     int line = blame.site.map(Site::line).orElse(0);
-    return FindingData.builder(text, metric, share)
+    return FindingData.builder(text, metric, Math.min(1, share))
         .kind(blame.kind)
         .method(blame.site.map(Site::method))
         .line(line > 0 ? OptionalLong.of(line) : OptionalLong.empty())
@@ -61,19 +64,32 @@ record Suspect(TargetMetric metric, List<String> lines, double level, double sha
         .build();
   }
 
+  /** Returns a copy that also accounts for the requests of another suspect. */
+  Suspect plus(Suspect other) {
+    return new Suspect(metric, lines, share + other.share, blame);
+  }
+
   /**
-   * Tells whether two suspects probably describe the same thing. They do if two sources report the
-   * same kind of metric at levels within a factor of two. They also do if the dumps and the metrics
-   * each show a full thread pool, although they name it differently.
+   * Returns a copy whose first line names where it happened, if several sources were watched.
+   *
+   * @param amounts how much of it each source had. Those with half of the largest amount are named
    */
-  boolean repeats(Suspect other) {
-    return lines.equals(other.lines)
-        || (blame.kind == Finding.Kind.THREAD_POOL
-            && other.blame.kind == blame.kind
-            && other.blame.site.isPresent() != blame.site.isPresent())
-        || (metric.kind() == other.metric.kind()
-            && !metric.source().equals(other.metric.source())
-            && Math.min(level, other.level) >= Math.max(level, other.level) / 2);
+  Suspect on(Map<String, Double> amounts) {
+    if (amounts.size() < 2) {
+      return this;
+    }
+    double least = Collections.max(amounts.values()) / 2;
+    List<String> names =
+        amounts.keySet().stream()
+            .filter(source -> amounts.getOrDefault(source, 0.0) >= least)
+            .sorted()
+            .toList();
+    String where =
+        names.size() <= MAX_NAMED
+            ? String.join(" and ", names)
+            : "%s and %s others".formatted(names.getFirst(), names.size() - 1);
+    return with(
+        concat(List.of(lines.getFirst() + ", on " + where), lines.subList(1, lines.size())), blame);
   }
 
   /** Returns {@code 2 threads were}, in whole threads. */

@@ -21,6 +21,17 @@ final class Threads {
   private final Map<SampledThread, Double> counts = new LinkedHashMap<>();
   private double count;
 
+  /** Returns the average of one JVM's dumps. */
+  static Threads of(List<ThreadDump> dumps) {
+    Threads threads = new Threads();
+    threads.add(dumps);
+    return threads;
+  }
+
+  void add(Threads others) {
+    others.counts.forEach(this::add);
+  }
+
   /** Adds the average of one JVM's dumps. */
   void add(List<ThreadDump> dumps) {
     dumps.forEach(dump -> add(dump.threads(), dumps.size()));
@@ -47,6 +58,10 @@ final class Threads {
 
   double count() {
     return count;
+  }
+
+  boolean contains(SampledThread thread) {
+    return counts.containsKey(thread);
   }
 
   /** Tells whether a dump has any of them. */
@@ -134,6 +149,29 @@ final class Threads {
             Comparator.comparingDouble(
                 each -> depths.getOrDefault(each.getKey(), 0.0) / each.getValue()))
         .map(Map.Entry::getKey);
+  }
+
+  /** Returns their most frequent activity. */
+  Activity activity() {
+    return usual(SampledThread::activity).any().activity();
+  }
+
+  /** Returns what most of them wait for; may be empty. */
+  String resource() {
+    return usual(SampledThread::resource).any().resource();
+  }
+
+  /** Returns the largest group with one activity, and any other with a notable share of them. */
+  List<Threads> largeActivities() {
+    List<Threads> ranked = ranked(SampledThread::activity);
+    return ranked.stream()
+        .filter(each -> each.count >= Math.min(ranked.getFirst().count, Accounting.NOTABLE * count))
+        .toList();
+  }
+
+  /** Returns their description with their library method, such as {@code sleeping in Retry.run}. */
+  String doing() {
+    return description() + libraryMethod().map(name -> " in " + name).orElse("");
   }
 
   /** Returns their most frequent description. */

@@ -1,7 +1,10 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.Findings.NOTABLE;
+import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
 import static io.orcastrike.probes.internal.diagnosis.Suspect.concat;
+import static java.util.stream.Collectors.averagingInt;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;
@@ -11,12 +14,14 @@ import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Follows waits to other threads: the owner of a lock, a pool's holders, or its workers. */
+/** Follows waits to other threads: the owner of a lock, a pool's users, or its workers. */
 final class Trails {
   /**
    * With fewer dumps than this, a method is named only if it has most of the holders. Otherwise the
@@ -24,22 +29,16 @@ final class Trails {
    */
   private static final int DUMPS_TO_RANK = 10;
 
-  private final double connectionsInUse;
+  private final Queues queues;
   private final List<BusyPool> pools = new ArrayList<>();
 
   /** The pools that the load keeps busy, also in the fast seconds. */
   private final List<BusyPool> loadedPools = new ArrayList<>();
 
+  /** How many threads used a pool while others waited for it, in the JVM with the most. */
+  private final Map<String, Double> users = new HashMap<>();
+
   private int slowDumps;
-
-  /** How many threads held a connection while others waited for one, in the JVM with the most. */
-  private double borrowers;
-
-  /**
-   * How many request threads were not waiting for a connection in those dumps. Each may have held
-   * one without its stack showing it.
-   */
-  private double possibleBorrowers;
 
   /**
    * Where a wait leads.
@@ -49,14 +48,8 @@ final class Trails {
    */
   record Trail(List<String> lines, Kind kind, String resource, Optional<Site> site) {}
 
-  /**
-   * Begins without dumps.
-   *
-   * @param connectionsInUse the most that a database's pool lent in the slow seconds; 0 if that is
-   *     unknown
-   */
-  Trails(double connectionsInUse) {
-    this.connectionsInUse = connectionsInUse;
+  Trails(Queues queues) {
+    this.queues = queues;
   }
 
   /** Adds a JVM's dumps of the slow seconds, and those of the fast ones. */
@@ -65,25 +58,14 @@ final class Trails {
     loadedPools.addAll(loaded);
     pools.addAll(fast.isEmpty() ? loaded : BusyPool.of(history.source(), dumps, fast));
     slowDumps = Math.max(slowDumps, dumps.size());
-    List<ThreadDump> starved = dumps.stream().filter(Trails::lacksConnections).toList();
-    borrowers =
-        Math.max(borrowers, starved.stream().mapToInt(ThreadDump::borrowers).average().orElse(0));
-    Threads requests = new Threads();
-    requests.add(starved);
-    Threads others =
-        requests.only(
-            thread ->
-                thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL);
-    possibleBorrowers = Math.max(possibleBorrowers, others.count());
+    dumps.stream()
+        .flatMap(dump -> dump.users().entrySet().stream())
+        .collect(groupingBy(Map.Entry::getKey, averagingInt(Map.Entry::getValue)))
+        .forEach((pool, count) -> users.merge(pool, count, Math::max));
   }
 
-  private static boolean lacksConnections(ThreadDump dump) {
-    return waitsForConnection(dump.threads())
-        || dump.pools().stream().anyMatch(pool -> waitsForConnection(pool.workers()));
-  }
-
-  private static boolean waitsForConnection(Map<SampledThread, Integer> threads) {
-    return threads.keySet().stream().anyMatch(thread -> thread.activity() == Activity.POOL);
+  double users(String pool) {
+    return users.getOrDefault(pool, 0.0);
   }
 
   /**
@@ -99,29 +81,41 @@ final class Trails {
   private static Optional<BusyPool> likeliest(
       List<BusyPool> pools, double requests, String method) {
     return pools.stream()
-        .filter(pool -> pool.couldHoldUp(requests))
+        .flatMap(pool -> pool.explaining(requests).stream())
         .max(
             Comparator.comparing((BusyPool pool) -> pool.worksFor(method))
                 .thenComparing(pool -> !pool.passesOn())
                 .thenComparingDouble(pool -> pool.threads().count()));
   }
 
-  /**
-   * Finds the threads that hold what the given threads wait for, and adds their methods to {@code
-   * named}. The given threads must all have the same activity.
-   */
-  Trail follow(Threads waiting, Set<String> named) {
-    Activity activity = waiting.any().activity();
-    String resource = waiting.usual(SampledThread::resource).any().resource();
-    Threads own = waiting.inUsualMethod();
-    if (activity == Activity.POOL && borrowers < Math.max(NOTABLE, connectionsInUse / 2)) {
-      return withoutHolders(resource);
+  /** Finds the threads that hold what the given threads wait for. These must have one activity. */
+  Trail follow(Threads waiting) {
+    return follow(waiting, new HashSet<>());
+  }
+
+  /** Finds what the busy threads of a pool are doing or waiting for. */
+  Trail follow(BusyPool pool) {
+    return follow(pool, new HashSet<>());
+  }
+
+  private Trail follow(Threads waiting, Set<String> visitedPools) {
+    Activity activity = waiting.activity();
+    String resource = waiting.resource();
+    Site own = waiting.inUsualMethod().site();
+    if (activity.waitsForPool()
+        && users(resource) < Math.max(NOTABLE, queues.mostInUse(resource) / 2)) {
+      // A request can also keep a connection without its stack showing it, so no method is named.
+      String text =
+          "%s seen to use the %s, so they may have leaked, or be kept between calls"
+              .formatted(
+                  users(resource) < NOTABLE ? "no thread was" : "few threads were", lent(waiting));
+      return new Trail(List.of(text), Kind.CONNECTION_LEAK, resource, Optional.empty());
     }
-    Trail here = new Trail(List.of(), activity.cause(), resource, Optional.of(own.site()));
+    Trail here = new Trail(List.of(), activity.cause(), resource, Optional.of(own));
     if (activity == Activity.THREAD) {
-      return poolFor(waiting.count(), own.site().method())
-          .filter(pool -> !named.contains(pool.pool()))
-          .map(pool -> follow(pool, named))
+      return poolFor(waiting.count(), own.method())
+          .filter(pool -> !visitedPools.contains(pool.pool()))
+          .map(pool -> follow(pool, visitedPools))
           .orElse(here);
     }
     Threads blockers = waiting.blockers();
@@ -129,45 +123,58 @@ final class Trails {
       return here;
     }
     Trail next =
-        switch (activity) {
-          case POOL -> holders("held the database connections", blockers, true, named);
-          case CARRIER -> holders("held the carrier threads", blockers, false, named);
-          case LOGGING -> follow(blockers, named);
-          default -> holders("held a lock", blockers, false, named);
-        };
+        activity == Activity.LOGGING
+            ? follow(blockers.usual(SampledThread::activity), visitedPools)
+            : holders(holding(waiting), blockers, activity, visitedPools);
     // If the carrier threads are all busy computing, the real shortage is CPU. Waiting for a
     // carrier, or for a thread that needs one, is only a symptom.
-    boolean lacksCarrier =
-        activity == Activity.CARRIER
-            || blockers.only(thread -> thread.activity() == Activity.CARRIER).isMostOf(blockers);
+    boolean lacksCarrier = activity == Activity.CARRIER || blockers.activity() == Activity.CARRIER;
     Kind kind = lacksCarrier && next.kind() == Kind.CPU ? Kind.CPU : activity.cause();
     return new Trail(next.lines(), kind, resource, next.site());
   }
 
-  /**
-   * Finds what the busy threads of a pool are doing or waiting for, and adds the pool to {@code
-   * named}.
-   */
-  Trail follow(BusyPool pool, Set<String> named) {
-    named.add(pool.pool());
-    Trail next = holders(pool.action(), pool.threads(), false, named);
+  /** The frame in which threads wait for a lock tells what the lock guards, such as a cache. */
+  private static String holding(Threads waiting) {
+    return switch (waiting.activity()) {
+      case POOL, PERMIT -> "held the " + lent(waiting);
+      case CARRIER -> "held the carrier threads";
+      default -> "held a lock" + waiting.libraryMethod().map(name -> " in " + name).orElse("");
+    };
+  }
+
+  private static String lent(Threads waiting) {
+    if (waiting.activity() == Activity.POOL) {
+      return "database connections";
+    }
+    return waiting.resource().isEmpty()
+        ? "semaphore's permits"
+        : "connections or objects of " + waiting.resource();
+  }
+
+  private Trail follow(BusyPool pool, Set<String> visitedPools) {
+    visitedPools.add(pool.pool());
+    Trail next = holders(pool.action(), pool.threads(), Activity.THREAD, visitedPools);
     boolean isVictim = next.kind() == Kind.CONNECTION_POOL || next.kind() == Kind.CONNECTION_LEAK;
-    return pool.fullSize() > 0 && !isVictim
+    return pool.limit() > 0 && !isVictim
         ? new Trail(next.lines(), Kind.THREAD_POOL, pool.pool(), next.site())
         : next;
   }
 
-  private Trail holders(String action, Threads holders, boolean ofConnections, Set<String> named) {
+  /**
+   * Describes the holders of something, and follows their own wait.
+   *
+   * @param awaited the activity of those who wait for the holders
+   */
+  private Trail holders(
+      String action, Threads holders, Activity awaited, Set<String> visitedPools) {
     Threads inMethod = holders.inUsualMethod();
     Threads usual = inMethod.usual(SampledThread::activity);
     if (!inMethod.isMostOf(holders) && slowDumps < DUMPS_TO_RANK) {
-      Kind kind = holders.usual(SampledThread::activity).any().activity().cause();
-      return new Trail(List.of("several methods " + action), kind, "", Optional.empty());
+      return new Trail(
+          List.of("several methods " + action), holders.activity().cause(), "", Optional.empty());
     }
-    named.add(usual.site().method());
-    boolean wantsSecond = ofConnections && usual.any().activity() == Activity.POOL;
-    String doing =
-        usual.description() + usual.libraryMethod().map(name -> " in " + name).orElse("");
+    boolean wantsSecond = awaited == Activity.POOL && usual.activity() == Activity.POOL;
+    String doing = inMethod.largeActivities().stream().map(Threads::doing).collect(joining(" or "));
     String line =
         (inMethod.isMostOf(holders)
                 ? "%s %s while %s"
@@ -177,27 +184,11 @@ final class Trails {
                 action,
                 wantsSecond ? "waiting for a second connection" : doing);
     List<String> lines = concat(List.of(line), usual.callers());
-    if (wantsSecond) {
-      return new Trail(lines, Kind.CONNECTION_POOL, "", Optional.of(usual.site()));
+    // The users of a pool need a carrier too, so following a carrier's holder to them is a circle.
+    if (wantsSecond || (awaited == Activity.CARRIER && usual.activity().waitsForPool())) {
+      return new Trail(lines, awaited.cause(), "", Optional.of(usual.site()));
     }
-    Trail next = follow(usual, named);
+    Trail next = follow(usual, visitedPools);
     return new Trail(concat(next.lines(), lines), next.kind(), next.resource(), next.site());
-  }
-
-  /**
-   * Explains a wait for connections when few threads were seen to hold one. They may have leaked.
-   * But a request can also hold a connection without its stack showing it, as with Spring's open
-   * session in view. So no method is named.
-   */
-  private Trail withoutHolders(String pool) {
-    if (possibleBorrowers >= Math.max(1, connectionsInUse / 2)) {
-      String text = "the database connections may be held by other requests, or have leaked";
-      return new Trail(List.of(text), Kind.CONNECTION_POOL, pool, Optional.empty());
-    }
-    String text =
-        "database connections may have leaked: "
-            + (borrowers < NOTABLE ? "no thread was" : "few threads were")
-            + " seen to use one";
-    return new Trail(List.of(text), Kind.CONNECTION_LEAK, pool, Optional.empty());
   }
 }

@@ -40,6 +40,11 @@ public enum Activity {
     return cause;
   }
 
+  /** Tells whether the thread waits to borrow something that other threads use. */
+  public boolean waitsForPool() {
+    return this == POOL || this == PERMIT;
+  }
+
   /** Returns its series. */
   public TargetMetric metric(String source) {
     Kind kind = this == RUNNING ? Kind.RUNNING : Kind.WAITING;

@@ -79,7 +79,7 @@ public final class DumpHistory {
 
   private void keep(int second, ThreadDump dump, UnaryOperator<SampledThread> harmless) {
     ThreadDump kept = copy(dump, thread -> share(harmless.apply(thread)));
-    size += 2 + kept.threads().size();
+    size += 2 + kept.threads().size() + kept.users().size();
     size += kept.pools().stream().mapToInt(pool -> 2 + pool.workers().size()).sum();
     dumps.add(new Timed(second, kept));
   }
@@ -87,17 +87,12 @@ public final class DumpHistory {
   private ThreadDump copy(ThreadDump dump, UnaryOperator<SampledThread> change) {
     List<Pool> pools =
         dump.pools().stream()
-            .map(
-                pool ->
-                    new Pool(
-                        mask.apply(pool.name()), pool.fullSize(), copy(pool.workers(), change)))
+            .map(pool -> new Pool(mask.apply(pool.name()), copy(pool.workers(), change)))
             .toList();
+    Map<String, Integer> users = new HashMap<>();
+    dump.users().forEach((pool, count) -> users.merge(mask.apply(pool), count, Integer::sum));
     return new ThreadDump(
-        copy(dump.threads(), change),
-        dump.fullPool(),
-        dump.blocksEventLoop(),
-        dump.borrowers(),
-        pools);
+        copy(dump.threads(), change), dump.blocksEventLoop(), dump.blocksCarriers(), users, pools);
   }
 
   private static Map<SampledThread, Integer> copy(

@@ -39,6 +39,11 @@ public record SampledThread(
     return blocker == null ? this : blocker.root();
   }
 
+  /** Tells whether it is deadlocked, or waits for a thread that is. */
+  public boolean isStuck() {
+    return root().activity == Activity.DEADLOCK;
+  }
+
   int framesInChain() {
     return frames.size() + libraryMethods.size() + (blocker == null ? 0 : blocker.framesInChain());
   }

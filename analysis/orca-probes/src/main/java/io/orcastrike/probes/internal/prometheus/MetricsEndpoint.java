@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
@@ -123,7 +123,8 @@ public final class MetricsEndpoint {
   }
 
   /** Reads the page. Blocks until it is complete or the thread is interrupted. */
-  Scrape scrape(HttpClient client, Set<String> metrics) throws IOException, InterruptedException {
+  Scrape scrape(HttpClient client, Predicate<String> metrics)
+      throws IOException, InterruptedException {
     // Compression is not requested, since it would cost the target processor time.
     HttpRequest.Builder request = HttpRequest.newBuilder(url).header("Accept", ACCEPT);
     if (authorization != null) {

@@ -8,6 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The wanted samples of one page in the Prometheus text format or OpenMetrics. Timestamps and
@@ -20,7 +23,7 @@ final class MetricsPage {
   /** How many series and labels are kept together, which limits a page to about 20 MB of heap. */
   private static final int MAX_PARTS = 150_000;
 
-  private final Map<String, Map<SeriesName, Double>> samples = new HashMap<>();
+  private final Map<String, Map<SeriesName, Double>> samples = new TreeMap<>();
   private final Map<String, String> types = new HashMap<>();
   private final Map<String, Integer> parts = new HashMap<>();
   private final Set<String> leftOut = new HashSet<>();
@@ -32,24 +35,26 @@ final class MetricsPage {
   }
 
   /** Reads the samples of the given metrics, and skips malformed lines. */
-  static MetricsPage parse(String text, Set<String> metrics) {
+  static MetricsPage parse(String text, Predicate<String> metrics) {
     MetricsPage page = new MetricsPage(text.endsWith("\n"));
     text.lines().forEach(line -> page.read(line, metrics));
     return page;
   }
 
-  private void read(String line, Set<String> metrics) {
+  private void read(String line, Predicate<String> metrics) {
     if (line.startsWith("# TYPE ")) {
       LineScanner scanner = new LineScanner(line.substring("# TYPE ".length()));
       String family = scanner.name();
-      if (metrics.stream().anyMatch(metric -> metric.startsWith(family))) {
+      if (Stream.concat(Stream.of(""), CUMULATIVE.stream())
+              .anyMatch(suffix -> metrics.test(family + suffix))
+          && types.size() < MAX_PARTS) {
         types.put(family, scanner.name());
       }
       return;
     }
     LineScanner scanner = new LineScanner(line);
     String metric = scanner.name();
-    if (!metrics.contains(metric) || leftOut.contains(metric)) {
+    if (!metrics.test(metric) || leftOut.contains(metric)) {
       return;
     }
     try {
@@ -86,6 +91,11 @@ final class MetricsPage {
 
   boolean endsWithLineBreak() {
     return endsWithLineBreak;
+  }
+
+  /** Returns the names of the metrics, sorted. */
+  Set<String> metrics() {
+    return samples.keySet();
   }
 
   /** Returns a metric's series, in the page's order. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,11 +59,11 @@ final class PageRecorder {
   }
 
   /** Returns the metrics to read from a page. */
-  Set<String> metrics() {
+  Predicate<String> metrics() {
     Set<String> metrics = new HashSet<>(Readings.KNOWN);
     Readings.COSTS.values().forEach(selector -> metrics.add(selector.metric()));
     selectors.forEach(selector -> metrics.add(selector.metric()));
-    return metrics;
+    return metric -> metrics.contains(metric) || QueueNames.isRelevant(metric);
   }
 
   void add(Scrape scrape) {

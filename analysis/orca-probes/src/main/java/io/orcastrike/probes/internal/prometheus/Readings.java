@@ -7,15 +7,20 @@ import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 
-/** The values that one page gives: Micrometer's well-known series, then the author's. */
+/**
+ * The values that one page gives: Micrometer's well-known series, queues, and then the author's.
+ */
 final class Readings {
   private static final String START_TIME = "process_start_time_seconds";
   private static final String PROCESS_CPU = "process_cpu_usage";
@@ -23,19 +28,10 @@ final class Readings {
   private static final String MEMORY = "jvm_memory_used_bytes";
   private static final String GC_PAUSE = "jvm_gc_pause_seconds_sum";
   private static final String GC_ALLOCATED = "jvm_gc_memory_allocated_bytes_total";
-  private static final String HIKARI_PENDING = "hikaricp_connections_pending";
-  private static final String HIKARI_ACTIVE = "hikaricp_connections_active";
-  private static final String HIKARI_MAX = "hikaricp_connections_max";
-  private static final String R2DBC_PENDING = "r2dbc_pool_pending_connections";
-  private static final String R2DBC_ACQUIRED = "r2dbc_pool_acquired_connections";
-  private static final String R2DBC_MAX = "r2dbc_pool_max_allocated_connections";
   private static final String HTTP_CALL_TIME = "http_client_requests_seconds_sum";
   private static final String TOMCAT_BUSY = "tomcat_threads_busy_threads";
   private static final String TOMCAT_MAX = "tomcat_threads_config_max_threads";
-  private static final String EXECUTOR_QUEUED = "executor_queued_tasks";
   private static final String EXECUTOR_ROOM = "executor_queue_remaining_tasks";
-  private static final String EXECUTOR_ACTIVE = "executor_active_threads";
-  private static final String EXECUTOR_SIZE = "executor_pool_size_threads";
 
   /** The metrics that are read without configuration. */
   static final Set<String> KNOWN =
@@ -46,19 +42,10 @@ final class Readings {
           MEMORY,
           GC_PAUSE,
           GC_ALLOCATED,
-          HIKARI_PENDING,
-          HIKARI_ACTIVE,
-          HIKARI_MAX,
-          R2DBC_PENDING,
-          R2DBC_ACQUIRED,
-          R2DBC_MAX,
           HTTP_CALL_TIME,
           TOMCAT_BUSY,
           TOMCAT_MAX,
-          EXECUTOR_QUEUED,
-          EXECUTOR_ROOM,
-          EXECUTOR_ACTIVE,
-          EXECUTOR_SIZE);
+          EXECUTOR_ROOM);
 
   /** The counters of the well-known costs. */
   static final Map<Cost, SeriesSelector> COSTS =
@@ -82,6 +69,9 @@ final class Readings {
   /** Beyond this, the calls to all hosts are one series. */
   private static final int MAX_HOSTS = 10;
 
+  /** How many gauges of queues one page gives, and how many timers. */
+  private static final int MAX_QUEUES = 12;
+
   /** What libraries write in a label whose value they do not know. */
   private static final Set<String> UNNAMED = Set.of("", "none", "null", "UNKNOWN");
 
@@ -102,11 +92,7 @@ final class Readings {
     Readings readings = new Readings(source, page);
     readings.addProcess();
     readings.addGcPauses();
-    readings.addConnectionPools(
-        Kind.WAITING, "", "pool", HIKARI_PENDING, HIKARI_ACTIVE, HIKARI_MAX);
-    // R2DBC's pools have the names of beans, such as connectionFactory.
-    readings.addConnectionPools(
-        Kind.PENDING, "the R2DBC pool ", "name", R2DBC_PENDING, R2DBC_ACQUIRED, R2DBC_MAX);
+    readings.addQueues();
     readings.addHttpCalls();
     readings.addThreadPools();
     named.forEach(readings::addNamed);
@@ -168,22 +154,68 @@ final class Readings {
     }
   }
 
-  private void addConnectionPools(
-      Kind kind, String prefix, String label, String waiting, String inUse, String max) {
-    for (SeriesName pending : page.series(waiting)) {
-      String pool = prefix + pool(pending, label, max);
-      addKnown(
-          metric(pending, kind, "waiting for a connection from " + pool)
-              .withCause(Finding.Kind.CONNECTION_POOL)
-              .withResource(poolName(pending, label)),
-          page.value(pending));
-      SeriesName active = pending.sibling(inUse);
-      addKnown(
-          metric(active, Kind.NUMBER, "connections in use in " + pool)
-              .withCause(Finding.Kind.CONNECTION_POOL)
-              .withResource(poolName(pending, label)),
-          page.value(active));
+  /** Adds the longest queues. A pool's timer is needed only if the pool has no gauge. */
+  private void addQueues() {
+    Set<String> families = new HashSet<>();
+    for (SeriesName queue :
+        largest(metric -> QueueNames.isGauge(metric) && !page.isCounter(metric))) {
+      families.add(QueueNames.family(queue.metric()));
+      addKnown(queue(queue), page.value(queue));
+      String inUse =
+          QueueNames.cause(queue) == Finding.Kind.CONNECTION_POOL
+              ? "connections in use in "
+              : "tasks running in ";
+      sibling(queue, QueueNames::countsUsers)
+          .ifPresent(
+              users ->
+                  addKnown(
+                      metric(users, Kind.NUMBER, inUse + pool(queue))
+                          .withCause(QueueNames.cause(queue))
+                          .withResource(QueueNames.pool(queue)),
+                      page.value(users)));
     }
+    for (SeriesName timer :
+        largest(
+            metric ->
+                QueueNames.isTimer(metric) && !families.contains(QueueNames.family(metric)))) {
+      addRate(queue(timer), List.of(timer));
+    }
+  }
+
+  private List<SeriesName> largest(Predicate<String> metrics) {
+    return page.metrics().stream()
+        .filter(metrics)
+        .flatMap(metric -> page.series(metric).stream())
+        .filter(series -> page.value(series) >= 0 && !isScheduler(series))
+        .sorted(Comparator.comparingDouble(series -> -page.value(series)))
+        .limit(MAX_QUEUES)
+        .toList();
+  }
+
+  private TargetMetric queue(SeriesName queue) {
+    Finding.Kind cause = QueueNames.cause(queue);
+    String description =
+        cause == Finding.Kind.CONNECTION_POOL
+            ? "waiting for a connection from " + pool(queue)
+            : "waiting for %s, in the queue %s".formatted(pool(queue), queue.metric());
+    return metric(queue, Kind.PENDING, description)
+        .withCause(cause)
+        .withResource(QueueNames.pool(queue));
+  }
+
+  private String pool(SeriesName queue) {
+    return sized(
+        QueueNames.pool(queue), sibling(queue, QueueNames::isSize).map(page::value).orElse(0.0));
+  }
+
+  /** Returns a series of the same pool, which has the same family and labels. */
+  private Optional<SeriesName> sibling(SeriesName queue, Predicate<String> metrics) {
+    String family = QueueNames.family(queue.metric());
+    return page.metrics().stream()
+        .filter(metric -> metric.startsWith(family) && metrics.test(metric))
+        .map(queue::sibling)
+        .filter(series -> page.value(series) >= 0)
+        .findFirst();
   }
 
   /** By Little's law, the seconds spent in calls per second are the calls under way. */
@@ -221,26 +253,16 @@ final class Readings {
     for (SeriesName busy : page.series(TOMCAT_BUSY)) {
       double max = page.value(busy.sibling(TOMCAT_MAX));
       if (max > 0) { // not so with virtual threads
-        String description = "thread usage of Tomcat's " + pool(busy, "name", TOMCAT_MAX);
+        String pool = QueueNames.pool(busy);
         add(
-            metric(busy.sibling("tomcat_threads_usage"), Kind.SHARE, description)
+            metric(
+                    busy.sibling("tomcat_threads_usage"),
+                    Kind.SHARE,
+                    "thread usage of Tomcat's " + sized(pool, max))
                 .withCause(Finding.Kind.THREAD_POOL)
-                .withResource(poolName(busy, "name")),
+                .withResource(pool),
             page.value(busy) / max);
       }
-    }
-    for (SeriesName queued : page.series(EXECUTOR_QUEUED)) {
-      String pool = pool(queued, "name", EXECUTOR_SIZE);
-      SeriesName active = queued.sibling(EXECUTOR_ACTIVE);
-      addKnown(active, Kind.NUMBER, "busy threads of " + pool);
-      add(
-          metric(
-                  queued.sibling("executor_waiting_tasks"),
-                  Kind.WAITING,
-                  "waiting in the queue of " + pool)
-              .withCause(Finding.Kind.THREAD_POOL)
-              .withResource(poolName(queued, "name")),
-          isFull(active) && !isScheduler(queued) ? page.value(queued) : 0);
     }
   }
 
@@ -249,27 +271,13 @@ final class Readings {
     return page.value(queued.sibling(EXECUTOR_ROOM)) == Integer.MAX_VALUE;
   }
 
-  private boolean isFull(SeriesName active) {
-    double busy = page.value(active);
-    return busy > 0 && busy >= page.value(active.sibling(EXECUTOR_SIZE));
-  }
-
-  private static String poolName(SeriesName series, String label) {
-    return series.label(label).isEmpty() ? "the pool" : series.label(label);
-  }
-
-  private String pool(SeriesName series, String label, String sizeMetric) {
-    String name = poolName(series, label);
-    double size = page.value(series.sibling(sizeMetric));
-    return size > 0 ? name + " (size " + (long) size + ")" : name;
+  /** An unbounded pool reports the largest integer as its size. */
+  private static String sized(String pool, double size) {
+    return size > 0 && size < Integer.MAX_VALUE ? pool + " (size " + (long) size + ")" : pool;
   }
 
   private TargetMetric metric(SeriesName series, Kind kind, String description) {
     return new TargetMetric(source, series.text(), kind, description);
-  }
-
-  private void addKnown(SeriesName series, Kind kind, String description) {
-    addKnown(metric(series, kind, description), page.value(series));
   }
 
   /** The JVM reports -1 for a value that it does not have. */

@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /** Scrapes one page during one run, with one request at a time. */
 public final class Scraper implements AutoCloseable {
@@ -31,7 +31,7 @@ public final class Scraper implements AutoCloseable {
   private final Recorder recorder;
   private final Duration interval;
   private final Duration timeout;
-  private final Set<String> metrics;
+  private final Predicate<String> metrics;
   private final HttpClient client;
   private final CountDownLatch tried = new CountDownLatch(1);
   private final CountDownLatch closing = new CountDownLatch(1);

@@ -95,6 +95,11 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
     return frame.line() < other.frame.line() && other.isAtOrAfter(this);
   }
 
+  /** Tells whether it is in a client, or in code that every call to a client passes through. */
+  boolean isPlumbing() {
+    return peer.isPresent() || is(Role.JDK) || is(Role.SERVER) || is(Role.BORROWED);
+  }
+
   boolean isApplication() {
     return frame.application();
   }

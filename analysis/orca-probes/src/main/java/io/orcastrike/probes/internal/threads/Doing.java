@@ -49,7 +49,10 @@ record Doing(Activity activity, String description, String resource) {
   private static Doing parked(Stack stack, String hikariPool) {
     Stack jdk = stack.insideJdk();
     Optional<Call> lock = jdk.first(Role.LOCK);
-    if (jdk.has(Role.SLEEP)) {
+    // The application's innermost frame may be a pool of its own.
+    int inside = Math.min(stack.calls().size(), stack.insideLibraries().calls().size() + 1);
+    Optional<Call> pool = new Stack(stack.calls().subList(0, inside)).first(Role.POOL);
+    if (jdk.has(Role.SLEEP) && pool.isEmpty()) { // some pools wait by polling
       return new Doing(Activity.SLEEP);
     }
     if (lock.isPresent() && !jdk.has(Role.SIGNAL)) {
@@ -58,9 +61,7 @@ record Doing(Activity activity, String description, String resource) {
     if (jdk.has(Role.SOCKET)) {
       return peer(stack).orElse(new Doing(Activity.SOCKET));
     }
-    // The application's innermost frame may be a pool of its own.
-    int inside = Math.min(stack.calls().size(), stack.insideLibraries().calls().size() + 1);
-    Optional<Call> pool = new Stack(stack.calls().subList(0, inside)).first(Role.POOL);
+
     if (pool.isPresent()) {
       return pool(stack, pool.get(), hikariPool);
     }
@@ -75,7 +76,6 @@ record Doing(Activity activity, String description, String resource) {
     return new Doing(Activity.LOCK, "waiting for a lock (" + type + ")", type);
   }
 
-  /** Only the holders of a database's connections can be told from their stacks. */
   private static Doing pool(Stack stack, Call pool, String hikariPool) {
     boolean isDatabase = stack.insideLibraries().has(Role.DATA_SOURCE);
     String name =

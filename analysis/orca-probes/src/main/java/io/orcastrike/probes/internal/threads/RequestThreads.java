@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.threads;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.probes.internal.profile.Activity;
@@ -9,6 +10,7 @@ import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.probes.internal.profile.ThreadDump.Pool;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,15 +32,14 @@ final class RequestThreads {
   private static final int MAX_CHAIN = 3;
   private static final int MAX_POOLS = 100;
 
-  /** Jetty's pool also runs a few selectors, which look like the idle loops of other servers. */
-  private static final int BUSY_PER_SELECTOR = 8;
-
   private final List<DumpedThread> all;
   private final List<DumpedThread> requests;
   private final String hikariPool;
   private final Map<String, DumpedThread> owners = new HashMap<>();
   private final Map<DumpedThread, Doing> activities = new HashMap<>();
-  private final List<DumpedThread> borrowers;
+
+  /** The threads that use each pool for which others wait, by its name. */
+  private final Map<String, List<DumpedThread>> users = new HashMap<>();
 
   /** The requests that write to a log, and do not wait for their turn. */
   private final List<DumpedThread> logging;
@@ -68,7 +69,7 @@ final class RequestThreads {
             .filter(thread -> thread.isCarrying || (thread.isVirtual && !isUnmounted(thread)))
             .toList();
     this.busyCarriers = mounted.isEmpty() ? 0 : busyCarriers;
-    borrowers = borrowers();
+
     logging =
         requests.stream()
             .filter(thread -> thread.stack.has(Role.LOGGER) && thread.awaited.isEmpty())
@@ -107,7 +108,31 @@ final class RequestThreads {
   }
 
   private boolean waitsForConnection(DumpedThread thread) {
-    return doing(thread).activity() == Activity.POOL;
+    return onStack(thread).activity() == Activity.POOL;
+  }
+
+  /**
+   * Returns the threads that use a pool or a semaphore. No stack shows that, so they are the ones
+   * that have passed the line at which others wait. If that line is in a helper, its caller counts.
+   */
+  private List<DumpedThread> pastTheWait(Doing wait) {
+    Map<Boolean, List<DumpedThread>> waiting =
+        all.stream().collect(partitioningBy(thread -> onStack(thread).equals(wait)));
+    List<DumpedThread> found = List.of();
+    for (int depth = 0; depth < 2 && found.isEmpty(); depth++) {
+      Set<Call> asking = new HashSet<>();
+      for (DumpedThread thread : waiting.getOrDefault(true, List.of())) {
+        thread.stack.ownCalls().stream().skip(depth).findFirst().ifPresent(asking::add);
+      }
+      found =
+          waiting.getOrDefault(false, List.of()).stream()
+              .filter(
+                  thread ->
+                      thread.calls.stream()
+                          .anyMatch(call -> asking.stream().anyMatch(call::isAtOrAfter)))
+              .toList();
+    }
+    return found;
   }
 
   private static boolean isUnmounted(DumpedThread thread) {
@@ -163,7 +188,7 @@ final class RequestThreads {
   ThreadDump dump() {
     Map<String, List<DumpedThread>> byName =
         all.stream().filter(thread -> !thread.isCarrying).collect(groupingBy(DumpedThread::pool));
-    int fullPool = byName.values().stream().mapToInt(RequestThreads::fullSize).max().orElse(0);
+
     boolean onLoop = requests.stream().anyMatch(thread -> thread.stack.has(Role.EVENT_LOOP));
     Map<SampledThread, Integer> threads = samples(requests);
     List<Pool> pools =
@@ -172,15 +197,14 @@ final class RequestThreads {
             .filter(pool -> !pool.workers().isEmpty())
             .limit(MAX_POOLS)
             .toList();
-    return new ThreadDump(
-        threads, Math.max(busyCarriers, fullPool), onLoop, borrowers.size(), pools);
+    Map<String, Integer> counts = new HashMap<>();
+    users.forEach((pool, found) -> counts.put(pool, found.size()));
+    return new ThreadDump(threads, onLoop, busyCarriers > 0, counts, pools);
   }
 
   private Pool pool(List<DumpedThread> threads) {
-    List<DumpedThread> workers = threads.stream().filter(this::isWorking).toList();
-    long busy = workers.size() + threads.stream().filter(DumpedThread::handlesRequest).count();
-    boolean isFull = busy == threads.size() && !threads.getFirst().isVirtual;
-    return new Pool(threads.getFirst().pool(), isFull ? threads.size() : 0, samples(workers));
+    return new Pool(
+        threads.getFirst().pool(), samples(threads.stream().filter(this::isWorking).toList()));
   }
 
   /** Tells whether it runs a task for which a request could be waiting. */
@@ -202,11 +226,11 @@ final class RequestThreads {
 
   private SampledThread sample(DumpedThread thread, int depth) {
     Doing doing = doing(thread);
-    DumpedThread blocker = depth < MAX_CHAIN ? blocker(thread, doing.activity()) : null;
+    DumpedThread blocker = depth < MAX_CHAIN ? blocker(thread, doing) : null;
     return new SampledThread(
         thread.stack.folded(),
         thread.stack.outsideLogger().site(),
-        thread.stack.libraryMethods(),
+        thread.stack.libraryMethods(onStack(thread).activity()),
         doing.activity(),
         doing.description(),
         doing.resource(),
@@ -219,12 +243,13 @@ final class RequestThreads {
    * nothing, because the JDK's pollers need a carrier too.
    */
   private Doing doing(DumpedThread thread) {
-    return activities.computeIfAbsent(
-        thread,
-        any ->
-            thread.stack.topIs(Role.UNMOUNTED) && isReady(thread)
-                ? new Doing(Activity.CARRIER)
-                : Doing.of(thread, hikariPool));
+    return thread.stack.topIs(Role.UNMOUNTED) && isReady(thread)
+        ? new Doing(Activity.CARRIER)
+        : onStack(thread);
+  }
+
+  private Doing onStack(DumpedThread thread) {
+    return activities.computeIfAbsent(thread, any -> Doing.of(thread, hikariPool));
   }
 
   private boolean isReady(DumpedThread thread) {
@@ -232,10 +257,11 @@ final class RequestThreads {
     return thread.state.equals("RUNNABLE") || (isUnknown && busyCarriers > 0);
   }
 
-  private @Nullable DumpedThread blocker(DumpedThread thread, Activity activity) {
-    return switch (activity) {
+  private @Nullable DumpedThread blocker(DumpedThread thread, Doing doing) {
+    return switch (doing.activity()) {
       case LOCK -> owners.get(thread.awaited);
-      case POOL -> inTurn(borrowers);
+      case POOL -> inTurn(users.computeIfAbsent(doing.resource(), any -> borrowers()));
+      case PERMIT -> inTurn(users.computeIfAbsent(doing.resource(), any -> pastTheWait(doing)));
       case LOGGING -> thread.awaited.isEmpty() ? null : inTurn(logging);
       case CARRIER -> inTurn(mounted);
       default -> null;
@@ -245,15 +271,5 @@ final class RequestThreads {
   /** Spreads the waiting threads evenly over those that hold what they need. */
   private @Nullable DumpedThread inTurn(List<DumpedThread> holders) {
     return holders.isEmpty() ? null : holders.get(turn++ % holders.size());
-  }
-
-  /** Returns the size of a pool whose threads all handle requests, or else 0. */
-  private static int fullSize(List<DumpedThread> pool) {
-    List<DumpedThread> others = pool.stream().filter(each -> !each.handlesRequest()).toList();
-    boolean isFull =
-        !pool.getFirst().isVirtual
-            && pool.size() - others.size() > Math.max(1, BUSY_PER_SELECTOR * others.size())
-            && others.stream().noneMatch(DumpedThread::isParked);
-    return isFull ? pool.size() : 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.threads;
 
+import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Profile.Frame;
 import java.util.ArrayList;
@@ -131,10 +132,21 @@ record Stack(List<Call> calls) {
     return new Site(name, name);
   }
 
-  /** Returns the library methods that the {@link #site} has called, outermost first. */
-  List<String> libraryMethods() {
-    return insideLibraries().calls.reversed().stream()
+  /**
+   * Returns the library methods that the {@link #site} has called, outermost first. Those that only
+   * carry out a wait are left out, so that the last one is the method that decided to wait.
+   */
+  List<String> libraryMethods(Activity activity) {
+    List<Call> inside = insideLibraries().calls;
+    boolean isInClient =
+        (activity == Activity.HTTP || activity == Activity.SOCKET)
+            && inside.stream().anyMatch(call -> call.peer().isPresent());
+    return inside.stream()
         .filter(call -> !call.is(Role.BASIC))
+        .dropWhile(call -> call.is(Role.SLEEP) || (isInClient && call.isPlumbing()))
+        .toList()
+        .reversed()
+        .stream()
         .map(call -> call.frame().label())
         .distinct()
         .toList();

@@ -23,20 +23,20 @@ import org.junit.jupiter.api.Test;
 class BusyPoolTest {
   private final TargetModel target = slowInSecondHalf();
 
-  private static ThreadDump withPool(Map<SampledThread, Integer> requests, int busy, int size) {
-    var pool = new ThreadDump.Pool("mailer", busy == size ? size : 0, Map.of(JOB, busy));
-    return new ThreadDump(requests, 0, false, 0, busy == 0 ? List.of() : List.of(pool));
+  private static ThreadDump withPool(Map<SampledThread, Integer> requests, int busy) {
+    var pool = new ThreadDump.Pool("mailer", Map.of(JOB, busy));
+    return new ThreadDump(requests, false, false, Map.of(), busy == 0 ? List.of() : List.of(pool));
   }
 
   @Test
   void followsFutureToThePoolThatFilledUp() {
     var joining = whenSlow(Map.of(thread("Orders.buy", THREAD, null), 250));
-    target.dumps(s -> withPool(joining.apply(s), s < 15 ? 1 : 2, 2));
+    target.dumps(s -> withPool(joining.apply(s), s < 15 ? 1 : 2));
 
     assertThat(texts(target))
         .containsExactly(
             """
-            Job.run (line 88) kept all 2 threads of mailer busy while sleeping
+            Job.run (line 88) kept mailer at its limit of 2 threads while sleeping
             250 threads were waiting for another thread\
             """);
     assertThat(target.findings(true).getFirst().resource()).contains("mailer");
@@ -52,11 +52,12 @@ class BusyPoolTest {
   @Test
   void prefersPoolThatFilledUpToOneThatWasAlwaysFull() {
     var joining = whenSlow(Map.of(thread("Job.run", THREAD, null), 250));
-    var audit = new ThreadDump.Pool("audit", 2, Map.of(JOB, 2));
-    var billing = new ThreadDump.Pool("billing", 2, Map.of(RESERVE, 2));
+    var audit = new ThreadDump.Pool("audit", Map.of(JOB, 2));
+    var billing = new ThreadDump.Pool("billing", Map.of(RESERVE, 2));
     IntFunction<List<ThreadDump.Pool>> pools =
         s -> s < 0 ? List.of() : s < 15 ? List.of(audit) : List.of(audit, billing);
-    target.dumpsFromBeforeLoad(s -> new ThreadDump(joining.apply(s), 0, false, 0, pools.apply(s)));
+    target.dumpsFromBeforeLoad(
+        s -> new ThreadDump(joining.apply(s), false, false, Map.of(), pools.apply(s)));
 
     assertThat(target.findings(true).getFirst().resource()).contains("billing");
   }
@@ -64,7 +65,7 @@ class BusyPoolTest {
   private static Finding.Kind kindWithAlwaysFullPool(String waitingIn) {
     var joining = whenSlow(Map.of(thread(waitingIn, THREAD, null), 250));
     return slowInSecondHalf()
-        .dumpsFromBeforeLoad(s -> withPool(joining.apply(s), s < 0 ? 0 : 2, 2))
+        .dumpsFromBeforeLoad(s -> withPool(joining.apply(s), s < 0 ? 0 : 2))
         .findings(true)
         .getFirst()
         .kind();
@@ -73,7 +74,7 @@ class BusyPoolTest {
   @Test
   void namesFullPoolForRequestsWithoutThread() {
     var slow = new TargetModel(start -> 2.5);
-    slow.dumpsFromBeforeLoad(s -> withPool(Map.of(), s < 0 ? 0 : 2, 2));
+    slow.dumpsFromBeforeLoad(s -> withPool(Map.of(), s < 0 ? 0 : 2));
 
     assertThat(slow.findings(true))
         .extracting(Finding::kind, Finding::method)
@@ -81,17 +82,17 @@ class BusyPoolTest {
   }
 
   @Test
-  void namesPoolWithIdleThreadsOnlyIfItAccountsForTheRequests() {
-    target.dumps(s -> withPool(Map.of(), s < 15 ? 0 : 10, 999));
+  void namesPoolWithoutLimitOnlyIfItAccountsForTheRequests() {
+    target.dumps(s -> withPool(Map.of(), s < 15 ? 0 : 8 + s % 5));
     assertThat(texts(target)).isEmpty();
 
-    target.dumps(s -> withPool(Map.of(), s < 15 ? 0 : 240, 999));
+    target.dumps("other", s -> withPool(Map.of(), s < 15 ? 0 : 240));
     assertThat(target.findings(true)).extracting(Finding::kind).containsExactly(Finding.Kind.SLEEP);
   }
 
   @Test
   void ignoresPoolThatWasAsBusyInFastSecondsOrBeforeTheLoad() {
-    IntFunction<ThreadDump> busy = s -> withPool(Map.of(), 2, 2);
+    IntFunction<ThreadDump> busy = s -> withPool(Map.of(), 2);
 
     assertThat(target.dumps(busy).findings(true)).isEmpty();
     assertThat(new TargetModel(start -> 2.5).dumpsFromBeforeLoad(busy).findings(true)).isEmpty();
@@ -101,7 +102,7 @@ class BusyPoolTest {
   @Test
   void ignoresFullPoolIfRequestThreadsAccountForTheWaiting() {
     var requests = whenSlow(Map.of(RESERVE, 240));
-    target.dumps(s -> withPool(requests.apply(s), s < 15 ? 0 : 2, 2));
+    target.dumps(s -> withPool(requests.apply(s), s < 15 ? 0 : 2));
 
     assertThat(texts(target)).singleElement().asString().doesNotContain("mailer");
   }

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The line on garbage collection and other processes. */
 class ConditionsTest {
@@ -31,8 +33,7 @@ class ConditionsTest {
   @Test
   void followsTheMethodInOneFindingWithTheHighestFigureFirst() {
     target
-        .dumps(whenSlow(Map.of(HASH, 200)), 0)
-        .series(OTHERS, "others", s -> 0.75)
+        .threads(whenSlow(Map.of(HASH, 200)))
         .series(PAUSES, "paused for garbage collection", s -> s < 15 ? 0 : 0.8)
         .series("jvm", RETAINED_SHARE, "heap", s -> 0.9);
 
@@ -41,28 +42,50 @@ class ConditionsTest {
             "200 threads were using the CPU in Passwords.hash (line 88)",
             """
             the heap was still 90% full after garbage collection
-            the target was paused for garbage collection for 80% of the time
-            the target had to share its machine's CPU with other processes\
+            the target was paused for garbage collection for 80% of the time\
             """);
   }
 
   @Test
   void standsAloneIfNothingElseStandsOut() {
-    assertThat(target.series(PAUSES, "paused", s -> 0.4).findings(true))
+    assertThat(target.series(PAUSES, "paused", s -> 0.6).findings(true))
         .singleElement()
         .returns(GARBAGE_COLLECTION, Finding::kind)
         .returns(
-            "the target was paused for 40% of the time\nwhile p95 was above 2 s", Finding::text);
+            "the target was paused for 60% of the time\nwhile p95 was above 2 s", Finding::text);
   }
 
   @Test
-  void isNotDisplacedByThreeFindings() {
-    List.of("a", "b", "c", "d").forEach(lock -> target.waiting("a", lock, 0.2, 999));
+  void blamesNoRunningThreadsWhileOtherProcessesTakeTheProcessors() {
+    target.threads(whenSlow(Map.of(HASH, 200))).series(OTHERS, "others", s -> 0.9);
 
-    assertThat(target.series(OTHERS, "others", s -> 0.9).findings(true))
-        .hasSize(4)
-        .last()
-        .returns(CPU_CONTENTION, Finding::kind);
+    assertThat(target.findings(true)).extracting(Finding::kind).containsExactly(CPU_CONTENTION);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.07, 0.3})
+  void blamesNoPausesThatExplainLessThanHalfOfTheTime(double share) {
+    assertThat(target.series(PAUSES, "paused", s -> share).findings(true)).isEmpty();
+  }
+
+  @Test
+  void namesOnePauseThatIsShorterThanASecond() {
+    var stalled = new TargetModel(start -> start >= 20.2 && start < 20.6 ? 20.61 - start : 0.01);
+
+    assertThat(stalled.series(PAUSES, "paused", s -> s == 20 ? 0.4 : 0.01).findings(true))
+        .extracting(Finding::kind)
+        .containsExactly(GARBAGE_COLLECTION);
+  }
+
+  @Test
+  void statesThrottlingAsMeasuredAndNamesTheReplica() {
+    for (String source : List.of("pod-1", "pod-2")) {
+      var metric = new TargetMetric(source, "", PAUSED, "").withCause(Finding.Kind.CPU_THROTTLING);
+      target.series(metric, "throttled", s -> source.equals("pod-2") ? 0.3 : 0);
+    }
+
+    assertThat(texts(target))
+        .containsExactly("the target was throttled for 30% of the time, on pod-2");
   }
 
   @Test
@@ -79,7 +102,7 @@ class ConditionsTest {
 
   @Test
   void reportsLongPausesByDumpsAsDisturbance() {
-    target.dumps(whenSlow(Map.of(HASH, 200)), 0);
+    target.threads(whenSlow(Map.of(HASH, 200)));
 
     assertThat(target.pausedFor(Duration.ofMillis(500)).diagnosis(true).disturbances()).isEmpty();
     assertThat(target.pausedFor(Duration.ofMillis(2_500)).diagnosis(true).disturbances())
@@ -97,7 +120,7 @@ class ConditionsTest {
 
   @Test
   void putsOtherProcessesLast() {
-    target.series(OTHERS, "others", s -> 0.9).series(PAUSES, "paused", s -> 0.4);
+    target.series(OTHERS, "others", s -> 0.9).series(PAUSES, "paused", s -> 0.6);
 
     assertThat(target.findings(true)).singleElement().returns(GARBAGE_COLLECTION, Finding::kind);
   }

@@ -117,10 +117,7 @@ class DatabaseFindingsTest {
         .extracting(Finding::text)
         .asString()
         .endsWith("\nin the database, 2 sessions were running \"select a from t\"");
-    assertThat(join(sessions, heldElsewhere))
-        .startsWith(heldElsewhere.finding())
-        .extracting(Finding::kind)
-        .containsExactly(Kind.CONNECTION_POOL, Kind.STATEMENT);
+    assertThat(join(sessions, heldElsewhere)).containsExactly(heldElsewhere.finding());
   }
 
   @Test
@@ -141,12 +138,12 @@ class DatabaseFindingsTest {
   void trustsTimeOfShortStatementsThatSamplesMissed() {
     Map<Session, Integer> sessions = Map.of(IDLE, 10);
 
-    assertThat(join(sessions, new Usage(20, 0, 0, 3_000)))
+    assertThat(join(sessions, new Usage(400, 0, 0, 60_000)))
         .singleElement()
         .extracting(Finding::text)
         .asString()
-        .endsWith("3 sessions were running \"select a from t\"");
-    assertThat(join(sessions, new Usage(1, 0, 0, 3_000))).isEmpty();
+        .endsWith("60 sessions were running \"select a from t\"");
+    assertThat(join(sessions, new Usage(20, 0, 0, 60_000))).isEmpty();
   }
 
   @Test
@@ -180,7 +177,8 @@ class DatabaseFindingsTest {
     DatabaseHistory database = new DatabaseHistory("db", text -> text);
     IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
     IntStream.range(0, 10).forEach(s -> database.add(s, s + 1, Map.of(SCAN.statement(), scan)));
-    LoadSlot slot = LoadSlotDataBuilder.builder().toSecond(10).requests(1_000).build();
+    LoadSlot slot =
+        LoadSlotDataBuilder.builder().toSecond(10).requests(1_000).waited(1_000).build();
     SlowSeconds seconds =
         new SlowSeconds(
             List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
@@ -195,6 +193,6 @@ class DatabaseFindingsTest {
 
   private static Suspect suspect(Suspect.Blame blame) {
     TargetMetric metric = new TargetMetric("jvm", "waits", TargetMetric.Kind.WAITING, "waiting");
-    return new Suspect(metric, List.of("threads waited"), 1, 0.9, blame);
+    return new Suspect(metric, List.of("threads waited"), 0.9, blame);
   }
 }

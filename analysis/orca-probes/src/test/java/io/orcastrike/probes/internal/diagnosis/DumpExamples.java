@@ -35,7 +35,7 @@ final class DumpExamples {
         new Site(method, 88, frame.label(), "", method, frame.label()),
         activity,
         activity.description(),
-        "",
+        activity == Activity.POOL ? "main" : "",
         blocker);
   }
 

@@ -40,11 +40,11 @@ class FindingsTest {
   }
 
   @Test
-  void ranksByShareOfWaitingTime() {
+  void namesOnlyTheQueueWithHalfOfTheRequests() {
     TargetModel target =
         slowThroughout().waiting("a", "lock", 0.3, 999).waiting("a", "pool", 0.6, 999);
 
-    assertThat(named(target)).containsExactly("pool", "lock");
+    assertThat(named(target)).containsExactly("pool");
     assertThat(target.findings(true).getFirst().share()).isBetween(0.55, 0.65);
   }
 
@@ -172,13 +172,13 @@ class FindingsTest {
   }
 
   @Test
-  void ranksPausesByTheirShareOfTheTime() {
+  void namesPauseBeforeTheQueueThatItFilled() {
     TargetModel target =
-        slowThroughout().waiting("a", "pool", 0.8, 999).series("a", PAUSED, "paused", s -> 0.4);
+        slowThroughout().waiting("a", "pool", 0.8, 999).series("a", PAUSED, "paused", s -> 0.6);
 
-    assertThat(named(target)).containsExactly("pool", "paused");
-    assertThat(target.findings(true).getLast().text())
-        .startsWith("the target was paused for 40% of the time");
+    assertThat(named(target)).containsExactly("paused", "pool");
+    assertThat(target.findings(true).getFirst().text())
+        .startsWith("the target was paused for 60% of the time");
   }
 
   @Test
@@ -205,11 +205,11 @@ class FindingsTest {
   }
 
   @Test
-  void namesAtMostThree() {
+  void namesNoQueueWithLessThanHalfOfTheRequests() {
     TargetModel target = slowInSecondHalf();
     List.of("a", "b", "c", "d").forEach(lock -> target.waiting("a", lock, 0.2, 999));
 
-    assertThat(named(target)).hasSize(3);
+    assertThat(named(target)).isEmpty();
   }
 
   @Test

@@ -30,12 +30,12 @@ class PlacesTest {
   @Test
   void showsRequestsHoldersAndPoolsFromOneSlowDump() {
     var requests = Map.of(thread("Cart.add", Activity.POOL, RESERVE), 40, LIST, 1);
-    var mailer = new ThreadDump.Pool("mailer", 0, Map.of(JOB, 2));
+    var mailer = new ThreadDump.Pool("mailer", Map.of(JOB, 2));
     Map<Integer, ThreadDump> dumps =
         Map.of(
-            3, TargetModel.dump(Map.of(LIST, 1), 0, false),
-            5, TargetModel.dump(Map.of(HASH, 1), 0, false),
-            20, new ThreadDump(requests, 0, false, 1, List.of(mailer)));
+            3, TargetModel.dump(Map.of(LIST, 1)),
+            5, TargetModel.dump(Map.of(HASH, 1)),
+            20, new ThreadDump(requests, false, false, Map.of(), List.of(mailer)));
     target.dumps(dumps::get);
 
     Optional<String> none = Optional.empty();
@@ -60,7 +60,7 @@ class PlacesTest {
     for (int count : List.of(1, 2, 3, 4, 5, 500)) {
       threads.put(thread("Shop.m" + count, Activity.RUNNING, null), count);
     }
-    target.dumps(whenSlow(threads), 0);
+    target.threads(whenSlow(threads));
 
     assertThat(places())
         .extracting(place -> Math.round(place.slowThreads()))
@@ -69,7 +69,7 @@ class PlacesTest {
 
   @Test
   void namesInnermostLibraryMethodThatMostThreadsShare() {
-    target.dumps(
+    target.threads(
         whenSlow(
             Map.of(
                 hashing("Encoder.matches", "BCrypt.key", "BCrypt.encipher"),
@@ -77,8 +77,7 @@ class PlacesTest {
                 hashing("Encoder.matches", "BCrypt.key"),
                 70,
                 hashing("Encoder.matches"),
-                40)),
-        0);
+                40)));
 
     assertThat(places().getFirst().libraryMethod()).contains("BCrypt.key");
     assertThat(DumpExamples.texts(target))
@@ -93,14 +92,14 @@ class PlacesTest {
 
   @Test
   void namesNoHolderOnTheSameLine() {
-    target.dumps(whenSlow(Map.of(thread("Billing.reserve", Activity.LOCK, RESERVE), 40)), 0);
+    target.threads(whenSlow(Map.of(thread("Billing.reserve", Activity.LOCK, RESERVE), 40)));
 
     assertThat(places().getFirst().holder()).isEmpty();
   }
 
   @Test
   void namesManyRunningThreadsFromTheOnlyDumpWithWarning() {
-    target.dumps(second -> second == 20 ? TargetModel.dump(Map.of(HASH, 200), 0, false) : null);
+    target.dumps(second -> second == 20 ? TargetModel.dump(Map.of(HASH, 200)) : null);
 
     assertThat(DumpExamples.methods(target)).containsExactly("Passwords.hash");
     assertThat(target.diagnosis(true).warnings()).singleElement().asString().contains("too few");
@@ -108,7 +107,7 @@ class PlacesTest {
 
   @Test
   void hasNoneInRunThatWasNotSlow() {
-    var fast = new TargetModel(start -> 0.01).dumps(second -> Map.of(LIST, 1), 0);
+    var fast = new TargetModel(start -> 0.01).threads(second -> Map.of(LIST, 1));
 
     assertThat(fast.diagnosis(false).profiles().getFirst().places()).isEmpty();
   }
@@ -117,7 +116,7 @@ class PlacesTest {
   void namesHolderOnAnotherLineOfTheSameMethod() {
     Site site = new Site("Billing.reserve", "Billing.reserve (line 90)");
     var holder = new SampledThread(List.of(), site, Activity.RUNNING, "running", "", null);
-    target.dumps(whenSlow(Map.of(thread("Billing.reserve", Activity.LOCK, holder), 40)), 0);
+    target.threads(whenSlow(Map.of(thread("Billing.reserve", Activity.LOCK, holder), 40)));
 
     assertThat(places().getFirst().holder()).contains(site.label());
   }
@@ -125,17 +124,14 @@ class PlacesTest {
   @Test
   void doesNotNameThreadsThatRanInOnlyTwoOfFourDumps() {
     target.dumps(
-        s ->
-            s < 20 || s > 23
-                ? null
-                : TargetModel.dump(s < 22 ? Map.of(HASH, 400) : Map.of(), 0, false));
+        s -> s < 20 || s > 23 ? null : TargetModel.dump(s < 22 ? Map.of(HASH, 400) : Map.of()));
 
     assertThat(DumpExamples.methods(target)).isEmpty();
   }
 
   @Test
   void saysWhyNoDumpFollowedTheOneBeforeTheLoad() {
-    target.dumpsFromBeforeLoad(s -> s < 0 ? TargetModel.dump(Map.of(), 0, false) : null);
+    target.dumpsFromBeforeLoad(s -> s < 0 ? TargetModel.dump(Map.of()) : null);
 
     assertThat(target.diagnosis(true).warnings())
         .singleElement()

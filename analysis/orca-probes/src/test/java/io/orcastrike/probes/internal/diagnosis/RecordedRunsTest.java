@@ -61,7 +61,7 @@ class RecordedRunsTest {
   private void dump(int second, int brochure, int cancel, int quote) {
     var threads = new HashMap<>(Map.of(PRINTING, brochure, REFUNDING, cancel, QUOTING, quote));
     threads.values().removeIf(count -> count == 0);
-    dumps.add(second, TargetModel.dump(threads, 0, false));
+    dumps.add(second, TargetModel.dump(threads));
   }
 
   /** Takes how many requests of each step ended in each second. 55 others take 15 ms each. */
@@ -179,7 +179,7 @@ class RecordedRunsTest {
   private static Diagnosis onFullMachine(int printing, int running) {
     var target = new TargetModel(start -> start < 15 ? 0.01 : 0.6);
     var slow = Map.of(PRINTING, printing, RUNNING, running);
-    target.dumps(s -> s < 15 ? Map.of(PRINTING, 20) : slow, 0);
+    target.threads(s -> s < 15 ? Map.of(PRINTING, 20) : slow);
     for (String source : List.of("metrics", "jvm")) {
       var share = new TargetMetric(source, "", SHARE, "");
       target
@@ -197,7 +197,7 @@ class RecordedRunsTest {
 
     assertThat(diagnosis.findings()).extracting(Finding::kind).containsExactly(CPU_CONTENTION);
     assertThat(diagnosis.findings().getFirst().text()).containsOnlyOnce("other processes");
-    assertThat(diagnosis.warnings()).isEmpty();
+    assertThat(diagnosis.warnings()).singleElement().asString().contains("not seen");
   }
 
   @Test

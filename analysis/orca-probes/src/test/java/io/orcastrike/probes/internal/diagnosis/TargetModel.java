@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.probe.LoadSlotData;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
@@ -19,6 +21,7 @@ import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.spi.LoadSlot;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -100,20 +103,31 @@ final class TargetModel {
   }
 
   /** Adds a dump for each second, and the series that a JVM always has. */
-  TargetModel dumps(IntFunction<Map<SampledThread, Integer>> threads, int fullPool) {
-    return dumps(s -> dump(threads.apply(s), fullPool, false));
+  TargetModel threads(IntFunction<Map<SampledThread, Integer>> threads) {
+    return dumps(s -> dump(threads.apply(s)));
   }
 
-  /** Returns a dump without workers, in which those hold a connection that block a waiter. */
-  static ThreadDump dump(Map<SampledThread, Integer> threads, int fullPool, boolean onLoop) {
-    int borrowers =
-        threads.keySet().stream()
-            .map(SampledThread::blocker)
-            .filter(Objects::nonNull)
-            .distinct()
-            .mapToInt(holder -> threads.getOrDefault(holder, 1))
-            .sum();
-    return new ThreadDump(threads, fullPool, onLoop, borrowers, List.of());
+  /** Returns a dump without workers, in which those use a pool that block its waiters. */
+  static ThreadDump dump(Map<SampledThread, Integer> threads) {
+    Map<String, Integer> users = new HashMap<>();
+    threads.keySet().stream()
+        .filter(thread -> thread.activity().waitsForPool())
+        .collect(groupingBy(SampledThread::resource))
+        .forEach(
+            (pool, waiters) ->
+                users.put(
+                    pool,
+                    waiters.stream()
+                        .map(SampledThread::blocker)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .mapToInt(holder -> threads.getOrDefault(holder, 1))
+                        .sum()));
+    return new ThreadDump(threads, false, false, users, List.of());
+  }
+
+  static ThreadDump onEventLoop(Map<SampledThread, Integer> threads) {
+    return new ThreadDump(threads, !threads.isEmpty(), false, Map.of(), List.of());
   }
 
   /** Takes the dump of a second, or of second -1, for the one before the load. */
@@ -132,12 +146,16 @@ final class TargetModel {
 
   /** Adds the dumps of those seconds for which there is one. */
   TargetModel dumps(IntFunction<ThreadDump> dump) {
-    DumpHistory history = new DumpHistory("jvm", text -> text);
+    return dumps("jvm", dump);
+  }
+
+  TargetModel dumps(String source, IntFunction<ThreadDump> dump) {
+    DumpHistory history = new DumpHistory(source, text -> text);
     IntStream.range(0, SECONDS)
         .filter(s -> dump.apply(s) != null)
         .forEach(s -> history.add(s, dump.apply(s)));
     dumps.add(history);
-    return series("jvm", Kind.NUMBER, "platform threads", s -> 1);
+    return series(source, Kind.NUMBER, "platform threads", s -> 1);
   }
 
   /** Adds a pause by the dumps of the last JVM. */

@@ -16,7 +16,6 @@ import static io.orcastrike.probes.internal.profile.Activity.SOCKET;
 import static io.orcastrike.result.Finding.Kind.CPU;
 import static io.orcastrike.result.TargetMetric.Kind.NUMBER;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.SampledThread;
@@ -31,7 +30,9 @@ import org.junit.jupiter.api.Test;
 /** Findings that follow a wait to the holder of a lock, a connection or a carrier. */
 class TrailsTest {
   private static final TargetMetric IN_USE =
-      new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
+      new TargetMetric("metrics", "", NUMBER, "")
+          .withCause(Finding.Kind.CONNECTION_POOL)
+          .withResource("main");
 
   private final TargetModel target = slowInSecondHalf();
 
@@ -39,7 +40,7 @@ class TrailsTest {
   void namesPoolOnceWithItsSizeAndItsHolders() {
     String pool = POOL.description() + " (size 10)";
     target
-        .dumps(
+        .threads(
             whenSlow(
                 Map.of(
                     thread("Orders.list", POOL, RESERVE),
@@ -47,31 +48,30 @@ class TrailsTest {
                     thread("Cart.add", POOL, RESERVE),
                     60,
                     RESERVE,
-                    100)),
-            0)
+                    100)))
         .series(POOL.metric("metrics").withResource("main"), pool, second -> second < 15 ? 0 : 400);
 
     assertThat(texts(target))
         .containsExactly(
-            "Billing.reserve (line 88) held the database connections while waiting for the network\n150 threads were %s"
+            "Billing.reserve (line 88) held the database connections while waiting for the network\n150 threads were %s, while 100 threads were using it"
                 .formatted(pool));
   }
 
   @Test
   void suggestsLeakIfNobodyHoldsConnections() {
-    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200)), 0);
+    target.threads(whenSlow(Map.of(thread("Orders.list", POOL, null), 200)));
 
     assertThat(texts(target))
         .singleElement()
         .asString()
-        .startsWith("database connections may have leaked")
+        .startsWith("no thread was seen to use the database connections, so they may have leaked")
         .doesNotContain("Orders");
   }
 
   @Test
   void namesOwnerOfLockRatherThanItsVictims() {
     SampledThread owner = thread("Cache.refresh", SLEEP, null);
-    target.dumps(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 199, owner, 1)), 0);
+    target.threads(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 199, owner, 1)));
 
     assertThat(texts(target))
         .containsExactly(
@@ -83,7 +83,7 @@ class TrailsTest {
   void doesNotBlameOtherCallersOfTheMethodThatOwnsALock() {
     SampledThread calling = thread("Http.call", SOCKET, null);
     SampledThread waiting = thread("Cache.get", LOCK, calling);
-    target.dumps(s -> s < 15 ? Map.of(calling, 200) : Map.of(calling, 200, waiting, 150), 0);
+    target.threads(s -> s < 15 ? Map.of(calling, 200) : Map.of(calling, 200, waiting, 150));
 
     assertThat(texts(target))
         .singleElement()
@@ -96,16 +96,14 @@ class TrailsTest {
   void namesChainOfLocksOnceAfterMoreCallersOfItsOwnersMethod() {
     SampledThread first = thread("Cache.get", LOCK, RESERVE);
     SampledThread second = thread("Cart.add", LOCK, first);
-    target.dumps(whenSlow(Map.of(RESERVE, 130, first, 60, second, 60)), 0);
+    target.threads(whenSlow(Map.of(RESERVE, 130, first, 60, second, 60)));
 
-    assertThat(target.findings(true))
-        .extracting(Finding::kind)
-        .containsExactly(SOCKET.cause(), Finding.Kind.LOCK);
+    assertThat(target.findings(true)).extracting(Finding::kind).containsExactly(SOCKET.cause());
   }
 
   @Test
   void saysWhichJobCalledTheOwnersMethod() {
-    target.dumps(whenSlow(Map.of(waitingForHelper("", "Job.run", 7), 200)), 0);
+    target.threads(whenSlow(Map.of(waitingForHelper("", "Job.run", 7), 200)));
 
     assertThat(texts(target).getFirst())
         .startsWith(
@@ -114,7 +112,7 @@ class TrailsTest {
 
   @Test
   void namesMethodBetweenSharedHelperAndJob() {
-    target.dumps(whenSlow(Map.of(waitingForHelper("Cache.refresh", "Job.run", 7), 200)), 0);
+    target.threads(whenSlow(Map.of(waitingForHelper("Cache.refresh", "Job.run", 7), 200)));
 
     assertThat(texts(target).getFirst())
         .isEqualTo(
@@ -132,7 +130,7 @@ class TrailsTest {
             waitingForHelper("Cache.refresh", "Job.run", 7), 70,
             waitingForHelper("Cache.refresh", "Job.run", 8), 50,
             waitingForHelper("Mail.send", "Job.run", 9), 80);
-    target.dumps(whenSlow(waiting), 0);
+    target.threads(whenSlow(waiting));
 
     assertThat(texts(target).getFirst())
         .contains("called from Cache.refresh, from Job.run (line 7)\n");
@@ -140,7 +138,7 @@ class TrailsTest {
 
   @Test
   void namesNoCallerIfOwnerIsTheOutermostMethod() {
-    target.dumps(whenSlow(Map.of(waitingForHelper("Retry.run", "Http.call", 7), 200)), 0);
+    target.threads(whenSlow(Map.of(waitingForHelper("Retry.run", "Http.call", 7), 200)));
 
     assertThat(texts(target).getFirst())
         .startsWith("Http.call (line 88) held")
@@ -155,8 +153,8 @@ class TrailsTest {
 
   @Test
   void namesLockOnceIfOnlySomeDumpsShowItsOwner() {
-    target.dumps(
-        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s % 3 == 0 ? JOB : null), 200)).apply(s), 0);
+    target.threads(
+        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s % 3 == 0 ? JOB : null), 200)).apply(s));
 
     assertThat(texts(target))
         .singleElement()
@@ -166,8 +164,8 @@ class TrailsTest {
 
   @Test
   void showsOwnerThatWasRarelySeenWithoutBlamingIt() {
-    target.dumps(
-        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s == 20 ? JOB : null), 200)).apply(s), 0);
+    target.threads(
+        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s == 20 ? JOB : null), 200)).apply(s));
 
     assertThat(methods(target)).containsExactly("Cache.get");
     assertThat(target.diagnosis(true).profiles().getFirst().places().getFirst().holder())
@@ -184,7 +182,7 @@ class TrailsTest {
     IntFunction<Finding> withDumpEvery =
         seconds ->
             new TargetModel(start -> 2.5)
-                .dumps(s -> s % seconds == 0 ? TargetModel.dump(waiting, 0, false) : null)
+                .dumps(s -> s % seconds == 0 ? TargetModel.dump(waiting) : null)
                 .findings(true)
                 .getFirst();
 
@@ -195,26 +193,10 @@ class TrailsTest {
 
   @Test
   void namesNoMethodThatWasNotSeenToHoldConnection() {
-    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200, RESERVE, 10)), 0);
+    target.threads(whenSlow(Map.of(thread("Orders.list", POOL, null), 200, RESERVE, 10)));
 
-    assertThat(texts(target).getFirst()).contains("may be held by other requests, or have leaked");
+    assertThat(texts(target).getFirst()).contains("may have leaked, or be kept between calls");
     assertThat(target.findings(true).getFirst().method()).isEmpty();
-  }
-
-  @Test
-  void comparesPossibleHoldersWithThePoolWhileItWasEmpty() {
-    SampledThread waiter = thread("Orders.list", POOL, null);
-    IntFunction<Finding.Kind> besideOthers =
-        others ->
-            new TargetModel(start -> 2.5)
-                .dumps(s -> s < 20 ? Map.of(JOB, 6) : Map.of(waiter, 600, JOB, others), 0)
-                .series(IN_USE, "in use", s -> s < 20 ? 1 : 20)
-                .findings(true)
-                .getFirst()
-                .kind();
-
-    assertThat(besideOthers.apply(6)).isEqualTo(Finding.Kind.CONNECTION_LEAK);
-    assertThat(besideOthers.apply(15)).isEqualTo(Finding.Kind.CONNECTION_POOL);
   }
 
   @Test
@@ -268,12 +250,12 @@ class TrailsTest {
   }
 
   private static Finding first(Map<SampledThread, Integer> threads) {
-    return new TargetModel(start -> 2.5).dumps(second -> threads, 0).findings(true).getFirst();
+    return new TargetModel(start -> 2.5).threads(second -> threads).findings(true).getFirst();
   }
 
   @Test
   void givesHolderAndHandlerAsFields() {
-    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 10)), 0);
+    target.threads(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 10)));
 
     Finding finding = target.findings(true).getFirst();
 
@@ -285,7 +267,7 @@ class TrailsTest {
 
   @Test
   void namesJobThatHoldsTheConnections() {
-    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, JOB), 200)), 0);
+    target.threads(whenSlow(Map.of(thread("Orders.list", POOL, JOB), 200)));
 
     assertThat(texts(target).getFirst())
         .startsWith("Job.run (line 88) held the database connections while sleeping")
@@ -295,7 +277,7 @@ class TrailsTest {
   @Test
   void namesRequestsThatWaitForSecondConnection() {
     SampledThread second = thread("Desk.takeTwo", POOL, null);
-    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, second), 200, second, 4)), 0);
+    target.threads(whenSlow(Map.of(thread("Orders.list", POOL, second), 200, second, 4)));
 
     assertThat(texts(target).getFirst())
         .startsWith(
@@ -306,22 +288,10 @@ class TrailsTest {
   @Test
   void suggestsLeakIfHoldersDoNotAccountForThePool() {
     target
-        .dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 1)), 0)
+        .threads(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 1)))
         .series(IN_USE, "in use", second -> 10);
 
     assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
     assertThat(target.findings(true).getFirst().method()).isEmpty();
-  }
-
-  @Test
-  void suggestsNoLeakIfRequestsInSeveralMethodsCouldHoldThePool() {
-    target
-        .dumps(
-            whenSlow(Map.of(thread("Cart.add", POOL, null), 200, RESERVE, 3, LIST, 3, JOB, 4)), 0)
-        .series(IN_USE, "in use", second -> 10);
-
-    assertThat(target.findings(true))
-        .extracting(Finding::kind, Finding::method)
-        .containsExactly(tuple(Finding.Kind.CONNECTION_POOL, Optional.empty()));
   }
 }

@@ -24,7 +24,7 @@ class DumpHistoryTest {
             "waiting for " + method,
             method,
             null);
-    return new ThreadDump(Map.of(thread, 2), 0, false, 0, List.of());
+    return new ThreadDump(Map.of(thread, 2), false, false, Map.of(), List.of());
   }
 
   @Test

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -78,8 +79,8 @@ class ReadingsTest {
     assertThat(read("", registry.scrape()))
         .extracting(each -> each.metric().kind(), each -> each.metric().description(), Value::value)
         .containsExactlyInAnyOrder(
-            tuple(Kind.WAITING, "waiting for a connection from main (size 2)", 38.0),
-            tuple(Kind.WAITING, "waiting for a connection from audit (size 10)", 0.0),
+            tuple(Kind.PENDING, "waiting for a connection from main (size 2)", 38.0),
+            tuple(Kind.PENDING, "waiting for a connection from audit (size 10)", 0.0),
             tuple(Kind.SHARE, "thread usage of Tomcat's http-nio-8080 (size 200)", 0.035),
             tuple(Kind.SHARE, "CPU of the process", 0.25));
   }
@@ -95,11 +96,44 @@ class ReadingsTest {
     assertThat(read("", page))
         .extracting(each -> each.metric().kind(), each -> each.metric().description(), Value::value)
         .containsExactly(
-            tuple(
-                Kind.PENDING,
-                "waiting for a connection from the R2DBC pool orders (size 10)",
-                23.0),
-            tuple(Kind.NUMBER, "connections in use in the R2DBC pool orders (size 10)", 10.0));
+            tuple(Kind.PENDING, "waiting for a connection from orders (size 10)", 23.0),
+            tuple(Kind.NUMBER, "connections in use in orders (size 10)", 10.0));
+  }
+
+  @Test
+  void findsQueuesOfAnyLibraryByTheirNames() {
+    String page =
+        """
+        acme_pool_pending_connections{name="search"} 22
+        acme_pool_active_connections{name="search"} 16
+        acme_pool_max_connections{name="search"} 16
+        acme_pool_max_pending_connections{name="search"} 32
+        acme_pool_pending_connections_time_seconds_sum{name="search"} 90
+        mail_queue_depth 7
+        mail_queue_capacity 100
+        mail_queue_time_avg 250
+        mail_queued_total 900
+        """;
+
+    assertThat(read("", page))
+        .extracting(each -> each.metric().description(), Value::value)
+        .containsExactlyInAnyOrder(
+            tuple("waiting for a connection from search (size 16)", 22.0),
+            tuple("connections in use in search (size 16)", 16.0),
+            tuple("waiting for mail, in the queue mail_queue_depth", 7.0));
+  }
+
+  @Test
+  void takesTheRateOfATimersSumForWaitingCalls() {
+    assertThat(values("permit_wait_seconds_sum 10\n", "permit_wait_seconds_sum 130\n"))
+        .containsOnly(Map.entry("permit_wait_seconds_sum", 30.0));
+  }
+
+  @Test
+  void keepsOnlyTheLongestQueues() {
+    IntStream.range(0, 500).forEach(size -> gauge("tasks.pending", size, "name", "q" + size));
+
+    assertThat(values("", registry.scrape()).values()).hasSize(12).allMatch(size -> size >= 488);
   }
 
   @ParameterizedTest
@@ -136,7 +170,7 @@ class ReadingsTest {
 
   @Test
   @SuppressWarnings("FutureReturnValueIgnored")
-  void countsQueueOfFullExecutorOnly() throws Exception {
+  void countsQueueOfExecutorButNotOfScheduler() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     try (var full = Executors.newFixedThreadPool(1);
         var scheduler = Executors.newScheduledThreadPool(1)) {
@@ -155,8 +189,8 @@ class ReadingsTest {
       full.shutdownNow();
       scheduler.shutdownNow();
       assertThat(values("", page))
-          .containsEntry("executor_waiting_tasks{name=\"full\"}", 3.0)
-          .containsEntry("executor_waiting_tasks{name=\"scheduler\"}", 0.0);
+          .containsEntry("executor_queued_tasks{name=\"full\"}", 3.0)
+          .doesNotContainKey("executor_queued_tasks{name=\"scheduler\"}");
     }
   }
 

@@ -76,7 +76,7 @@ class RequestThreadsTest {
 
     assertThat(first(dump(waiter, thread("job", job))).root().site().method())
         .isEqualTo("com.shop.Job.run");
-    assertThat(dump(waiter, thread("cleaner", cleaner)).borrowers()).isZero();
+    assertThat(users(dump(waiter, thread("cleaner", cleaner)))).isZero();
   }
 
   @Test
@@ -85,8 +85,8 @@ class RequestThreadsTest {
     String repository = asks.replace("HikariDataSource.getConnection", "Repository.find");
 
     assertThat(first(dump(asks, asks.replace(":7)", ":9)"))).root().site().line()).isEqualTo(9);
-    assertThat(dump(asks, asks).borrowers()).isZero();
-    assertThat(dump(repository, repository.replace(":7)", ":9)")).borrowers()).isZero();
+    assertThat(users(dump(asks, asks))).isZero();
+    assertThat(users(dump(repository, repository.replace(":7)", ":9)")))).isZero();
   }
 
   @Test
@@ -99,11 +99,11 @@ class RequestThreadsTest {
             + interceptor
             + "com.shop.Orders.buy";
 
-    assertThat(dump(thread("exec-1", begins + TOMCAT)).borrowers()).isZero();
-    assertThat(dump(thread("exec-1", begins + interceptor + TOMCAT)).borrowers()).isOne();
+    assertThat(users(dump(thread("exec-1", begins + TOMCAT)))).isZero();
+    assertThat(users(dump(thread("exec-1", begins + interceptor + TOMCAT)))).isOne();
 
     String perTenant = begins.replace(DATA_SOURCE, DATA_SOURCE + "com.shop.Tenants.getConnection ");
-    assertThat(dump(thread("exec-1", perTenant + TOMCAT)).borrowers()).isZero();
+    assertThat(users(dump(thread("exec-1", perTenant + TOMCAT)))).isZero();
   }
 
   @Test
@@ -117,8 +117,8 @@ class RequestThreadsTest {
             + "com.vendor.Audit.record";
     String caller = " com.shop.Orders.buy" + TOMCAT;
 
-    assertThat(dump(thread("exec-1", begins + caller)).borrowers()).isZero();
-    assertThat(dump(thread("exec-1", begins + template + caller)).borrowers()).isOne();
+    assertThat(users(dump(thread("exec-1", begins + caller)))).isZero();
+    assertThat(users(dump(thread("exec-1", begins + template + caller)))).isOne();
   }
 
   @ParameterizedTest
@@ -166,6 +166,55 @@ class RequestThreadsTest {
   }
 
   @Test
+  void takesThreadsThatHavePassedTheWaitForUsersOfAnyPool() {
+    String waiter =
+        thread(
+            "exec-1",
+            PARK + "org.apache.hc.core5.pool.StrictConnPool$1.get com.shop.Pay.charge" + TOMCAT);
+    String user =
+        thread(
+            "exec-2",
+            "sun.nio.ch.Net.poll org.apache.hc.core5.http.Parser.parse com.shop.Pay.charge"
+                + TOMCAT);
+
+    assertThat(users(dump(waiter, waiter, user))).isOne();
+    assertThat(first(dump(waiter, user)).root().activity()).isEqualTo(Activity.HTTP);
+    assertThat(users(dump(waiter, user.replace(":7)", ":5)")))).as("before the wait").isZero();
+  }
+
+  @Test
+  void findsHolderOfPermitThatAHelperAcquires() {
+    String acquires =
+        "java.util.concurrent.Semaphore.acquire com.shop.Gate.enter com.shop.Export.run";
+    String holder =
+        thread("exec-2", POSTGRESQL + "com.shop.Export.run" + TOMCAT).replace(":7)", ":9)");
+
+    assertThat(
+            first(dump(thread("exec-1", PARK + acquires + TOMCAT), holder)).root().site().label())
+        .isEqualTo("Export.run (line 9)");
+  }
+
+  @Test
+  void namesTheFrameThatDecidedToSleep() {
+    String retry =
+        "java.lang.Thread.sleep org.apache.hc.core5.util.TimeValue.sleep"
+            + " org.apache.hc.client5.http.impl.classic.HttpRequestRetryExec.execute"
+            + " com.shop.Rates.get";
+
+    assertThat(first(dump(thread("exec-1", retry + TOMCAT))).libraryMethods())
+        .containsExactly("HttpRequestRetryExec.execute");
+  }
+
+  @Test
+  void takesSleepInAPoolForAWaitForThatPool() {
+    String polls =
+        "java.lang.Thread.sleep org.h2.jdbcx.JdbcConnectionPool.getConnection com.shop.Cart.add";
+
+    assertThat(first(dump(thread("exec-1", polls + TOMCAT))).description())
+        .isEqualTo("waiting for a connection from JdbcConnectionPool");
+  }
+
+  @Test
   void takesEventLoopForRequestOnlyInTheApplication() {
     String read = " io.netty.channel.AbstractChannelHandlerContext.fireChannelRead";
     ThreadDump dump =
@@ -176,7 +225,6 @@ class RequestThreadsTest {
     assertThat(dump.threads().keySet())
         .extracting(thread -> thread.site().method())
         .containsExactly("com.shop.Handler.channelRead");
-    assertThat(dump.fullPool()).isZero();
   }
 
   @Test
@@ -243,7 +291,7 @@ class RequestThreadsTest {
         .extracting(Frame::label)
         .endsWith("Cart.add (line 7)", "Pattern.Curly.match", "Pattern.Loop.match");
     assertThat(first(dump(thread("exec-1", POSTGRESQL + caller))).libraryMethods())
-        .containsExactly("Executor.list", "PgStatement.execute", "PGStream.receiveChar");
+        .containsExactly("Executor.list");
     assertThat(first(dump(thread("exec-1", PARK + caller))).libraryMethods()).isEmpty();
   }
 
@@ -363,6 +411,11 @@ class RequestThreadsTest {
 
   private ThreadDump dump(String... threads) {
     return new RequestThreads(parse(String.join("\n", threads)), List.of(), 0).dump();
+  }
+
+  private static int users(ThreadDump dump) {
+    assertThat(dump.users()).hasSize(1);
+    return dump.users().values().iterator().next();
   }
 
   private static SampledThread first(ThreadDump dump) {

@@ -84,7 +84,6 @@ class SamplerTest {
           .filteredOn(frame -> frame.method().equals("rest"))
           .hasSize(2);
 
-      assertThat(dump.fullPool()).as("one thread is idle").isZero();
       assertThat(folder).isEmptyDirectory();
     }
   }
@@ -106,7 +105,6 @@ class SamplerTest {
         .extracting(SampledThread::description)
         .containsExactlyInAnyOrder(
             "sleeping", "waiting for a lock (ReentrantLock)", "waiting for a lock (Object)");
-    assertThat(dump.fullPool()).isEqualTo(3);
   }
 
   @ParameterizedTest
@@ -119,7 +117,7 @@ class SamplerTest {
       }
       Predicate<ThreadDump.Pool> isFull =
           each ->
-              each.fullSize() == 2
+              each.workers().values().stream().reduce(0, Integer::sum) == 2
                   && each.workers().keySet().stream()
                       .allMatch(thread -> thread.site().method().endsWith("Shop.rest"));
 

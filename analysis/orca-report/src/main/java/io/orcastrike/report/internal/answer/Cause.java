@@ -195,8 +195,9 @@ final class Cause {
             .orElse("the service");
     String lead = isAboutMore ? "why " + slow + " was slow is not known" : "not known";
     return known.isEmpty()
-        ? List.of(
-            Line.sentence(lead + busiestPlace().map(", but "::concat).orElse(": " + whyUnknown())))
+        ? Stream.concat(Stream.of(lead + ": " + whyUnknown()), busiestPlace().stream())
+            .map(Line::sentence)
+            .toList()
         : known;
   }
 

@@ -15,7 +15,8 @@ final class Remedies {
 
   private static String of(Finding.Kind kind) {
     return switch (kind) {
-      case CPU -> "make the named method cheaper, for example by caching its result";
+      case CPU ->
+          "make the named method cheaper, for example by caching its result, or add processors";
       case CPU_CONTENTION -> "move Orca and other programs to another machine";
       case CPU_THROTTLING -> "raise the container's CPU limit";
       case GARBAGE_COLLECTION -> "give the service a larger heap, or allocate less in each request";
@@ -23,10 +24,13 @@ final class Remedies {
       case LOCK -> "move slow work out of the locked block";
       case DEADLOCK -> "take the locks in the same order everywhere";
       case CONNECTION_POOL ->
-          "shorten the transactions. If they are already short, enlarge the pool";
-      case CONNECTION_LEAK -> "close each connection with try-with-resources";
+          "hold each connection for less time. If that time is already short, enlarge the pool";
+      case CONNECTION_LEAK ->
+          "find the code that keeps them. Close each connection or response with"
+              + " try-with-resources";
       case THREAD_POOL ->
-          "speed up what the pool's threads do. If they mostly wait, enlarge the pool";
+          "speed up what those threads do. If they mostly wait, let more of them work at once";
+      case EVENT_LOOP -> "move the blocking call off the event loop";
       case CARRIER_THREAD -> "replace synchronized around blocking calls with a ReentrantLock";
       case FUTURE -> "find the task that the named line waits for, and the executor that runs it";
       case SEMAPHORE -> "release permits or pooled objects sooner, or allow more of them";

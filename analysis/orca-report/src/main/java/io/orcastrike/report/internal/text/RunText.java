@@ -7,6 +7,7 @@ import io.orcastrike.report.internal.answer.Line;
 import io.orcastrike.report.internal.answer.NextSteps;
 import io.orcastrike.report.internal.format.Texts;
 import io.orcastrike.report.internal.table.CostTables;
+import io.orcastrike.report.internal.table.LocationTable;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
@@ -55,6 +56,12 @@ public record RunText(RunReport report, Deliveries deliveries) {
         concat(tables.latency(), page.indented(StepTable.notes(report), TextStyle.DIM)));
     page.section("ledgers", tables.ledgers());
     page.section("all limits", text.lines(new LimitFigures(report).all(MAX_THRESHOLDS)));
+    LocationTable.of(report)
+        .ifPresent(
+            it ->
+                page.section(
+                    LocationTable.TITLE,
+                    TextTable.wrapping(it.table(), 0, capabilities, row -> TextStyle.PLAIN)));
     for (PlaceTable places : PlaceTable.of(report)) {
       page.section(
           TerminalText.harmless(places.title()),

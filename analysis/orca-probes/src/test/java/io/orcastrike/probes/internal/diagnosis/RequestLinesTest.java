@@ -27,12 +27,12 @@ import java.util.function.DoublePredicate;
 import org.junit.jupiter.api.Test;
 
 /** Findings about where the request threads themselves spent their time. */
-class RequestTimeTest {
+class RequestLinesTest {
   private final TargetModel target = slowInSecondHalf();
 
   @Test
   void namesMethodThatGrewAndNotOneThatWasAlwaysBusy() {
-    target.dumps(second -> Map.of(LIST, 300, RESERVE, second < 15 ? 1 : 200), 0);
+    target.threads(second -> Map.of(LIST, 300, RESERVE, second < 15 ? 1 : 200));
 
     assertThat(texts(target))
         .containsExactly("200 threads were waiting for the network in Billing.reserve (line 88)");
@@ -42,45 +42,48 @@ class RequestTimeTest {
   void doesNotNameFrameworkThatSometimesRunsOnEventLoop() {
     Site library = new Site("org.springframework", "org.springframework");
     var running = new SampledThread(List.of(), library, RUNNING, "running", "", null);
-    target.dumps(s -> TargetModel.dump(s % 3 == 0 ? Map.of() : Map.of(running, 1), 0, s % 3 != 0));
+    target.dumps(s -> TargetModel.onEventLoop(s % 3 == 0 ? Map.of() : Map.of(running, 1)));
 
     assertThat(texts(target)).isEmpty();
   }
 
   @Test
   void namesFullThreadPoolAndWhereItsThreadsAre() {
-    target.dumps(second -> Map.of(RESERVE, 4), 4);
+    target.threads(second -> Map.of(RESERVE, 4));
 
     assertThat(texts(target))
         .singleElement()
         .asString()
-        .startsWith("4 threads were waiting for the network in Billing.reserve (line 88)")
-        .endsWith("all 4 threads that could run requests were busy");
+        .startsWith(
+            "requests were limited to 4 threads, most often waiting for the network in"
+                + " Billing.reserve (line 88)")
+        .endsWith("requests were waiting without a thread");
+    assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.THREAD_POOL);
   }
 
   @Test
   void doesNotCallGrowingPoolFull() {
-    target.dumps(second -> TargetModel.dump(Map.of(RESERVE, 1 + second), 1 + second, false));
+    target.dumps(second -> TargetModel.dump(Map.of(RESERVE, 1 + second)));
 
-    assertThat(texts(target)).singleElement().asString().doesNotContain("busy");
+    assertThat(texts(target)).isEmpty();
   }
 
   @Test
   void namesOneThreadThatBlocksAnEventLoop() {
-    target.dumps(
-        second -> TargetModel.dump(second < 15 ? Map.of() : Map.of(RESERVE, 1), 0, second >= 15));
+    target.dumps(second -> TargetModel.onEventLoop(second < 15 ? Map.of() : Map.of(RESERVE, 1)));
 
     assertThat(texts(target))
-        .containsExactly(
-            "1 thread was waiting for the network in Billing.reserve (line 88)\n"
-                + "an event loop was blocked");
+        .singleElement()
+        .asString()
+        .startsWith(
+            "an event loop was blocked, most often waiting for the network in Billing.reserve (line"
+                + " 88)");
   }
 
   @Test
   void usesDumpsOfTheOnsetIfTheSlowestSecondsHaveNone() {
     TargetModel worsening = new TargetModel(start -> start < 10 ? 0.01 : start < 15 ? 0.5 : 5);
-    worsening.dumps(
-        s -> s < 15 ? TargetModel.dump(Map.of(RESERVE, s < 10 ? 1 : 50), 0, false) : null);
+    worsening.dumps(s -> s < 15 ? TargetModel.dump(Map.of(RESERVE, s < 10 ? 1 : 50)) : null);
 
     assertThat(worsening.findings(true))
         .singleElement()
@@ -90,23 +93,23 @@ class RequestTimeTest {
   }
 
   @Test
-  void saysThatNothingStandsOutIfThreadsExplainLittle() {
+  void saysHowMuchWasNotSeenIfThreadsExplainLittle() {
     target
-        .dumps(whenSlow(Map.of(RESERVE, 3)), 0)
+        .threads(s -> s < 15 ? Map.of() : Map.of(RESERVE, 1 + s % 5))
         .series("jvm", SHARE, "CPU of the process", s -> 0.12);
 
     assertThat(texts(target)).isEmpty();
     assertThat(warnings())
         .singleElement()
         .asString()
-        .isEqualTo("nothing stood out in the service while p95 was above 2 s");
+        .startsWith("99% of the delayed requests were not seen; --metrics may show them");
   }
 
   @Test
   void ignoresQueueThatOnlyOneDumpShows() {
     Map<SampledThread, Integer> passing = Map.of(thread("Vouchers.issue", THREAD, null), 250);
     target
-        .dumps(s -> s % 3 == 0 ? TargetModel.dump(s == 21 ? passing : Map.of(), 0, false) : null)
+        .dumps(s -> s % 3 == 0 ? TargetModel.dump(s == 21 ? passing : Map.of()) : null)
         .waiting("metrics", "waiting for a connection", 1, 200);
 
     assertThat(texts(target)).singleElement().asString().endsWith("waiting for a connection");
@@ -114,7 +117,7 @@ class RequestTimeTest {
 
   @Test
   void warnsRatherThanNameMethodFromTwoDumps() {
-    ThreadDump dump = TargetModel.dump(Map.of(RESERVE, 250), 0, false);
+    ThreadDump dump = TargetModel.dump(Map.of(RESERVE, 250));
     target.dumps(s -> s == 20 || s == 25 ? dump : null);
 
     assertThat(texts(target)).isEmpty();
@@ -126,7 +129,7 @@ class RequestTimeTest {
 
   @Test
   void acceptsThreeDumpsThatNameMethod() {
-    ThreadDump dump = TargetModel.dump(Map.of(RESERVE, 250), 0, false);
+    ThreadDump dump = TargetModel.dump(Map.of(RESERVE, 250));
     target.dumps(s -> s >= 20 && s % 4 == 0 ? dump : null);
 
     assertThat(texts(target)).singleElement().asString().contains("Billing.reserve");
@@ -155,23 +158,22 @@ class RequestTimeTest {
     SampledThread stuck = thread("Transfers.move", DEADLOCK, null);
     var threads = whenSlow(Map.of(stuck, 2, thread("Transfers.move", LOCK, stuck), 198));
     String text = "a deadlock blocked 200 request threads in Transfers.move (line 88)";
-    target.dumps(threads, 0);
+    target.threads(threads);
 
     assertThat(texts(target)).containsExactly(text);
-    assertThat(new TargetModel(start -> 0.01).dumps(threads, 0).findings(false))
+    assertThat(new TargetModel(start -> 0.01).threads(threads).findings(false))
         .extracting(Finding::text)
         .containsExactly(text);
   }
 
   /** Half of the requests take 2 s by design, and the others 0.2 s: 100 and 10 threads. */
   @Test
-  void namesHandlerOfFailedStepBeforePageThatIsSlowByDesign() {
+  void namesHandlerOfFailedStepAndNotPageThatIsSlowByDesign() {
     DoublePredicate isList = start -> Math.round(start * 100) % 2 == 0;
     var mixed = new TargetModel(start -> isList.test(start) ? 0.2 : 2);
-    mixed.dumps(second -> Map.of(RESERVE, 100, LIST, 10), 0);
+    mixed.threads(second -> Map.of(RESERVE, 100, LIST, 10));
 
-    assertThat(methods(mixed.failingIn("list", isList)))
-        .containsExactly("Orders.list", "Billing.reserve");
+    assertThat(methods(mixed.failingIn("list", isList))).containsExactly("Orders.list");
     assertThat(mixed.findings(true).getFirst().text()).contains("\nwhile p95 in list was above");
     assertThat(methods(mixed.failingIn("reserve", isList.negate())))
         .containsExactly("Billing.reserve");
@@ -183,14 +185,14 @@ class RequestTimeTest {
     DoublePredicate isAsync = start -> Math.round(start * 100) % 2 == 0;
     var mixed = new TargetModel(start -> isAsync.test(start) ? 2 : 1).failingIn("async", isAsync);
 
-    assertThat(methods(mixed.dumps(second -> Map.of(RESERVE, 50), 0))).isEmpty();
+    assertThat(methods(mixed.threads(second -> Map.of(RESERVE, 50)))).isEmpty();
   }
 
   @Test
   void findsNothingInSlowPageThatPassedItsOwnThreshold() {
     DoublePredicate isExport = start -> Math.round(start * 100) % 5 == 0;
     var mixed = new TargetModel(start -> isExport.test(start) ? 1.2 : 0.02);
-    mixed.dumps(second -> Map.of(RESERVE, 24), 0);
+    mixed.threads(second -> Map.of(RESERVE, 24));
 
     assertThat(mixed.findings(false)).isNotEmpty();
     assertThat(mixed.failingIn("export", isExport).findings(false)).isEmpty();
@@ -201,14 +203,14 @@ class RequestTimeTest {
     DoublePredicate isRare = start -> Math.round(start * 100) % 50 == 0;
     var rare = new TargetModel(start -> isRare.test(start) ? 1.5 : 0.01).failingIn("rare", isRare);
 
-    assertThat(methods(rare.dumps(second -> Map.of(RESERVE, 3, LIST, 1), 0)))
+    assertThat(methods(rare.threads(second -> Map.of(RESERVE, 3, LIST, 1))))
         .startsWith("Billing.reserve");
   }
 
   @Test
   void splitsProfileIntoSlowAndFastSeconds() {
     Profile profile =
-        target.dumps(whenSlow(Map.of(RESERVE, 200)), 0).diagnosis(true).profiles().getFirst();
+        target.threads(whenSlow(Map.of(RESERVE, 200))).diagnosis(true).profiles().getFirst();
 
     assertThat(profile.stacks())
         .containsExactlyInAnyOrder(

@@ -1,0 +1,121 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.DumpHistory;
+import io.orcastrike.result.RequestLocation;
+import io.orcastrike.result.TargetSeries;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Accounts for the requests that were delayed in the slow seconds. Threads count first: those
+ * requests were at a line of code. Of the rest, some were in the largest queue that the metrics
+ * show, or in a call to another service. The remainder was not seen.
+ *
+ * <p>A cause accounts for at least half of these requests. If the number of busy threads has a
+ * {@link Limit}, it also accounts for the requests that had no thread.
+ */
+final class Accounting {
+  static final double HALF = 0.5;
+
+  /** The least share of something that is worth naming. */
+  static final double NOTABLE = 0.25;
+
+  /** What fewer dumps show may be chance, however many threads they have. */
+  static final int MIN_SAMPLES = 3;
+
+  private final double delayed;
+  private final RequestLines lines;
+  private final Queues queues;
+
+  /** The pool whose threads seem to work for requests that have no thread of their own. */
+  private final Optional<BusyPool> pool;
+
+  private final Optional<Queues.Queue> queue;
+  private final Optional<Queues.Queue> calls;
+
+  // The numbers of requests, which add up to the delayed ones.
+  private final double atLines;
+  private final double queued;
+  private final double calling;
+  private final double unseen;
+
+  /** Accounts for a run that has slow seconds. */
+  Accounting(SlowSeconds seconds, List<TargetSeries> series, List<DumpHistory> dumps) {
+    delayed = seconds.delayed();
+    queues = new Queues(series, seconds);
+    lines = new RequestLines(dumps, seconds, queues);
+    double withoutThread = delayed - lines.delayed();
+    pool =
+        lines.hasLimit() || withoutThread < HALF * delayed
+            ? Optional.empty()
+            : lines.poolFor(withoutThread);
+    atLines = Math.min(delayed, lines.delayed() + workers());
+
+    // The metrics count threads too, and the time of a call includes its wait for a connection.
+    queue = queues.largest(lines.waitingForPools());
+    queued = Math.min(delayed - atLines, queue.map(Queues.Queue::growth).orElse(0.0));
+    calls = queues.largestCalls();
+    double ofCalls =
+        calls.map(Queues.Queue::growth).orElse(0.0) - queued - lines.doing(Activity.HTTP);
+    calling = Math.clamp(ofCalls, 0, Math.max(0, delayed - atLines - queued));
+    unseen = Math.max(0, delayed - atLines - queued - calling);
+  }
+
+  private double workers() {
+    return pool.map(each -> each.threads().count()).orElse(0.0);
+  }
+
+  List<RequestLocation> locations() {
+    List<RequestLocation> rows = new ArrayList<>();
+    rows.add(new RequestLocation("at a line of code", atLines));
+    rows.add(
+        new RequestLocation(
+            queue.filter(any -> queued > 0).map(Queues.Queue::description).orElse("in a queue"),
+            queued));
+    calls
+        .filter(any -> calling > 0)
+        .ifPresent(it -> rows.add(new RequestLocation(it.description(), calling)));
+    rows.add(new RequestLocation("not seen", unseen));
+    return rows;
+  }
+
+  /** Returns the share of the delayed requests that was not seen. */
+  double unseenShare() {
+    return unseen / delayed;
+  }
+
+  /**
+   * Returns the causes among threads and queues, the largest first. There can be two, as when one
+   * watched service calls another.
+   */
+  List<Suspect> causes() {
+    // A queue for connections is a cause of its own. Any other may be the queue of a limit.
+    boolean hasLimit = lines.hasLimit() || pool.filter(each -> each.limit() > 0).isPresent();
+    Optional<Queues.Queue> ofLimit = queue.filter(each -> hasLimit && !each.isForConnections());
+    double behind = hasLimit ? delayed - atLines - (ofLimit.isPresent() ? 0 : queued) : 0;
+    String rest =
+        ofLimit
+            .map(Queues.Queue::text)
+            .orElse(Suspect.were(delayed - atLines, "request") + " waiting without a thread");
+
+    List<Suspect> suspects = new ArrayList<>(lines.suspects());
+    lines.atLimit(behind).ifPresent(it -> suspects.add(it.and(rest)));
+    pool.ifPresent(it -> suspects.add(lines.follow(it, workers() + behind).and(rest)));
+    if (ofLimit.isEmpty()) {
+      // A full queue turns the other requests away, or makes them wait in front of it.
+      queue.ifPresent(
+          it -> suspects.add(queues.suspect(it, it.isFull() ? delayed - atLines : queued)));
+    }
+    suspects.removeIf(each -> each.share() < HALF);
+    suspects.sort(Comparator.comparingDouble(each -> -each.share()));
+    return suspects.stream().limit(2).toList();
+  }
+
+  /** Returns the calls to another service, if they are a cause. */
+  Optional<Suspect> slowCalls() {
+    return calls.map(it -> queues.suspect(it, calling)).filter(it -> it.share() >= HALF);
+  }
+}

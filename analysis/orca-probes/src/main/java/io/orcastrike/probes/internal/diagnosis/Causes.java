@@ -1,0 +1,115 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
+import static io.orcastrike.probes.internal.diagnosis.Suspect.concat;
+import static java.util.Comparator.comparingDouble;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.probes.internal.profile.DumpHistory;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.RequestLocation;
+import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetSeries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses the causes of a run that has slow seconds. */
+final class Causes {
+  private final SlowSeconds seconds;
+  private final List<DumpHistory> dumps;
+  private final List<Evidence> evidence;
+  private final Accounting accounting;
+  private final List<Suspect> causes = new ArrayList<>();
+
+  Causes(
+      SlowSeconds seconds,
+      List<TargetSeries> series,
+      List<DumpHistory> dumps,
+      List<DatabaseHistory> databases) {
+    this.seconds = seconds;
+    this.dumps = dumps;
+    evidence = Evidence.of(series, seconds);
+    accounting = new Accounting(seconds, series, dumps);
+    List<Suspect> found = new ArrayList<>(pause().stream().toList());
+    found.addAll(accounting.causes());
+    if (found.isEmpty()) {
+      // Calls also look slow if the service lacks the capacity to read their responses.
+      fullCapacity().ifPresent(found::add);
+      accounting.slowCalls().ifPresent(found::add);
+    }
+    // Threads that wait for a processor look like running ones.
+    boolean isCrowded = Conditions.busyMachine(evidence).isPresent();
+    found.removeIf(each -> isCrowded && each.blame().kind() == Finding.Kind.CPU);
+    causes.addAll(DatabaseFindings.addTo(found, seconds, databases));
+  }
+
+  /** Returns the causes, the most important first. */
+  List<Suspect> list() {
+    return causes;
+  }
+
+  List<RequestLocation> locations() {
+    return accounting.locations();
+  }
+
+  /** A pause holds up all requests, wherever they are. */
+  private Optional<Suspect> pause() {
+    return ofKind(Kind.PAUSED)
+        .filter(one -> seconds.explainedByPauses(one.excess()) >= HALF)
+        .max(comparingDouble(Evidence::excess))
+        .map(one -> withPinningCode(one.suspect(one.excess(), evidence)));
+  }
+
+  /** Adds to a pause by pinned threads where they were pinned longest, if that is known. */
+  private Suspect withPinningCode(Suspect pause) {
+    Threads pinned = new Threads();
+    dumps.stream()
+        .filter(history -> history.source().equals(pause.metric().source()))
+        .forEach(history -> pinned.addPinned(history.pinned()));
+    if (pause.blame().kind() != Finding.Kind.CARRIER_THREAD || pinned.count() == 0) {
+      return pause;
+    }
+    Threads usual = pinned.inUsualMethod();
+    List<String> culprit =
+        concat(List.of(usual.site().label() + " pinned virtual threads"), usual.callers());
+    return pause.with(
+        concat(culprit, pause.lines()),
+        new Suspect.Blame(
+            Finding.Kind.CARRIER_THREAD, "", Optional.of(usual.site()), usual.handler()));
+  }
+
+  /**
+   * Returns the fullest capacity, if it was used up in the slow seconds only. It is a limit too.
+   */
+  private Optional<Suspect> fullCapacity() {
+    return ofKind(Kind.SHARE)
+        .filter(use -> use.slow() >= Conditions.FULL && use.slow() - use.before() >= NOTABLE)
+        .max(comparingDouble(Evidence::excess))
+        .map(use -> use.suspect(use.excess(), evidence));
+  }
+
+  private Stream<Evidence> ofKind(Kind kind) {
+    return evidence.stream()
+        .filter(one -> one.metric().kind() == kind && !Conditions.includes(one.metric()));
+  }
+
+  /** Says how many requests were not seen, and what could show them. */
+  String whyUnknown() {
+    String unseen = Formats.percent(accounting.unseenShare());
+    if (accounting.unseenShare() < HALF) {
+      return "no line of code and no queue had half of the delayed requests, and %s were not seen"
+          .formatted(unseen);
+    }
+    String advice =
+        "they may have waited in a proxy, in another replica, or in a queue without a metric";
+    if (dumps.stream().noneMatch(DumpHistory::sawLoad)) {
+      advice = "the thread dumps of --jvm may show them";
+    } else if (ofKind(Kind.PENDING).findAny().isEmpty()) {
+      advice = "--metrics may show them, if the service has metrics for its pools and queues";
+    }
+    return "%s of the delayed requests were not seen; %s".formatted(unseen, advice);
+  }
+}

@@ -1,0 +1,72 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.ThreadDump;
+import io.orcastrike.result.Finding.Kind;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
+
+/**
+ * A reason why requests could not get a thread.
+ *
+ * @param text a clause, such as {@code an event loop was blocked}
+ */
+record Limit(Kind kind, String text) {
+  /**
+   * A number stands still if this share of its samples is within {@link #TOLERANCE} of the median.
+   */
+  private static final double STEADY = 0.75;
+
+  private static final double TOLERANCE = 0.05;
+
+  /** No event loop should ever wait, so it is blocked if it waits in this share of the dumps. */
+  private static final double BLOCKED = 0.25;
+
+  /**
+   * Returns the limit that the dumps of a JVM show, given that most requests had no thread.
+   *
+   * @param fast the dumps of the fast seconds. A number that was higher then is no limit
+   */
+  static Optional<Limit> of(
+      List<ThreadDump> dumps, List<ThreadDump> fast, Predicate<SampledThread> selected) {
+    Threads threads = Threads.of(dumps).only(selected);
+    if (threads.count() == 0) {
+      return Optional.empty();
+    }
+    double needed = threads.activity() == Activity.RUNNING ? STEADY : BLOCKED;
+    if (holdsIn(dumps, ThreadDump::blocksEventLoop, needed)) {
+      return Optional.of(new Limit(Kind.EVENT_LOOP, "an event loop was blocked"));
+    }
+    if (holdsIn(dumps, ThreadDump::blocksCarriers, Accounting.HALF)) {
+      return Optional.of(new Limit(Kind.CARRIER_THREAD, "all carrier threads were busy"));
+    }
+    long level =
+        steadyLevel(
+            dumps.stream().mapToDouble(dump -> Threads.of(List.of(dump)).only(selected).count()));
+    String text = "requests were limited to " + Formats.plural(level, "thread");
+    boolean wasHigher = Threads.of(fast).only(selected).count() > (1 + TOLERANCE) * level;
+    return level > 0 && !wasHigher
+        ? Optional.of(new Limit(Kind.THREAD_POOL, text))
+        : Optional.empty();
+  }
+
+  private static boolean holdsIn(List<ThreadDump> dumps, Predicate<ThreadDump> test, double share) {
+    return dumps.stream().filter(test).count()
+        >= Math.max(Accounting.MIN_SAMPLES, share * dumps.size());
+  }
+
+  /** Returns the level at which a number stands still, or 0 if it varies. */
+  static long steadyLevel(DoubleStream samples) {
+    double[] sorted = samples.sorted().toArray();
+    double median = sorted.length == 0 ? 0 : sorted[sorted.length / 2];
+    long near =
+        DoubleStream.of(sorted)
+            .filter(each -> Math.abs(each - median) <= TOLERANCE * median)
+            .count();
+    return near > Accounting.MIN_SAMPLES && near >= STEADY * sorted.length ? Math.round(median) : 0;
+  }
+}

@@ -1,0 +1,168 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static java.util.Comparator.comparingDouble;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetSeries;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The series that count waiting requests: queues, and calls to other services. */
+final class Queues {
+  /** A queue that grew by fewer requests may have grown by chance. */
+  private static final double MIN_GROWTH = 1;
+
+  private final SlowSeconds seconds;
+  private final List<TargetSeries> series;
+  private final List<Evidence> evidence;
+
+  /**
+   * A series with one name, in all sources together.
+   *
+   * @param fullest the series in the source where it grew most
+   * @param length its length in the slow seconds
+   * @param growth by how much it grew
+   * @param isFull whether it grew to a level at which it then stood still
+   */
+  record Queue(
+      Evidence fullest,
+      double length,
+      double growth,
+      boolean isFull,
+      Map<String, Double> bySource) {
+    String description() {
+      return fullest.metric().description();
+    }
+
+    String text() {
+      return fullest.text(length);
+    }
+
+    boolean isForConnections() {
+      return fullest.metric().cause() == Finding.Kind.CONNECTION_POOL;
+    }
+  }
+
+  Queues(List<TargetSeries> series, SlowSeconds seconds) {
+    this.seconds = seconds;
+    this.series = series;
+    this.evidence = Evidence.of(series, seconds);
+  }
+
+  /**
+   * Returns the queue that grew most.
+   *
+   * @param threads how many threads the dumps show waiting for a pool. They are not counted again
+   */
+  Optional<Queue> largest(double threads) {
+    return queues(each -> !each.isHttpCalls(), 1)
+        .map(
+            it ->
+                it.isForConnections() && threads > 0
+                    ? new Queue(it.fullest, it.length, it.growth - threads, false, it.bySource)
+                    : it)
+        .filter(it -> it.growth > 0)
+        .max(comparingDouble(Queue::growth));
+  }
+
+  /** Returns the calls that grew most. A higher load makes more calls even if none is slower. */
+  Optional<Queue> largestCalls() {
+    return queues(Evidence::isHttpCalls, seconds.throughputRatio())
+        .max(comparingDouble(Queue::growth));
+  }
+
+  private Stream<Queue> queues(Predicate<Evidence> selected, double moreLoad) {
+    Map<String, Evidence> fullest = new LinkedHashMap<>();
+    evidence.stream()
+        .filter(each -> countsRequests(each.metric()) && selected.test(each) && grew(each))
+        .sorted(comparingDouble(each -> -each.excess()))
+        .forEach(each -> fullest.putIfAbsent(each.metric().name(), each));
+    return fullest.values().stream()
+        .map(
+            first -> {
+              Map<String, Double> growths =
+                  first.inAllSources(
+                      evidence, each -> grew(each) ? each.slow() - moreLoad * each.fast() : 0);
+              return new Queue(
+                  first,
+                  sum(first.inAllSources(evidence, Evidence::slow)),
+                  sum(growths),
+                  first.standsStill() && first.rose(MIN_GROWTH),
+                  growths);
+            });
+  }
+
+  private static double sum(Map<String, Double> amounts) {
+    return amounts.values().stream().mapToDouble(Double::doubleValue).sum();
+  }
+
+  /** The series of the thread dumps are left out, since the dumps themselves say more. */
+  private static boolean countsRequests(TargetMetric metric) {
+    return metric.kind().isDelay()
+        && metric.kind() != TargetMetric.Kind.PAUSED
+        && !Conditions.includes(metric)
+        && Stream.of(Activity.values())
+            .noneMatch(each -> each.metric(metric.source()).equals(metric));
+  }
+
+  /**
+   * Tells whether a number grew with the slowness. A run that was never fast cannot show that. Then
+   * a number counts unless it is too large to be a number of our requests.
+   */
+  private boolean grew(Evidence number) {
+    return number.rose(MIN_GROWTH)
+        || (number.slow() > 2 * number.fast() && number.slow() <= 1.5 * seconds.waiting());
+  }
+
+  Suspect suspect(Queue queue, double requests) {
+    TargetMetric metric = queue.fullest.metric();
+    String users =
+        evidence.stream()
+            .filter(each -> countsUsers(each.metric(), metric.resource()))
+            .filter(each -> each.metric().source().equals(metric.source()))
+            .map(each -> ", which had %s in use".formatted(Formats.count(Math.round(each.slow()))))
+            .findFirst()
+            .orElse("");
+    return new Suspect(metric, queue.text() + users, requests / seconds.delayed())
+        .on(queue.bySource);
+  }
+
+  /**
+   * Returns the most that a pool lent in any slow second; 0 if that is unknown. Threads wait only
+   * while the pool is at its peak, which an average would hide.
+   */
+  double mostInUse(String pool) {
+    IntPredicate isSlow = seconds.isSlow();
+    return series.stream()
+        .filter(one -> countsUsers(one.metric(), pool))
+        .flatMap(one -> one.points().stream())
+        .filter(point -> isSlow.test(point.fromSecond()))
+        .mapToDouble(TargetSeries.Point::max)
+        .max()
+        .orElse(0);
+  }
+
+  private static boolean countsUsers(TargetMetric metric, String pool) {
+    return metric.kind() == TargetMetric.Kind.NUMBER
+        && !pool.isEmpty()
+        && metric.resource().equals(pool);
+  }
+
+  /** Returns how the metrics describe the wait for a pool, which includes its size. */
+  Optional<String> description(String pool) {
+    return evidence.stream()
+        .map(Evidence::metric)
+        .filter(each -> countsRequests(each) && each.cause() == Finding.Kind.CONNECTION_POOL)
+        .filter(each -> each.resource().equals(pool))
+        .map(TargetMetric::description)
+        .findFirst();
+  }
+}

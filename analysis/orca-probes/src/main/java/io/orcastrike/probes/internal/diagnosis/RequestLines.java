@@ -1,0 +1,284 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Accounting.MIN_SAMPLES;
+import static io.orcastrike.probes.internal.diagnosis.Suspect.threadsWere;
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.probes.internal.diagnosis.Suspect.Blame;
+import io.orcastrike.probes.internal.diagnosis.Trails.Trail;
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.DumpHistory;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.probes.internal.profile.ThreadDump;
+import io.orcastrike.result.Finding.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+
+/**
+ * The lines of code at which the request threads of all JVMs were in the slow seconds, beyond those
+ * that were there in the fast ones.
+ *
+ * <p>A thread counts for its method. If it waits for another thread, it counts for that thread's
+ * method instead, and if it waits for a pool, for the pool.
+ */
+final class RequestLines {
+  /** This many running threads make dumps so expensive that a run may afford only one. */
+  private static final int OVERLOAD = 5;
+
+  private final SlowSeconds seconds;
+  private final Queues queues;
+  private final Trails trails;
+  private final List<ThreadDump> slowDumps = new ArrayList<>();
+  private final Map<String, Threads> bySource = new LinkedHashMap<>();
+  private final Threads slow = new Threads();
+
+  /** The threads of the JVMs that were at a limit. Their number could not rise, so all count. */
+  private final Threads limited = new Threads();
+
+  private Optional<Limit> limit = Optional.empty();
+
+  /** The other threads, the largest increase first. */
+  private final List<Group> groups = new ArrayList<>();
+
+  /**
+   * What holds up threads.
+   *
+   * @param name a method or a resource
+   * @param isBehindLock whether the threads wait for a lock whose owner is in that method
+   */
+  private record Cause(String name, boolean isBehindLock) {}
+
+  private record Group(Threads threads, double increase) {}
+
+  RequestLines(List<DumpHistory> histories, SlowSeconds seconds, Queues queues) {
+    this.seconds = seconds;
+    this.queues = queues;
+    this.trails = new Trails(queues);
+    Map<DumpHistory, List<ThreadDump>> jvms = new LinkedHashMap<>();
+    histories.stream()
+        .filter(DumpHistory::sawLoad)
+        .forEach(one -> jvms.put(one, one.of(slowSeconds(one, seconds))));
+    jvms.values().forEach(slowDumps::addAll);
+    jvms.values().forEach(slow::add);
+    Predicate<SampledThread> selected = mayServeFailedRequests();
+    boolean mostHaveNoThread = slow.only(selected).count() <= HALF * seconds.waitingInFailed();
+
+    Threads free = new Threads();
+    Threads fast = new Threads();
+    jvms.forEach(
+        (history, dumps) -> {
+          Threads threads = Threads.of(dumps).only(selected);
+          List<ThreadDump> calm = history.of(seconds.isFast());
+          bySource.put(history.source(), threads);
+          trails.add(history, dumps, calm);
+          Optional<Limit> own =
+              mostHaveNoThread ? Limit.of(dumps, calm, selected) : Optional.empty();
+          limit = limit.or(() -> own);
+          (own.isPresent() ? limited : free).add(threads);
+          fast.add(own.isPresent() ? List.of() : calm);
+        });
+    Function<SampledThread, Cause> causes = causes();
+    Map<Cause, Threads> before = fast.by(causes);
+    free.by(causes)
+        .forEach(
+            (cause, now) ->
+                groups.add(
+                    new Group(
+                        now, now.count() - before.getOrDefault(cause, new Threads()).count())));
+    groups.removeIf(group -> group.increase <= 0 || mayBeChance(group));
+    groups.sort(Comparator.comparingDouble(group -> -group.increase));
+  }
+
+  /**
+   * Selects the seconds whose dumps count as slow. A busy JVM yields few dumps. If the slow seconds
+   * have too few, the seconds that lead up to them are included.
+   */
+  static IntPredicate slowSeconds(DumpHistory history, SlowSeconds seconds) {
+    boolean isEnough = history.of(seconds.isSlow()).size() >= MIN_SAMPLES;
+    return isEnough || seconds.slow().isEmpty() ? seconds.isSlow() : seconds.isNearlySlow();
+  }
+
+  /**
+   * Leaves out the handlers that seem to serve requests that kept their limits. Running threads
+   * stay, because they may have taken the processors from the others.
+   */
+  private Predicate<SampledThread> mayServeFailedRequests() {
+    Map<String, Threads> others = slow.by(thread -> thread.site().entry());
+    others.values().removeIf(threads -> !seconds.fitsOtherRequests(threads.count()));
+    return thread ->
+        thread.activity() == Activity.RUNNING || !others.containsKey(thread.site().entry());
+  }
+
+  private boolean mayBeChance(Group group) {
+    boolean isOverloaded =
+        group.threads.activity() == Activity.RUNNING && group.increase >= OVERLOAD;
+    int needed = isOverloaded && slowDumps.size() < MIN_SAMPLES ? 1 : MIN_SAMPLES;
+    return slowDumps.stream().filter(group.threads::appearIn).count() < needed;
+  }
+
+  /**
+   * Returns the function that gives a thread its cause. Not every dump shows a lock's owner. A
+   * thread whose owner is unknown gets the cause of other threads that wait at the same line.
+   */
+  private Function<SampledThread, Cause> causes() {
+    Map<String, Cause> owners = new HashMap<>();
+    slow.only(thread -> thread.activity() == Activity.LOCK && thread.blocker() != null)
+        .only(thread -> !thread.isStuck())
+        .by(thread -> thread.site().label())
+        .forEach(
+            (line, waiting) -> owners.put(line, cause(waiting.usual(RequestLines::cause).any())));
+    return thread ->
+        thread.activity() == Activity.LOCK && thread.blocker() == null
+            ? owners.getOrDefault(thread.site().label(), cause(thread))
+            : cause(thread);
+  }
+
+  private static Cause cause(SampledThread thread) {
+    SampledThread blocker = thread.blocker();
+    if (thread.activity().waitsForPool() || thread.activity() == Activity.LOGGING) {
+      return new Cause(thread.resource(), false);
+    }
+    return blocker == null
+        ? new Cause(thread.site().method(), false)
+        : new Cause(cause(blocker).name(), thread.activity() == Activity.LOCK);
+  }
+
+  /** Returns how many of the delayed requests had a thread. */
+  double delayed() {
+    return limited.count() + groups.stream().mapToDouble(Group::increase).sum();
+  }
+
+  /** Returns how many threads had an activity in the slow seconds. */
+  double doing(Activity activity) {
+    return slow.only(thread -> thread.activity() == activity).count();
+  }
+
+  double waitingForPools() {
+    return doing(Activity.POOL) + doing(Activity.PERMIT);
+  }
+
+  boolean hasLimit() {
+    return limit.isPresent();
+  }
+
+  /** Returns a pool that may be working for so many requests without a thread. */
+  Optional<BusyPool> poolFor(double requests) {
+    return trails.poolFor(requests, "");
+  }
+
+  /**
+   * Returns a suspect for each cause. The threads that hold a lock or a connection and those that
+   * wait for them are one cause, which the larger group describes.
+   */
+  List<Suspect> suspects() {
+    Map<Object, Suspect> byMethod = new LinkedHashMap<>();
+    for (Group group : groups) {
+      if (group.threads.only(SampledThread::isStuck).count() == 0) {
+        Suspect next = suspect(group.threads, group.increase, Optional.empty());
+        Object blamed = next.blame().site().<Object>map(Site::method).orElse(group);
+        byMethod.merge(blamed, next, Suspect::plus);
+      }
+    }
+    return List.copyOf(byMethod.values());
+  }
+
+  /** Returns the suspect for the threads at a limit, and the requests that wait for them. */
+  Optional<Suspect> atLimit(double waiting) {
+    return limit.map(any -> suspect(limited.usual(causes()), limited.count() + waiting, limit));
+  }
+
+  Suspect follow(BusyPool pool, double requests) {
+    Trail trail = trails.follow(pool);
+    Map<String, Double> sources = new HashMap<>();
+    bySource
+        .keySet()
+        .forEach(source -> sources.put(source, source.equals(pool.source()) ? 1.0 : 0));
+    Blame blame = new Blame(trail.kind(), trail.resource(), trail.site(), "");
+    return new Suspect(
+            ThreadDump.Pool.metric(pool.source()),
+            trail.lines(),
+            requests / seconds.delayed(),
+            blame)
+        .on(sources);
+  }
+
+  private Suspect suspect(Threads threads, double requests, Optional<Limit> reached) {
+    Threads lead = threads.usual(SampledThread::activity);
+    Trail trail = trails.follow(lead);
+    List<String> lines = new ArrayList<>(trail.lines());
+    Kind kind = trail.kind();
+    if (lines.isEmpty()) {
+      Site site = trail.site().orElseThrow();
+      boolean isOwn = site.method().equals(lead.inUsualMethod().site().method());
+      String library =
+          lead.libraryMethod().filter(any -> isOwn).map(name -> name + ", called from ").orElse("");
+      String subject =
+          reached.map(it -> it.text() + ", most often").orElse(threadsWere(lead.count()));
+      lines.add("%s %s in %s%s".formatted(subject, lead.description(), library, site.label()));
+      lines.addAll(isOwn ? lead.callers() : List.of());
+      threads.largeActivities().stream()
+          .skip(1)
+          .forEach(other -> lines.add(threadsWere(other.count()) + " " + other.doing()));
+      // More threads do not help if the processors are the limit.
+      kind = reached.isPresent() && kind != Kind.CPU ? reached.get().kind() : kind;
+    } else {
+      lines.add(threadsWere(lead.count()) + " " + waiting(lead));
+      reached.ifPresent(it -> lines.add(it.text()));
+    }
+    // A leak, or a lack of carriers, holds up every handler alike.
+    boolean holdsUpAll = kind == Kind.CONNECTION_LEAK || lead.activity() == Activity.CARRIER;
+    Blame blame = new Blame(kind, trail.resource(), trail.site(), holdsUpAll ? "" : lead.handler());
+    Map<String, Double> sources = new LinkedHashMap<>();
+    bySource.forEach((source, all) -> sources.put(source, all.only(threads::contains).count()));
+    String fullest = Collections.max(sources.entrySet(), Map.Entry.comparingByValue()).getKey();
+    return new Suspect(lead.activity().metric(fullest), lines, requests / seconds.delayed(), blame)
+        .on(sources);
+  }
+
+  /** Describes a wait whose holders are named elsewhere. */
+  private String waiting(Threads threads) {
+    if (!threads.activity().waitsForPool()) {
+      return threads.description();
+    }
+    long users = Math.round(trails.users(threads.resource()));
+    // A database's pool has a name. Any other is known only by the code that uses it.
+    return queues.description(threads.resource()).orElse(threads.description())
+        + (threads.activity() == Activity.POOL ? "" : " in " + threads.site().label())
+        + (users > 0 ? ", while %s using it".formatted(threadsWere((double) users)) : "");
+  }
+
+  /** Returns the threads that were deadlocked at the end, however fast the other requests were. */
+  static Optional<Suspect> deadlock(DumpHistory history) {
+    List<ThreadDump> dumps = history.of(second -> true);
+    Threads last = Threads.of(dumps.subList(Math.max(0, dumps.size() - 1), dumps.size()));
+    Threads stuck = last.only(SampledThread::isStuck);
+    if (stuck.count() == 0) {
+      return Optional.empty();
+    }
+    String sites =
+        stuck.ranked(thread -> thread.root().site().label()).stream()
+            .limit(3)
+            .map(same -> same.any().root().site().label())
+            .collect(joining(" and "));
+    String threads = Formats.plural(Math.round(stuck.count()), "request thread");
+    Site site = stuck.usual(thread -> thread.root().site()).any().root().site();
+    return Optional.of(
+        new Suspect(
+            Activity.DEADLOCK.metric(history.source()),
+            List.of("a deadlock blocked " + threads + " in " + sites),
+            stuck.count() / last.count(),
+            new Blame(Kind.DEADLOCK, "", Optional.of(site), stuck.handler())));
+  }
+}

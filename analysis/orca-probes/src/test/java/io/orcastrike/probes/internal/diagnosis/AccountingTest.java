@@ -1,0 +1,157 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.RESERVE;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.methods;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.slowInSecondHalf;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.texts;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.thread;
+import static io.orcastrike.probes.internal.diagnosis.DumpExamples.whenSlow;
+import static io.orcastrike.result.TargetMetric.Kind.NUMBER;
+import static io.orcastrike.result.TargetMetric.Kind.PENDING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.TargetMetric;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Test;
+
+/** The table of delayed requests, and the causes that follow from it. About 200 are delayed. */
+class AccountingTest {
+  private static final TargetMetric QUEUE =
+      new TargetMetric("metrics", "", PENDING, "").withCause(Finding.Kind.QUEUE);
+  private static final TargetMetric CONNECTIONS =
+      QUEUE.withCause(Finding.Kind.CONNECTION_POOL).withResource("main");
+
+  private final TargetModel target = slowInSecondHalf();
+
+  private static IntToDoubleFunction inSlowSeconds(double value) {
+    return second -> second < 15 ? 0 : value;
+  }
+
+  /** Returns a number of threads that varies around a mean, so that it is no limit. */
+  private static IntFunction<Map<SampledThread, Integer>> about(int mean, SampledThread thread) {
+    return second -> second < 15 ? Map.of() : Map.of(thread, mean + mean / 2 * (second % 3 - 1));
+  }
+
+  private List<String> table() {
+    return target.diagnosis(true).locations().stream()
+        .map(row -> Math.round(row.requests()) + " " + row.place())
+        .toList();
+  }
+
+  @Test
+  void countsThreadsThenTheLargestQueueAndThenWhatWasNotSeen() {
+    target
+        .threads(about(20, RESERVE))
+        .series(QUEUE, "in a short queue", s -> s < 15 ? 0 : 9 + s % 3)
+        .series(QUEUE, "in a long queue", s -> s < 15 ? 0 : 30 + 30 * (s % 3));
+
+    assertThat(table())
+        .containsExactly("20 at a line of code", "60 in a long queue", "127 not seen");
+    assertThat(target.findings(true)).isEmpty();
+  }
+
+  @Test
+  void countsNoMoreInAQueueThanHadNoThread() {
+    target.threads(about(160, RESERVE)).series(QUEUE, "in the audit queue", inSlowSeconds(5_000));
+
+    assertThat(table())
+        .containsExactly("160 at a line of code", "47 in the audit queue", "0 not seen");
+    assertThat(methods(target)).containsExactly("Billing.reserve");
+  }
+
+  @Test
+  void doesNotCountThreadsAgainInTheQueueOfTheirPool() {
+    target
+        .threads(about(80, thread("Cart.add", Activity.POOL, RESERVE)))
+        .series(CONNECTIONS, "waiting", inSlowSeconds(80));
+
+    assertThat(table()).containsExactly("80 at a line of code", "0 in a queue", "127 not seen");
+  }
+
+  @Test
+  void namesThePoolAndNotTheCallsThatWaitForIt() {
+    target
+        .calling("search", inSlowSeconds(200))
+        .series(CONNECTIONS, "waiting for main", inSlowSeconds(184));
+    target.series(
+        new TargetMetric("metrics", "", NUMBER, "").withResource("main"),
+        "in use",
+        inSlowSeconds(16));
+
+    assertThat(texts(target))
+        .containsExactly("184 calls were waiting for main, which had 16 in use");
+  }
+
+  @Test
+  void joinsALimitAndItsQueue() {
+    target
+        .threads(second -> Map.of(RESERVE, 1))
+        .series(QUEUE, "waiting for a worker", inSlowSeconds(190));
+
+    assertThat(texts(target))
+        .containsExactly(
+            """
+            requests were limited to 1 thread, most often waiting for the network in Billing.reserve (line 88)
+            190 calls were waiting for a worker\
+            """);
+  }
+
+  @Test
+  void doesNotBlameSteadyThreadsForAQueueOfConnections() {
+    target
+        .threads(second -> Map.of(RESERVE, 1))
+        .series(CONNECTIONS, "waiting for main", inSlowSeconds(190));
+
+    assertThat(texts(target)).containsExactly("190 calls were waiting for main");
+  }
+
+  @Test
+  void addsTheHoldersOfAPoolToItsWaiters() {
+    target.threads(whenSlow(Map.of(thread("Cart.add", Activity.POOL, RESERVE), 90, RESERVE, 80)));
+
+    assertThat(methods(target)).containsExactly("Billing.reserve");
+  }
+
+  @Test
+  void givesEachLargeActivityOfTheBlamedLine() {
+    target.threads(
+        whenSlow(
+            Map.of(
+                thread("Rates.get", Activity.SLEEP, null),
+                120,
+                thread("Rates.get", Activity.HTTP, null),
+                80)));
+
+    assertThat(texts(target))
+        .containsExactly(
+            "120 threads were sleeping in Rates.get (line 88)\n"
+                + "80 threads were waiting for an HTTP response");
+  }
+
+  @Test
+  void namesTheFaultyReplica() {
+    target.dumps("pod-1", s -> TargetModel.dump(about(10, RESERVE).apply(s)));
+    target.dumps("pod-2", s -> TargetModel.dump(about(190, RESERVE).apply(s)));
+
+    assertThat(texts(target))
+        .singleElement()
+        .asString()
+        .endsWith("Billing.reserve (line 88), on pod-2");
+  }
+
+  @Test
+  void addsUpTheQueuesOfAllReplicas() {
+    for (String pod : List.of("pod-1", "pod-2", "pod-3")) {
+      target.series(pod, PENDING, "waiting", inSlowSeconds(pod.equals("pod-2") ? 0 : 90));
+    }
+
+    assertThat(target.findings(true)).singleElement().matches(finding -> finding.share() > 0.8);
+    assertThat(texts(target)).containsExactly("180 calls were waiting, on pod-1 and pod-3");
+  }
+}
