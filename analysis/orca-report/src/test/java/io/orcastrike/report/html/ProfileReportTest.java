@@ -13,6 +13,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
+import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.internal.RunReportData;
@@ -112,6 +113,28 @@ class ProfileReportTest {
             "held by Billing.reserve (line 88) | 23 | 0 |",
             "| 9.5 | 0.35 |",
             NOTE);
+  }
+
+  @Test
+  void showsWhereTheDelayedRequestsWere() {
+    RunReport report =
+        RunReportData.toBuilder(REPORT)
+            .requestLocations(
+                List.of(
+                    new RequestLocation("at a line of code", 2),
+                    new RequestLocation("in <main>", 38)))
+            .build();
+
+    assertThat(
+            TextSummary.of(report).text().lines().map(line -> line.strip().replaceAll(" +", " ")))
+        .containsSequence(
+            "Where the delayed requests were",
+            "place requests share",
+            "at a line of code 2 5%",
+            "in <main> 38 95%");
+    assertThat(ReportPage.of(report).html())
+        .satisfies(
+            inOrder("Where the delayed requests were", "in &lt;main&gt;", "95%", "Places with"));
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Analyses {
   private @Nullable List<Analysis> loaded;
+
+  Analyses() {}
+
+  Analyses(List<Analysis> given) {
+    loaded = given;
+  }
 
   private synchronized List<Analysis> all() {
     if (loaded == null) {
@@ -54,20 +61,33 @@ public final class Analyses {
             new ArrayList<>());
     try {
       for (Analysis analysis : run.series().isEmpty() ? List.<Analysis>of() : all()) {
-        Result next = analysis.analyze(run);
-        next.findings().forEach(each -> sum.findings().add(FindingData.copyOf(each)));
-        sum.requestLocations().addAll(next.requestLocations());
-        next.profiles().forEach(each -> sum.profiles().add(ProfileData.copyOf(each)));
-        next.statements().forEach(each -> sum.statements().add(StatementResultData.copyOf(each)));
-        sum.faults().addAll(next.faults());
+        add(analysis, run, sum);
       }
-    } catch (RuntimeException | LinkageError | ServiceConfigurationError e) {
-      // Only the type is shown, since the message may quote a secret.
-      String text =
-          "the diagnosis failed with %s, so findings may be missing"
-              .formatted(e.getClass().getName());
-      sum.faults().add(new Fault.Message(Notice.Kind.DIAGNOSIS, text));
+    } catch (ServiceConfigurationError e) {
+      sum.faults().add(failed(e));
     }
     return sum;
+  }
+
+  private static void add(Analysis analysis, Analysis.Run run, Result sum) {
+    try {
+      Result next = analysis.analyze(run);
+      next.findings().forEach(each -> sum.findings().add(FindingData.copyOf(each)));
+      sum.requestLocations().addAll(next.requestLocations());
+      next.profiles().forEach(each -> sum.profiles().add(ProfileData.copyOf(each)));
+      next.statements().forEach(each -> sum.statements().add(StatementResultData.copyOf(each)));
+      sum.faults().addAll(next.faults());
+    } catch (RuntimeException | LinkageError e) {
+      sum.faults().add(failed(e));
+    }
+  }
+
+  /** Shows only the type and the place, since the message may quote a secret. */
+  private static Fault failed(Throwable error) {
+    String place = Stream.of(error.getStackTrace()).findFirst().map(at -> " at " + at).orElse("");
+    return new Fault.Message(
+        Notice.Kind.DIAGNOSIS,
+        "the diagnosis failed with %s%s, so findings may be missing"
+            .formatted(error.getClass().getName(), place));
   }
 }

@@ -114,8 +114,13 @@ final class Accounting {
     return suspects.stream().limit(2).toList();
   }
 
-  /** Returns the calls to another service, if they are a cause. */
+  /** Returns the calls to another service, if they are a cause, with any notable queue. */
   Optional<Suspect> slowCalls() {
-    return calls.map(it -> queues.suspect(it, calling)).filter(it -> it.share() >= HALF);
+    Optional<String> before =
+        queue.filter(any -> queued >= NOTABLE * delayed).map(Queues.Queue::text);
+    return calls
+        .map(it -> queues.suspect(it, calling))
+        .filter(it -> it.share() >= HALF)
+        .map(it -> before.map(it::and).orElse(it));
   }
 }

@@ -171,7 +171,12 @@ final class Threads {
 
   /** Returns their description with their library method, such as {@code sleeping in Retry.run}. */
   String doing() {
-    return description() + libraryMethod().map(name -> " in " + name).orElse("");
+    // The description of a wait for a pool already has the pool's name.
+    return description()
+        + libraryMethod()
+            .filter(any -> !activity().waitsForPool())
+            .map(name -> " in " + name)
+            .orElse("");
   }
 
   /** Returns their most frequent description. */

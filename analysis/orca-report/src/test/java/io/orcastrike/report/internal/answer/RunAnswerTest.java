@@ -260,8 +260,12 @@ class RunAnswerTest {
     Profile.Place place = new Profile.Place("Mail.send", none, "sleeping", none, none, 6.7, 0);
     Profile profile = new ProfileData("shop", 2, 1, 0, Duration.ZERO, List.of(place), List.of());
 
-    assertThat(part(failed("p95 < 1 ms").profiles(List.of(profile)), "Cause"))
-        .containsExactly("Not known, but the most threads (7) were sleeping in Mail.send.");
+    Fault unknown = new Fault.CauseUnknown("70% were not seen");
+
+    assertThat(
+            part(failed("p95 < 1 ms").profiles(List.of(profile)).faults(List.of(unknown)), "Cause"))
+        .containsExactly(
+            "Not known: 70% were not seen.", "The most threads (7) were sleeping in Mail.send.");
   }
 
   @Test
