@@ -116,5 +116,26 @@ public interface Probe {
 
     /** Adds a warning to the result. Repeats are dropped, as is all beyond the probe's tenth. */
     void warn(String text);
+
+    /**
+     * Returns a new recorder for one of several replicas that the probe watches. It has limits of
+     * its own, so the probe must limit the number of replicas. Equal warnings of replicas become
+     * one that names them all. If a replica records nothing, the run's costs are unknown.
+     *
+     * @param name such as its address
+     */
+    default Recorder replica(String name) {
+      return this;
+    }
+
+    /**
+     * Notes that a part of the target was not watched for the whole run, so that the run's costs
+     * are unknown.
+     *
+     * @param reason a warning, which replaces those that this recorder has got from {@link #warn}
+     */
+    default void missed(String reason) {
+      warn(reason);
+    }
   }
 }

@@ -29,6 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +63,6 @@ public final class ProbeBuffer {
   private final List<Increase> increases = new ArrayList<>();
   private final List<OfProbe> probes = new ArrayList<>();
   private final Map<Cost, MethodWeights> methods = new EnumMap<>(Cost.class);
-  private final Set<String> warnings = new LinkedHashSet<>();
   private final Analyses analyses = new Analyses();
   private @Nullable Instant start;
 
@@ -119,41 +120,56 @@ public final class ProbeBuffer {
     methods.forEach((cost, weights) -> largest.put(cost.id(), weights.largest()));
     ProbeTotals taken =
         new ProbeTotals(
-            probes.stream().map(each -> new ProbeResult(each.type, each.hasData)).toList(),
+            probes.stream()
+                .map(
+                    each ->
+                        new ProbeResult(
+                            each.type, each.withReplicas().anyMatch(one -> one.hasData)))
+                .toList(),
             analyses,
-            largest);
+            largest,
+            probes.stream().anyMatch(OfProbe::missedReplica));
 
     methods.clear();
     return taken;
   }
 
   synchronized List<String> warnings() {
-    return List.copyOf(warnings);
+    return probes.stream().flatMap(OfProbe::lines).distinct().toList();
   }
 
   /** Returns a recorder with limits of its own. */
   public synchronized Probe.Recorder recorder(String probe, String type, List<String> secrets) {
-    probes.add(new OfProbe(probe, type, secrets));
+    probes.add(new OfProbe(probe, "", type, secrets));
     return probes.getLast();
   }
 
   private final class OfProbe implements Probe.Recorder {
     private final String probe;
+
+    /** Empty in the probe's own recorder. */
+    private final String replica;
+
     private final String type;
+    private final List<String> secrets;
     private final SecretMask credentials;
     private final SecretMask credentialsInNames;
     private final Set<List<String>> counters = new HashSet<>();
+    private final List<OfProbe> replicas = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<String> misses = new LinkedHashSet<>();
     private boolean hasData;
     private int metrics;
-    private int warned;
     private boolean sawInfinity;
 
-    OfProbe(String probe, String type, List<String> secrets) {
+    OfProbe(String probe, String replica, String type, List<String> secrets) {
       this.credentials = SecretMask.of(secrets);
       this.credentialsInNames =
           SecretMask.of(secrets.stream().filter(WORD.asMatchPredicate().negate()).toList());
       this.probe = probe;
+      this.replica = replica;
       this.type = type;
+      this.secrets = secrets;
     }
 
     @Override
@@ -288,7 +304,9 @@ public final class ProbeBuffer {
       // Dropping the values would let the threshold pass.
       String name = wanted.get();
       warn("it has too many series; the rest of %s are combined into one".formatted(name));
-      return define(new TargetMetric(probe, name, Kind.NUMBER, "the rest of " + name), isSum);
+      return define(
+          new TargetMetric(nameWith(List.of(replica)), name, Kind.NUMBER, "the rest of " + name),
+          isSum);
     }
 
     private Series define(TargetMetric metric, boolean isSum) {
@@ -334,13 +352,58 @@ public final class ProbeBuffer {
 
     @Override
     public void warn(String text) {
-      String line =
-          mask.apply(probe) + ": " + ForeignText.line(text, mask.andThen(credentials), MAX_WARNING);
+      addTo(warnings, text);
+    }
+
+    @Override
+    public void missed(String reason) {
       synchronized (ProbeBuffer.this) {
-        if (warned < MAX_WARNINGS && warnings.add(line)) {
-          warned++;
+        warnings.clear();
+        addTo(misses, reason);
+      }
+    }
+
+    private void addTo(Set<String> texts, String text) {
+      String line = ForeignText.line(text, mask.andThen(credentials), MAX_WARNING);
+      synchronized (ProbeBuffer.this) {
+        if (texts.size() < MAX_WARNINGS) {
+          texts.add(line);
         }
       }
+    }
+
+    @Override
+    public Probe.Recorder replica(String name) {
+      synchronized (ProbeBuffer.this) {
+        replicas.add(new OfProbe(probe, name, type, secrets));
+        return replicas.getLast();
+      }
+    }
+
+    Stream<OfProbe> withReplicas() {
+      return Stream.concat(Stream.of(this), replicas.stream().flatMap(OfProbe::withReplicas));
+    }
+
+    boolean missedReplica() {
+      return withReplicas().anyMatch(one -> !one.misses.isEmpty())
+          || replicas.stream().map(one -> one.hasData).distinct().count() > 1;
+    }
+
+    /** Returns each warning once, with the replicas that have it. */
+    Stream<String> lines() {
+      Map<String, List<String>> byText = new LinkedHashMap<>();
+      for (OfProbe one : withReplicas().toList()) {
+        Stream.concat(one.misses.stream(), one.warnings.stream())
+            .forEach(
+                text -> byText.computeIfAbsent(text, any -> new ArrayList<>()).add(one.replica));
+      }
+      return byText.entrySet().stream()
+          .map(each -> mask.apply(nameWith(each.getValue())) + ": " + each.getKey());
+    }
+
+    private String nameWith(List<String> names) {
+      String at = names.stream().filter(name -> !name.isEmpty()).collect(Collectors.joining(", "));
+      return at.isEmpty() ? probe : probe + " at " + at;
     }
   }
 

@@ -10,18 +10,26 @@ import java.util.Map;
  *
  * @param analyses with what the probes have stored in them
  * @param methods that account for a cost, by the cost's name
+ * @param missedReplica whether a replica was not watched for the whole run
  */
 public record ProbeTotals(
-    List<ProbeResult> probes, Analyses analyses, Map<String, List<CostResult.Method>> methods) {
+    List<ProbeResult> probes,
+    Analyses analyses,
+    Map<String, List<CostResult.Method>> methods,
+    boolean missedReplica) {
   /** Returns the totals of a run without probes, or one that was recovered from its journal. */
   public static ProbeTotals none() {
-    return new ProbeTotals(List.of(), new Analyses(), Map.of());
+    return new ProbeTotals(List.of(), new Analyses(), Map.of(), false);
   }
 
-  /** Tells whether only some probes of a type have data, so that sums would be too low. */
+  /**
+   * Tells whether a replica was missed, or only some probes of a type have data: sums would be
+   * wrong.
+   */
   boolean lacksProcess() {
-    return probes.stream()
-        .anyMatch(
-            probe -> probe.hasData() && probes.contains(new ProbeResult(probe.type(), false)));
+    return missedReplica
+        || probes.stream()
+            .anyMatch(
+                probe -> probe.hasData() && probes.contains(new ProbeResult(probe.type(), false)));
   }
 }

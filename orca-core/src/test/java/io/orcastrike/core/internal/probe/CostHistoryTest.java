@@ -164,7 +164,7 @@ class CostHistoryTest {
           Map.of());
     }
     costs.end();
-    return costs.results(new ProbeTotals(probes, new Analyses(), Map.of())).getFirst();
+    return costs.results(new ProbeTotals(probes, new Analyses(), Map.of(), false)).getFirst();
   }
 
   private void warmUp(int seconds) {

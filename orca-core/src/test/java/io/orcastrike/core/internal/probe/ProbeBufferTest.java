@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Cost;
+import io.orcastrike.result.ProbeResult;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Instant;
@@ -23,6 +24,42 @@ class ProbeBufferTest {
 
     assertThat(buffer.warnings())
         .containsExactly("shop:80: wrong password ***", "db: no table shop");
+  }
+
+  @Test
+  void givesEachReplicaLimitsOfItsOwn() {
+    buffer.begin(Instant.EPOCH, Instant.EPOCH);
+    for (String address : List.of("a", "b")) {
+      Probe.Recorder replica = recorder.replica(address);
+      for (int i = 0; i <= 100; i++) {
+        replica.count(address, "calls" + i, Instant.EPOCH, Instant.ofEpochSecond(1), 1);
+      }
+      replica.warn("wrong password s3cret");
+    }
+
+    assertThat(buffer.take().orElseThrow().increases()).hasSize(200);
+    assertThat(buffer.warnings())
+        .containsExactly(
+            "shop:80 at a, b: it has too many counters, so some costs are left out",
+            "shop:80 at a, b: wrong password ***");
+    assertThat(buffer.takeTotals().probes()).containsExactly(new ProbeResult("Probe", true));
+    assertThat(buffer.takeTotals().lacksProcess()).isFalse();
+  }
+
+  @Test
+  void lacksAProcessIfAReplicaRecordsNothing() {
+    buffer.begin(Instant.EPOCH, Instant.EPOCH);
+    recorder.replica("a").count("a", "calls", Instant.EPOCH, Instant.ofEpochSecond(1), 1);
+    recorder.replica("b");
+
+    assertThat(buffer.takeTotals().lacksProcess()).isTrue();
+  }
+
+  @Test
+  void lacksAProcessIfAReplicaWasMissed() {
+    recorder.replica("a").missed("it came late");
+
+    assertThat(buffer.takeTotals().lacksProcess()).isTrue();
   }
 
   @Test
