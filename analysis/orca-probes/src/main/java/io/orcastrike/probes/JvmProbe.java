@@ -4,16 +4,21 @@ import io.orcastrike.api.Cost;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.probes.internal.jfr.JmxTarget;
 import io.orcastrike.probes.internal.jfr.Session;
+import io.orcastrike.probes.internal.replica.Replicas;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Watches a JVM of version 17 or newer over JMX. Thread dumps show where its requests wait and run,
  * and Flight Recorder its garbage collections and its use of the processors. It also measures the
  * {@linkplain Cost bytes and processor time} of an iteration, unless the target is this JVM.
  * Nothing is installed in the target.
+ *
+ * <p>If the host of a JMX port has several addresses, each is watched as a replica, up to 16 in a
+ * run.
  *
  * <p>Of the target's answers, it deserializes only the JDK's classes that JMX needs. That filter
  * applies to the probe's connections alone.
@@ -128,6 +133,12 @@ public final class JvmProbe implements Probe {
 
   @Override
   public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
-    return Session.start(target, samples, packages, recorder);
+    Replicas.Watcher watcher =
+        (replica, own) ->
+            Session.start(replica.map(target::at).orElse(target), samples, packages, own);
+    Optional<String> host = target.host();
+    return host.isPresent()
+        ? Replicas.watch(host.get(), recorder, watcher)
+        : watcher.start(Optional.empty(), recorder);
   }
 }

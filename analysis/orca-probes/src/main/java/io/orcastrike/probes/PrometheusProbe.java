@@ -7,11 +7,15 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.probes.internal.prometheus.MetricsEndpoint;
 import io.orcastrike.probes.internal.prometheus.Scraper;
 import io.orcastrike.probes.internal.prometheus.SeriesSelector;
+import io.orcastrike.probes.internal.replica.Replicas;
 import io.orcastrike.spi.Probe;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -26,6 +30,8 @@ import javax.net.ssl.SSLContext;
  * Tomcat and executors, plus those that thresholds or {@link #series} name. Counters are recorded
  * as rates per second, and as {@linkplain Cost costs} per iteration. A page may have 10 MB and take
  * 10 s; redirects are not followed. Failed scrapes cost one warning.
+ *
+ * <p>If the URL's host has several addresses, each is scraped as a replica, up to 16 in a run.
  *
  * <p>Immutable: each setting returns a copy.
  */
@@ -117,8 +123,14 @@ public final class PrometheusProbe implements Probe {
   }
 
   @Override
-  public AutoCloseable start(Recorder recorder) throws InterruptedException {
-    Scraper scraper = new Scraper(endpoint, series, recorder, INTERVAL, TIMEOUT);
+  public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
+    return Replicas.watch(endpoint.host(), recorder, this::scrape);
+  }
+
+  private Scraper scrape(Optional<InetAddress> replica, Recorder recorder)
+      throws InterruptedException {
+    MetricsEndpoint page = replica.map(endpoint::at).orElse(endpoint);
+    Scraper scraper = new Scraper(page, series, recorder, INTERVAL, TIMEOUT);
     scraper.start();
     return scraper;
   }

@@ -17,7 +17,6 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import javax.management.remote.rmi.RMIConnection;
 import javax.management.remote.rmi.RMIServer;
-import javax.rmi.ssl.SslRMIClientSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,14 +60,14 @@ final class JmxPort implements RMIServer {
   private static final int MAX_REPLY_BYTES = 100_000;
   private static final int TIMEOUT_MILLIS = 60_000;
 
-  private final String host;
+  private final JmxHost host;
   private final int port;
   private final boolean usesTls;
 
   /** Of the remote object. The registry's is all zeros. */
   private final byte[] id;
 
-  private JmxPort(String host, int port, boolean usesTls, byte[] id) {
+  private JmxPort(JmxHost host, int port, boolean usesTls, byte[] id) {
     this.host = host;
     this.port = port;
     this.usesTls = usesTls;
@@ -79,7 +78,7 @@ final class JmxPort implements RMIServer {
    * Finds the server in the registry at an address. The server is on the same port, unless the
    * target has opened a second one for it.
    */
-  static JmxPort find(String host, int port) throws IOException {
+  static JmxPort find(JmxHost host, int port) throws IOException {
     byte[] registry = new byte[ID_BYTES];
     try {
       return new JmxPort(host, port, false, registry).lookUp();
@@ -99,7 +98,7 @@ final class JmxPort implements RMIServer {
       throw new IOException("not a JMX port");
     }
     String loopback = InetAddress.getLoopbackAddress().getHostAddress();
-    return stubIn(Base64.getDecoder().decode(parts[1]), loopback);
+    return stubIn(Base64.getDecoder().decode(parts[1]), new JmxHost(loopback));
   }
 
   private JmxPort lookUp() throws IOException {
@@ -114,7 +113,7 @@ final class JmxPort implements RMIServer {
   }
 
   /** Returns what a stub refers to, but on the given host. */
-  private static JmxPort stubIn(byte[] reply, String host) throws IOException {
+  private static JmxPort stubIn(byte[] reply, JmxHost host) throws IOException {
     int at = new String(reply, ISO_8859_1).indexOf(REFERENCE);
     if (at < 2) {
       throw new IOException("not a JMX port");
@@ -177,10 +176,8 @@ final class JmxPort implements RMIServer {
     }
   }
 
-  @SuppressWarnings("AddressSelection") // as in RMI
   Socket connect() throws IOException {
-    Socket socket =
-        usesTls ? new SslRMIClientSocketFactory().createSocket(host, port) : new Socket(host, port);
+    Socket socket = host.connect(port, usesTls);
     socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
     socket.setKeepAlive(true); // ends the wait for a host that has vanished

@@ -39,7 +39,7 @@ public final class JmxTarget {
   /** Where the JVM is. */
   private sealed interface Place {}
 
-  private record Jmx(String host, int port) implements Place {}
+  private record Jmx(JmxHost host, int port) implements Place {}
 
   private record Pid(long id) implements Place {}
 
@@ -78,7 +78,7 @@ public final class JmxTarget {
                   ? "without user and password"
                   : "was \"" + Addresses.rejected(text) + "\""));
     }
-    return new Jmx(address.group(1), Integer.parseInt(address.group(2)));
+    return new Jmx(new JmxHost(address.group(1)), Integer.parseInt(address.group(2)));
   }
 
   /** Returns a copy that logs in. */
@@ -96,10 +96,22 @@ public final class JmxTarget {
     return new JmxTarget(place, login, true);
   }
 
+  /** Returns the host of a JMX port, which may stand for several replicas. */
+  public Optional<String> host() {
+    return place instanceof Jmx jmx ? Optional.of(jmx.host().name()) : Optional.empty();
+  }
+
+  /** Returns a copy for one address of the {@link #host}. */
+  public JmxTarget at(InetAddress replica) {
+    Jmx all = (Jmx) place;
+    JmxHost one = new JmxHost(all.host().name(), Optional.of(replica));
+    return new JmxTarget(new Jmx(one, all.port()), login, requiresTls);
+  }
+
   /** Returns {@code shop:9010} or {@code pid 4711}. A service has the host and port of its URL. */
   public String name() {
     return switch (place) {
-      case Jmx(String host, int port) -> host + ":" + port;
+      case Jmx(JmxHost host, int port) -> host.shown() + ":" + port;
       case Pid(long id) -> "pid " + id;
       case Service(Target address) -> address.toString();
     };
@@ -210,7 +222,7 @@ public final class JmxTarget {
     }
   }
 
-  private JmxPort find(String host, int port, Consumer<String> remedy) throws IOException {
+  private JmxPort find(JmxHost host, int port, Consumer<String> remedy) throws IOException {
     remedy.accept(
         "check that the target is running with -Dcom.sun.management.jmxremote.port="
             + port

@@ -4,13 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.bundle.SecretMask;
+import io.orcastrike.probes.internal.replica.Replicas;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -94,6 +97,23 @@ public final class MetricsEndpoint {
   /** Returns a copy that uses this context for HTTPS. */
   public MetricsEndpoint using(SSLContext context) {
     return new MetricsEndpoint(url, authorization, context);
+  }
+
+  /** Returns the URL's host, which may stand for several replicas. */
+  public String host() {
+    return url.getHost();
+  }
+
+  /** Returns a copy for one address of the host. A certificate must still name the host. */
+  public MetricsEndpoint at(InetAddress replica) {
+    String rest = url.toString().substring((url.getScheme() + "://" + host()).length());
+    URI direct = URI.create(url.getScheme() + "://" + Replicas.literal(replica) + rest);
+    try {
+      SSLContext trusted = tls == null ? SSLContext.getDefault() : tls;
+      return new MetricsEndpoint(direct, authorization, NamedTls.of(trusted, host()));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("cannot load the JVM's TLS settings", e);
+    }
   }
 
   /** Returns the URL without its query, which may hold a token. */

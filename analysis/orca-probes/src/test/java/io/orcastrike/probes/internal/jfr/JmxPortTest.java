@@ -55,7 +55,7 @@ class JmxPortTest {
   @Test
   void runsDocumentedRecipeBehindForwardedPort() throws Exception {
     DocPage page = DocPage.read("docs/guides/diagnosis.md");
-    String run = page.block("--jvm-require-tls");
+    String run = page.block("shop:9010 --jvm-require-tls");
     int port = FreePort.find();
     Process shop = shop(page.block("keytool -genkeypair").replace("\njava ", "\nexec java "), port);
 
@@ -67,6 +67,23 @@ class JmxPortTest {
 
       assertThat(leader.inputReader(UTF_8).lines()).contains("pid " + shop.pid());
     }
+  }
+
+  @Test
+  void verifiesTheGivenNameAtTheAddressOfAReplica() throws Exception {
+    DocPage page = DocPage.read("docs/guides/diagnosis.md");
+    String run = page.block("shop:9010 --jvm-require-tls");
+    String start = page.block("keytool -genkeypair").replace("dns:localhost", "ip:127.0.0.1");
+    int port = FreePort.find();
+    Process shop = shop(start.replace("\njava ", "\nexec java "), port);
+    String orca =
+        "orca() { exec java $ORCA_JAVA_OPTS '%s' $4 127.0.0.1; }\n"
+            .formatted(Leader.class.getName());
+
+    Process named = shell(orca + run.replace("shop:9010", "shop:" + port));
+    assertThat(named.inputReader(UTF_8).lines()).contains("pid " + shop.pid());
+    Process other = shell(orca + run.replace("shop:9010", "other:" + port));
+    assertThat(other.inputReader(UTF_8).lines()).anyMatch(line -> line.contains("matching other"));
   }
 
   @Test
@@ -176,6 +193,9 @@ class JmxPortTest {
           JmxTarget.parse(arguments[0])
               .withLogin(System.getenv("ORCA_JVM_USER"), System.getenv("ORCA_JVM_PASSWORD"))
               .withTls();
+      if (arguments.length > 1) {
+        target = target.at(InetAddress.getAllByName(arguments[1])[0]);
+      }
       System.out.println("pid " + pid(target));
     }
   }
