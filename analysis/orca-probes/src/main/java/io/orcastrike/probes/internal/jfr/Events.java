@@ -52,6 +52,7 @@ final class Events {
   private double pinned;
 
   private int processors = 1;
+  private Limit limit = Limit.UNKNOWN;
   private @Nullable Duration clockOffset;
   private @Nullable Instant round;
   private @Nullable Throttling throttling;
@@ -59,16 +60,25 @@ final class Events {
   private Duration dumpPause = Duration.ZERO;
   private boolean ended;
 
+  /** A container may use a quota of processor time in each slice. Both are in seconds. */
+  record Limit(double quota, double slice) {
+    /** Linux's default slice. Without a quota, the throttled time is rather too high. */
+    static final Limit UNKNOWN = new Limit(0, 0.1);
+  }
+
   /** A container's totals. */
-  record Throttling(Instant time, long slices, long throttledSlices, long throttledNanos) {
-    /** The throttled time is a sum over processors, so the share of slices limits it. */
-    double secondsSince(Throttling then) {
-      if (throttledSlices <= then.throttledSlices) {
+  record Throttling(long slices, long nanos) {
+    /**
+     * Returns how long the container stood still. The throttled time is a sum over processors,
+     * which together ran for the quota in each throttled slice, and stood still for the rest of it.
+     */
+    double secondsSince(Throttling then, Limit limit) {
+      long count = slices - then.slices;
+      double sum = (nanos - then.nanos) / 1e9;
+      if (count <= 0 || sum <= 0) {
         return 0;
       }
-      double share = 1.0 * (throttledSlices - then.throttledSlices) / (slices - then.slices);
-      double period = seconds(Duration.between(then.time, time));
-      return Math.min((throttledNanos - then.throttledNanos) / 1e9, Math.min(1, share) * period);
+      return Math.min(sum, count * limit.slice() * sum / (sum + count * limit.quota()));
     }
   }
 
@@ -88,6 +98,7 @@ final class Events {
         new Type("ZAllocationStall", BRIEF, event -> gcStall += seconds(event.getDuration())),
         new Type("GCHeapSummary", Map.of(), this::heap),
         new Type("CPULoad", EACH_SECOND, this::endRound),
+        new Type("ContainerConfiguration", EACH_SECOND, this::limit),
         new Type("ContainerCPUThrottling", EACH_SECOND, this::throttling),
         new Type("VirtualThreadPinned", BRIEF, this::pinned),
         new Type("SafepointBegin", ALL, event -> untilSafepoint = event.getDuration()),
@@ -264,14 +275,16 @@ final class Events {
     }
   }
 
+  private void limit(RecordedEvent event) {
+    if (event.getLong("cpuQuota") > 0) {
+      limit = new Limit(event.getLong("cpuQuota") / 1e6, event.getLong("cpuSlicePeriod") / 1e6);
+    }
+  }
+
   private void throttling(RecordedEvent event) {
     Throttling now =
-        new Throttling(
-            time(event),
-            event.getLong("cpuElapsedSlices"),
-            event.getLong("cpuThrottledSlices"),
-            event.getLong("cpuThrottledTime"));
-    throttled += throttling == null ? 0 : now.secondsSince(throttling);
+        new Throttling(event.getLong("cpuThrottledSlices"), event.getLong("cpuThrottledTime"));
+    throttled += throttling == null ? 0 : now.secondsSince(throttling, limit);
     throttling = now;
   }
 
