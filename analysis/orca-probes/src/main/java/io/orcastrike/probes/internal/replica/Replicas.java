@@ -144,8 +144,14 @@ public final class Replicas implements AutoCloseable {
   }
 
   private synchronized void noteUnseen(List<InetAddress> found) {
-    if (seen.isEmpty() ? found.size() > 1 : !seen.containsAll(found)) {
-      recorder.missed(seen.size() < MAX ? CHANGED : TOO_MANY);
+    List<InetAddress> unseen = found.stream().filter(one -> !seen.contains(one)).toList();
+    if (unseen.isEmpty() || seen.size() + unseen.size() == 1) {
+      return;
+    }
+    if (seen.size() < MAX) {
+      recorder.replica(literal(unseen.getFirst())).missed(CHANGED);
+    } else {
+      recorder.missed(TOO_MANY);
     }
   }
 

@@ -119,9 +119,11 @@ class ReplicasTest {
 
   @Test
   void reportsAReplicaThatTheCacheHid() throws Exception {
+    warnsAtEnd = true;
     start(A);
     uncached = List.of(A, B);
-    assertThat(warnings()).containsExactly("shop:80" + CHANGED);
+    assertThat(warnings())
+        .containsExactly("shop:80: scrapes failed", "shop:80 at 127.0.0.2" + CHANGED);
   }
 
   @Test
