@@ -42,7 +42,11 @@ public interface Finding {
   /** Returns the metric that shows it. */
   TargetMetric metric();
 
-  /** Returns how many of the delayed requests it accounts for, as a share from 0 to 1. */
+  /**
+   * Returns how many of the delayed requests it accounts for, as a share from 0 to 1. For a pause
+   * or throttling it is a share of the time, and for a full heap or another capacity, a share of
+   * that.
+   */
   double share();
 
   /** What requests spent their time on. Later versions may add kinds. */

@@ -146,7 +146,8 @@ public interface RunReport {
 
   /**
    * Returns why responses were slow: any deadlock, then what accounts for at least half of the
-   * delayed requests, and then at most one finding on garbage collection and a lack of processors.
+   * delayed requests, or else a capacity that was used up, and then at most one finding on garbage
+   * collection and a lack of processors.
    */
   @Experimental
   List<Finding> findings();

@@ -3,7 +3,6 @@ package io.orcastrike.probes.internal.diagnosis;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.result.RequestLocation;
-import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,9 +42,9 @@ final class Accounting {
   private final double unseen;
 
   /** Accounts for a run that has slow seconds. */
-  Accounting(SlowSeconds seconds, List<TargetSeries> series, List<DumpHistory> dumps) {
+  Accounting(SlowSeconds seconds, Queues queues, List<DumpHistory> dumps) {
     delayed = seconds.delayed();
-    queues = new Queues(series, seconds);
+    this.queues = queues;
     lines = new RequestLines(dumps, seconds, queues);
     double withoutThread = delayed - lines.delayed();
     pool =
@@ -55,9 +54,10 @@ final class Accounting {
     atLines = Math.min(delayed, lines.delayed() + workers());
 
     // The metrics count threads too, and the time of a call includes its wait for a connection.
-    queue = queues.largest(lines.waitingForPools());
-    queued = Math.min(delayed - atLines, queue.map(Queues.Queue::growth).orElse(0.0));
     calls = queues.largestCalls();
+    boolean hasSlowCalls = calls.filter(it -> it.growth() >= HALF * delayed).isPresent();
+    queue = queues.largest(lines.waitingForPools()).filter(it -> !(hasSlowCalls && it.isBacklog()));
+    queued = Math.min(delayed - atLines, queue.map(Queues.Queue::growth).orElse(0.0));
     double ofCalls =
         calls.map(Queues.Queue::growth).orElse(0.0) - queued - lines.doing(Activity.HTTP);
     calling = Math.clamp(ofCalls, 0, Math.max(0, delayed - atLines - queued));
@@ -95,23 +95,41 @@ final class Accounting {
     // A queue for connections is a cause of its own. Any other may be the queue of a limit.
     boolean hasLimit = lines.hasLimit() || pool.filter(each -> each.limit() > 0).isPresent();
     Optional<Queues.Queue> ofLimit = queue.filter(each -> hasLimit && !each.isForConnections());
-    double behind = hasLimit ? delayed - atLines - (ofLimit.isPresent() ? 0 : queued) : 0;
+    // Calls wait for a limit only if its threads make them, or would read their responses.
+    boolean delaysCalls =
+        lines.limitDelaysCalls()
+            || pool.filter(each -> each.threads().activity() == Activity.HTTP).isPresent();
+    double behind =
+        hasLimit ? unseen + (ofLimit.isPresent() ? queued : 0) + (delaysCalls ? calling : 0) : 0;
     String rest =
         ofLimit
             .map(Queues.Queue::text)
-            .orElse(Suspect.were(delayed - atLines, "request") + " waiting without a thread");
+            .orElse(Suspect.were(behind, "request") + " waiting without a thread");
 
     List<Suspect> suspects = new ArrayList<>(lines.suspects());
     lines.atLimit(behind).ifPresent(it -> suspects.add(it.and(rest)));
-    pool.ifPresent(it -> suspects.add(lines.follow(it, workers() + behind).and(rest)));
+    pool.map(it -> lines.follow(it, workers() + behind))
+        .ifPresent(it -> suspects.add(hasLimit ? it.and(rest) : it));
     if (ofLimit.isEmpty()) {
       // A full queue turns the other requests away, or makes them wait in front of it.
-      queue.ifPresent(
-          it -> suspects.add(queues.suspect(it, it.isFull() ? delayed - atLines : queued)));
+      queue
+          .map(it -> queues.suspect(it, (it.isFull() ? queued + unseen : queued) / delayed))
+          .ifPresent(it -> addQueue(it, suspects));
     }
     suspects.removeIf(each -> each.share() < HALF);
     suspects.sort(Comparator.comparingDouble(each -> -each.share()));
     return suspects.stream().limit(2).toList();
+  }
+
+  /** The threads that wait for a pool say more than its queue, so they take its requests. */
+  private static void addQueue(Suspect queue, List<Suspect> suspects) {
+    String pool = queue.blame().resource();
+    suspects.stream()
+        .filter(each -> !pool.isEmpty() && each.blame().resource().equals(pool))
+        .findFirst()
+        .ifPresentOrElse(
+            same -> suspects.set(suspects.indexOf(same), same.plus(queue)),
+            () -> suspects.add(queue));
   }
 
   /** Returns the calls to another service, if they are a cause, with any notable queue. */
@@ -119,7 +137,7 @@ final class Accounting {
     Optional<String> before =
         queue.filter(any -> queued >= NOTABLE * delayed).map(Queues.Queue::text);
     return calls
-        .map(it -> queues.suspect(it, calling))
+        .map(it -> queues.suspect(it, calling / delayed))
         .filter(it -> it.share() >= HALF)
         .map(it -> before.map(it::and).orElse(it));
   }

@@ -46,7 +46,11 @@ record BusyPool(String source, String pool, long limit, Threads threads) {
                       DoubleStream.concat(busy, DoubleStream.generate(() -> 0)).limit(slow.size()));
               Threads threads = average(now, slow.size());
               double then = average(before.getOrDefault(name, List.of()), usual.size()).count();
+              // Many libraries start one thread that reads a connection or tidies up, and never
+              // ends.
+              boolean isHousekeeper = threads.count() < 1.5 && threads.handler().isEmpty();
               if (now.size() >= MIN_SAMPLES
+                  && !isHousekeeper
                   && (then < 0.9 * limit || threads.count() >= 2 * then)) {
                 found.add(new BusyPool(source, name, limit, threads));
               }

@@ -10,7 +10,6 @@ import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.TargetMetric.Kind;
-import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,17 +21,19 @@ final class Causes {
   private final List<DumpHistory> dumps;
   private final List<Evidence> evidence;
   private final Accounting accounting;
+  private final boolean lacksProcessors;
   private final List<Suspect> causes = new ArrayList<>();
 
   Causes(
       SlowSeconds seconds,
-      List<TargetSeries> series,
+      List<Evidence> evidence,
+      Queues queues,
       List<DumpHistory> dumps,
       List<DatabaseHistory> databases) {
     this.seconds = seconds;
     this.dumps = dumps;
-    evidence = Evidence.of(series, seconds);
-    accounting = new Accounting(seconds, series, dumps);
+    this.evidence = evidence;
+    accounting = new Accounting(seconds, queues, dumps);
     List<Suspect> found = new ArrayList<>(pause().stream().toList());
     found.addAll(accounting.causes());
     if (found.isEmpty()) {
@@ -42,7 +43,7 @@ final class Causes {
     }
     // Threads that wait for a processor look like running ones.
     boolean isCrowded = Conditions.busyMachine(evidence).isPresent();
-    found.removeIf(each -> isCrowded && each.blame().kind() == Finding.Kind.CPU);
+    lacksProcessors = found.removeIf(each -> isCrowded && each.blame().kind() == Finding.Kind.CPU);
     causes.addAll(DatabaseFindings.addTo(found, seconds, databases));
   }
 
@@ -98,6 +99,9 @@ final class Causes {
 
   /** Says how many requests were not seen, and what could show them. */
   String whyUnknown() {
+    if (lacksProcessors) {
+      return "the requests needed processors, but other programs took most of them";
+    }
     String unseen = Formats.percent(accounting.unseenShare());
     if (accounting.unseenShare() < HALF) {
       return "no line of code and no queue had half of the delayed requests, and %s were not seen"

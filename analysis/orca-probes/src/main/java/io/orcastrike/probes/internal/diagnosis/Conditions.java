@@ -64,6 +64,11 @@ final class Conditions {
     return all.stream().findFirst().map(first -> first.with(lines, first.blame()));
   }
 
+  /** Tells whether a finding is about throttling that explains too little of the slowness. */
+  static boolean isMildThrottling(Suspect finding) {
+    return finding.blame().kind() == Kind.CPU_THROTTLING && finding.share() < Accounting.NOTABLE;
+  }
+
   private static boolean matters(Evidence one, SlowSeconds seconds) {
     return switch (one.metric().cause()) {
       case CPU_THROTTLING -> one.slow() >= PAUSES;

@@ -3,11 +3,13 @@ package io.orcastrike.probes.internal.diagnosis;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.probes.internal.diagnosis.Suspect.Blame;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.State;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.Usage;
 import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.TargetMetric;
@@ -27,6 +29,9 @@ import java.util.function.Predicate;
 final class DatabaseFindings {
   /** More sessions than a single background job has. */
   private static final double SEVERAL = 1.5;
+
+  /** A statement that runs this often for each request is probably in a loop. */
+  private static final int MANY_CALLS = 10;
 
   private static final int MAX_STATEMENT = 200;
 
@@ -58,7 +63,49 @@ final class DatabaseFindings {
     if (cause.filter(Cause::isNotable).isEmpty() && seconds.neverFast()) {
       cause = cause(seconds.withoutFast(), databases);
     }
-    return cause.map(one -> addTo(others, one)).orElse(others);
+    return cause.map(one -> addTo(others, one)).orElse(others).stream()
+        .map(
+            one ->
+                databases.stream()
+                    .flatMap(each -> habit(one.blame(), seconds, each).stream())
+                    .findFirst()
+                    .map(one::and)
+                    .orElse(one))
+        .toList();
+  }
+
+  /** Returns what wastes a database's time or connections, although no statement is slow. */
+  private static Optional<String> habit(
+      Blame blame, SlowSeconds seconds, DatabaseHistory database) {
+    if (blame.kind() == Kind.CONNECTION_POOL) {
+      Map<Session, Double> sessions = mean(database, seconds.isSlow());
+      double all = sum(sessions);
+      sessions.keySet().removeIf(session -> session.state() != State.IDLE_IN_TRANSACTION);
+      return Optional.of(sessions)
+          .filter(idle -> sum(idle) > Accounting.HALF * all)
+          .map(
+              idle ->
+                  "in the database, %s idle in a transaction after %s"
+                      .formatted(
+                          Suspect.were(sum(idle), "session"),
+                          shown(largest(by(idle, Session::statement)))));
+    }
+    double requests =
+        SlowSeconds.mean(
+            seconds.slow(), second -> 1.0 * second.slot().requests() / second.slot().seconds());
+    return database.rates(seconds.isSlow(), Usage::calls).entrySet().stream()
+        .filter(
+            any ->
+                blame.kind() == Kind.STATEMENT
+                    || blame.resource().equals(DatabaseRecorder.POSTGRESQL))
+        .filter(calls -> requests > 0 && calls.getValue() >= MANY_CALLS * requests)
+        .max(Map.Entry.comparingByValue())
+        .map(
+            calls ->
+                "the database ran %s about %s times for each request"
+                    .formatted(
+                        shown(calls.getKey()),
+                        Formats.count(Math.round(calls.getValue() / requests))));
   }
 
   private static List<Suspect> addTo(List<Suspect> others, Cause cause) {

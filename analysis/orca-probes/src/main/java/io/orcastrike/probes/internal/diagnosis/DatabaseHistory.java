@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -136,19 +137,22 @@ final class DatabaseHistory {
    * period in which it ends.
    */
   Map<String, Double> occupied(IntPredicate seconds) {
+    return rates(
+        seconds, usage -> usage.millis() < 1_000.0 * usage.calls() ? usage.millis() / 1_000 : 0);
+  }
+
+  /** Returns how much each statement used per second in the selected seconds, if anything. */
+  Map<String, Double> rates(IntPredicate seconds, ToDoubleFunction<Usage> amount) {
     List<Period> selected =
         periods.stream().filter(each -> seconds.test((int) ((each.from + each.to) / 2))).toList();
-    double millis = 1_000 * selected.stream().mapToDouble(each -> each.to - each.from).sum();
-    Map<String, Double> sessions = new HashMap<>();
+    double length = selected.stream().mapToDouble(each -> each.to - each.from).sum();
+    Map<String, Double> rates = new HashMap<>();
     for (Period period : selected) {
       period.statements.forEach(
-          (text, usage) -> {
-            if (millis > 0 && usage.millis() < 1_000.0 * usage.calls()) {
-              sessions.merge(text, usage.millis() / millis, Double::sum);
-            }
-          });
+          (text, usage) -> rates.merge(text, amount.applyAsDouble(usage) / length, Double::sum));
     }
-    return sessions;
+    rates.values().removeIf(rate -> !(rate > 0 && length > 0));
+    return rates;
   }
 
   /** Returns the samples of the selected seconds. */

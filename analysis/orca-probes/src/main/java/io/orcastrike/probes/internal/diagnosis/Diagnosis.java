@@ -13,9 +13,9 @@ import io.orcastrike.spi.LoadSlot;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 
 /**
  * What the probes say about a run.
@@ -67,13 +67,19 @@ record Diagnosis(
       return new Diagnosis(findings(found), List.of(), profiles, warnings, List.of());
     }
 
-    Causes causes = new Causes(seconds, series, dumps, databases);
-    if (causes.list().isEmpty() && seconds.neverFast()) {
-      causes = new Causes(seconds.withoutFast(), series, dumps, databases);
-    }
     List<Evidence> evidence = Evidence.of(series, seconds);
-    Stream.concat(causes.list().stream(), Conditions.of(series, evidence, seconds).stream())
-        .forEach(one -> found.add(one.and(seconds.when())));
+    Queues queues = new Queues(series, evidence, seconds);
+    Causes causes = new Causes(seconds, evidence, queues, dumps, databases);
+    if (causes.list().isEmpty() && seconds.neverFast()) {
+      Causes ofWholeRun = new Causes(seconds.withoutFast(), evidence, queues, dumps, databases);
+      causes = ofWholeRun.list().isEmpty() ? causes : ofWholeRun;
+    }
+    causes.list().forEach(one -> found.add(one.and(seconds.when())));
+    Optional<Suspect> conditions = Conditions.of(series, evidence, seconds);
+    if (found.isEmpty() && conditions.filter(Conditions::isMildThrottling).isPresent()) {
+      conditions = Optional.of(conditions.get().and(causes.whyUnknown()));
+    }
+    conditions.ifPresent(one -> found.add(one.and(seconds.when())));
     Set<String> silent = silent(series, evidence);
     List<String> unknown = tooFewDumps(dumps, seconds, silent);
     if (!silent.isEmpty()) {

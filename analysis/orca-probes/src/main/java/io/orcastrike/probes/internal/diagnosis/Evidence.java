@@ -19,7 +19,7 @@ import java.util.function.ToDoubleFunction;
  * What one series shows in the slow seconds and in the fast ones. Only seconds in which it has data
  * count, because an overloaded target often fails to answer a probe.
  *
- * @param slow its mean in the slow seconds; for a capacity or HTTP calls, its median
+ * @param slow its mean in the slow seconds; for a capacity or calls to other services, its median
  * @param fast its mean in the fast seconds; 0 without any
  * @param before its mean in the fast seconds; without any, its first value
  * @param standsStill whether it had one value in nearly all slow seconds, although the number of
@@ -43,8 +43,8 @@ record Evidence(TargetMetric metric, double slow, double fast, double before, bo
     double before = fast.isEmpty() ? series.points().getFirst().mean() : mean(fast, value);
     // Use the median where one second would distort the mean. A capacity cannot exceed 100%, so one
     // partly slow second would pull a full capacity below the limit. And the whole time of a long
-    // HTTP call counts for the second in which it ends.
-    boolean isMedian = series.metric().kind() == Kind.SHARE || isHttpCalls(series.metric());
+    // call counts for the second in which it ends.
+    boolean isMedian = series.metric().kind() == Kind.SHARE || isCalls(series.metric());
     double level = isMedian ? median(slow, value) : mean(slow, value);
     boolean standsStill =
         Limit.steadyLevel(slow.stream().mapToDouble(value)) > 0
@@ -53,12 +53,13 @@ record Evidence(TargetMetric metric, double slow, double fast, double before, bo
         new Evidence(series.metric(), level, mean(fast, value), before, standsStill));
   }
 
-  boolean isHttpCalls() {
-    return isHttpCalls(metric);
+  boolean isCalls() {
+    return isCalls(metric);
   }
 
-  private static boolean isHttpCalls(TargetMetric metric) {
-    return metric.kind() == Kind.PENDING && metric.cause() == Finding.Kind.HTTP_CALL;
+  private static boolean isCalls(TargetMetric metric) {
+    return metric.kind() == Kind.PENDING
+        && (metric.cause() == Finding.Kind.HTTP_CALL || metric.cause() == Finding.Kind.NETWORK_IO);
   }
 
   /** Returns by how much the slow seconds exceed the fast ones. */

@@ -1,7 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
@@ -33,12 +32,11 @@ record Limit(Kind kind, String text) {
    */
   static Optional<Limit> of(
       List<ThreadDump> dumps, List<ThreadDump> fast, Predicate<SampledThread> selected) {
-    Threads threads = Threads.of(dumps).only(selected);
-    if (threads.count() == 0) {
+    if (Threads.of(dumps).only(selected).count() == 0) {
       return Optional.empty();
     }
-    double needed = threads.activity() == Activity.RUNNING ? STEADY : BLOCKED;
-    if (holdsIn(dumps, ThreadDump::blocksEventLoop, needed)) {
+
+    if (holdsIn(dumps, ThreadDump::blocksEventLoop, BLOCKED)) {
       return Optional.of(new Limit(Kind.EVENT_LOOP, "an event loop was blocked"));
     }
     if (holdsIn(dumps, ThreadDump::blocksCarriers, Accounting.HALF)) {

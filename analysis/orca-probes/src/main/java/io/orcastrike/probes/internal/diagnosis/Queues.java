@@ -20,6 +20,12 @@ final class Queues {
   /** A queue that grew by fewer requests may have grown by chance. */
   private static final double MIN_GROWTH = 1;
 
+  /** A shorter queue may stand still without being full. */
+  private static final double MIN_FULL = 5;
+
+  /** A number of our requests is at most this many times those in flight. */
+  private static final double MAX_OF_REQUESTS = 1.5;
+
   private final SlowSeconds seconds;
   private final List<TargetSeries> series;
   private final List<Evidence> evidence;
@@ -31,12 +37,15 @@ final class Queues {
    * @param length its length in the slow seconds
    * @param growth by how much it grew
    * @param isFull whether it grew to a level at which it then stood still
+   * @param isBacklog whether it is so much longer than the requests in flight that it may hold
+   *     other work
    */
   record Queue(
       Evidence fullest,
       double length,
       double growth,
       boolean isFull,
+      boolean isBacklog,
       Map<String, Double> bySource) {
     String description() {
       return fullest.metric().description();
@@ -51,10 +60,10 @@ final class Queues {
     }
   }
 
-  Queues(List<TargetSeries> series, SlowSeconds seconds) {
+  Queues(List<TargetSeries> series, List<Evidence> evidence, SlowSeconds seconds) {
     this.seconds = seconds;
     this.series = series;
-    this.evidence = Evidence.of(series, seconds);
+    this.evidence = evidence;
   }
 
   /**
@@ -63,11 +72,12 @@ final class Queues {
    * @param threads how many threads the dumps show waiting for a pool. They are not counted again
    */
   Optional<Queue> largest(double threads) {
-    return queues(each -> !each.isHttpCalls(), 1)
+    return queues(each -> !each.isCalls(), 1)
         .map(
             it ->
                 it.isForConnections() && threads > 0
-                    ? new Queue(it.fullest, it.length, it.growth - threads, false, it.bySource)
+                    ? new Queue(
+                        it.fullest, it.length, it.growth - threads, false, false, it.bySource)
                     : it)
         .filter(it -> it.growth > 0)
         .max(comparingDouble(Queue::growth));
@@ -75,8 +85,7 @@ final class Queues {
 
   /** Returns the calls that grew most. A higher load makes more calls even if none is slower. */
   Optional<Queue> largestCalls() {
-    return queues(Evidence::isHttpCalls, seconds.throughputRatio())
-        .max(comparingDouble(Queue::growth));
+    return queues(Evidence::isCalls, seconds.throughputRatio()).max(comparingDouble(Queue::growth));
   }
 
   private Stream<Queue> queues(Predicate<Evidence> selected, double moreLoad) {
@@ -91,11 +100,15 @@ final class Queues {
               Map<String, Double> growths =
                   first.inAllSources(
                       evidence, each -> grew(each) ? each.slow() - moreLoad * each.fast() : 0);
+              boolean isBacklog =
+                  sum(growths) > MAX_OF_REQUESTS * seconds.waiting()
+                      && first.metric().cause() != Finding.Kind.CONNECTION_POOL;
               return new Queue(
                   first,
                   sum(first.inAllSources(evidence, Evidence::slow)),
                   sum(growths),
-                  first.standsStill() && first.rose(MIN_GROWTH),
+                  first.standsStill() && first.rose(MIN_FULL),
+                  isBacklog,
                   growths);
             });
   }
@@ -119,10 +132,11 @@ final class Queues {
    */
   private boolean grew(Evidence number) {
     return number.rose(MIN_GROWTH)
-        || (number.slow() > 2 * number.fast() && number.slow() <= 1.5 * seconds.waiting());
+        || (number.slow() > 2 * number.fast()
+            && number.slow() <= MAX_OF_REQUESTS * seconds.waiting());
   }
 
-  Suspect suspect(Queue queue, double requests) {
+  Suspect suspect(Queue queue, double share) {
     TargetMetric metric = queue.fullest.metric();
     String users =
         evidence.stream()
@@ -131,8 +145,7 @@ final class Queues {
             .map(each -> ", which had %s in use".formatted(Formats.count(Math.round(each.slow()))))
             .findFirst()
             .orElse("");
-    return new Suspect(metric, queue.text() + users, requests / seconds.delayed())
-        .on(queue.bySource);
+    return new Suspect(metric, queue.text() + users, share).on(queue.bySource);
   }
 
   /**

@@ -173,6 +173,13 @@ final class RequestLines {
     return limit.isPresent();
   }
 
+  /** Tells whether a limit would also make calls to other services take longer. */
+  boolean limitDelaysCalls() {
+    return limit
+        .filter(it -> it.kind() != Kind.THREAD_POOL || limited.activity() == Activity.HTTP)
+        .isPresent();
+  }
+
   /** Returns a pool that may be working for so many requests without a thread. */
   Optional<BusyPool> poolFor(double requests) {
     return trails.poolFor(requests, "");

@@ -154,7 +154,9 @@ final class Trails {
   private Trail follow(BusyPool pool, Set<String> visitedPools) {
     visitedPools.add(pool.pool());
     Trail next = holders(pool.action(), pool.threads(), Activity.THREAD, visitedPools);
-    boolean isVictim = next.kind() == Kind.CONNECTION_POOL || next.kind() == Kind.CONNECTION_LEAK;
+    // More threads do not help if they lack connections or processors.
+    boolean isVictim =
+        Set.of(Kind.CONNECTION_POOL, Kind.CONNECTION_LEAK, Kind.CPU).contains(next.kind());
     return pool.limit() > 0 && !isVictim
         ? new Trail(next.lines(), Kind.THREAD_POOL, pool.pool(), next.site())
         : next;

@@ -60,10 +60,15 @@ final class PageRecorder {
 
   /** Returns the metrics to read from a page. */
   Predicate<String> metrics() {
+    Set<String> named = named();
+    return metric -> named.contains(metric) || QueueNames.isRelevant(metric);
+  }
+
+  private Set<String> named() {
     Set<String> metrics = new HashSet<>(Readings.KNOWN);
     Readings.COSTS.values().forEach(selector -> metrics.add(selector.metric()));
     selectors.forEach(selector -> metrics.add(selector.metric()));
-    return metric -> metrics.contains(metric) || QueueNames.isRelevant(metric);
+    return metrics;
   }
 
   void add(Scrape scrape) {
@@ -72,7 +77,7 @@ final class PageRecorder {
       recorder.warn("the page has too many series or labels, so " + metric + " is left out");
     }
     page.assumeCounters(counters);
-    counters.addAll(page.counters());
+    page.counters().stream().filter(named()::contains).forEach(counters::add);
     Readings readings = Readings.of(source, page, selectors);
     Instant to = scrape.time();
     Instant from = previous == null ? to.minus(interval) : previous;

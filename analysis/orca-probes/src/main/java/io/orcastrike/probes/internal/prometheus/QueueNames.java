@@ -14,6 +14,7 @@ final class QueueNames {
   private static final Pattern QUEUE = Pattern.compile("_(pending|queue|a?wait|backlog|acquire_)");
   private static final Pattern IN_USE =
       Pattern.compile("_(active|in_?use|acquired|busy|leased|checkedout)");
+  private static final Pattern CALLS = Pattern.compile("_(client|commands?)_");
   private static final Pattern SIZE = Pattern.compile("_max(_|$)");
 
   /** Words that make a gauge a setting, a time or a statistic, and not a number of calls. */
@@ -35,7 +36,11 @@ final class QueueNames {
   static boolean isRelevant(String metric) {
     // Most lines of a page are buckets, so those are ruled out without a pattern.
     return !metric.endsWith("_bucket")
-        && (isGauge(metric) || isTimer(metric) || countsUsers(metric) || isSize(metric));
+        && (isGauge(metric)
+            || isTimer(metric)
+            || isCalls(metric)
+            || countsUsers(metric)
+            || isSize(metric));
   }
 
   static boolean isGauge(String metric) {
@@ -44,6 +49,14 @@ final class QueueNames {
 
   static boolean isTimer(String metric) {
     return metric.endsWith(TIMER) && QUEUE.matcher(metric).find();
+  }
+
+  /** Tells whether a metric is the time of a client's calls that have ended. */
+  static boolean isCalls(String metric) {
+    return metric.endsWith(TIMER)
+        && CALLS.matcher(metric).find()
+        && !metric.contains("_active")
+        && !isTimer(metric);
   }
 
   static boolean countsUsers(String metric) {

@@ -94,6 +94,7 @@ final class Readings {
     readings.addGcPauses();
     readings.addQueues();
     readings.addHttpCalls();
+    readings.addOtherCalls();
     readings.addThreadPools();
     named.forEach(readings::addNamed);
     COSTS.forEach((cost, counter) -> readings.addCost(cost.id(), counter));
@@ -160,7 +161,7 @@ final class Readings {
     for (SeriesName queue :
         largest(metric -> QueueNames.isGauge(metric) && !page.isCounter(metric))) {
       families.add(QueueNames.family(queue.metric()));
-      addKnown(queue(queue), page.value(queue));
+      add(queue(queue), isScheduler(queue) ? 0 : page.value(queue));
       String inUse =
           QueueNames.cause(queue) == Finding.Kind.CONNECTION_POOL
               ? "connections in use in "
@@ -186,7 +187,7 @@ final class Readings {
     return page.metrics().stream()
         .filter(metrics)
         .flatMap(metric -> page.series(metric).stream())
-        .filter(series -> page.value(series) >= 0 && !isScheduler(series))
+        .filter(series -> page.value(series) >= 0)
         .sorted(Comparator.comparingDouble(series -> -page.value(series)))
         .limit(MAX_QUEUES)
         .toList();
@@ -238,6 +239,27 @@ final class Readings {
         times);
   }
 
+  /** Adds the calls of other clients, such as those of Redis or gRPC, each with all its labels. */
+  private void addOtherCalls() {
+    page.metrics().stream()
+        .filter(metric -> QueueNames.isCalls(metric) && !metric.equals(HTTP_CALL_TIME))
+        .limit(MAX_QUEUES)
+        .forEach(
+            metric -> {
+              String client = metric.substring(0, metric.indexOf('_'));
+              String description = "waiting for a response in %s (%s)".formatted(client, metric);
+              addRate(
+                  new TargetMetric(
+                      source,
+                      metric + "{}",
+                      Kind.PENDING,
+                      description,
+                      Finding.Kind.NETWORK_IO,
+                      client),
+                  page.series(metric));
+            });
+  }
+
   /** Returns the label that names a call: its host, or else its URI, or none. */
   private static Map<String, String> callee(SeriesName call) {
     // Quarkus and Spring Boot 2 use the second label.
@@ -266,7 +288,10 @@ final class Readings {
     }
   }
 
-  /** A scheduler's queue holds tasks that are not due yet. Its remaining capacity never shrinks. */
+  /**
+   * A scheduler's queue holds tasks that are not due yet. Its remaining capacity never shrinks, as
+   * if it were empty.
+   */
   private boolean isScheduler(SeriesName queued) {
     return page.value(queued.sibling(EXECUTOR_ROOM)) == Integer.MAX_VALUE;
   }

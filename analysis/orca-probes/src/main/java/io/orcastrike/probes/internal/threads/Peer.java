@@ -21,7 +21,7 @@ enum Peer {
   GRPC("a gRPC response", "io\\.grpc\\.stub\\.ClientCalls"),
   HTTP(
       "an HTTP response",
-      "jdk\\.internal\\.net\\.http\\.|okhttp3\\.|org\\.apache\\.(http|hc)\\."
+      "jdk\\.internal\\.net\\.http\\.|okhttp3\\.|okio\\.|org\\.apache\\.(http|hc)\\."
           + "|.*(HttpClient|ClientHttp)"),
   CLIENT(
       "the client",

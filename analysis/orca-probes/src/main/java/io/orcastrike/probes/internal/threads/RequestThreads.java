@@ -47,7 +47,7 @@ final class RequestThreads {
   private final Map<Long, DumpedThread> byId = new HashMap<>();
   private final List<DumpedThread> mounted;
 
-  private final int busyCarriers;
+  private final boolean areCarriersBusy;
 
   private int turn;
 
@@ -55,9 +55,9 @@ final class RequestThreads {
    * Takes a dump.
    *
    * @param virtual its virtual threads, if they could be read
-   * @param busyCarriers the number of carriers if all of them have been busy for some time; else 0
+   * @param areCarriersBusy whether all carriers have been busy for some time
    */
-  RequestThreads(List<DumpedThread> platform, List<DumpedThread> virtual, int busyCarriers) {
+  RequestThreads(List<DumpedThread> platform, List<DumpedThread> virtual, boolean areCarriersBusy) {
     all = new ArrayList<>(virtual);
     platform.stream().filter(thread -> virtual.isEmpty() || !thread.isCarrying).forEach(all::add);
     requests = all.stream().filter(DumpedThread::handlesRequest).toList();
@@ -68,7 +68,7 @@ final class RequestThreads {
         requests.stream()
             .filter(thread -> thread.isCarrying || (thread.isVirtual && !isUnmounted(thread)))
             .toList();
-    this.busyCarriers = mounted.isEmpty() ? 0 : busyCarriers;
+    this.areCarriersBusy = areCarriersBusy && !mounted.isEmpty();
 
     logging =
         requests.stream()
@@ -189,7 +189,12 @@ final class RequestThreads {
     Map<String, List<DumpedThread>> byName =
         all.stream().filter(thread -> !thread.isCarrying).collect(groupingBy(DumpedThread::pool));
 
-    boolean onLoop = requests.stream().anyMatch(thread -> thread.stack.has(Role.EVENT_LOOP));
+    boolean onLoop =
+        requests.stream()
+            .anyMatch(
+                thread ->
+                    thread.stack.has(Role.EVENT_LOOP)
+                        && doing(thread).activity() != Activity.RUNNING);
     Map<SampledThread, Integer> threads = samples(requests);
     List<Pool> pools =
         byName.values().stream()
@@ -199,7 +204,7 @@ final class RequestThreads {
             .toList();
     Map<String, Integer> counts = new HashMap<>();
     users.forEach((pool, found) -> counts.put(pool, found.size()));
-    return new ThreadDump(threads, onLoop, busyCarriers > 0, counts, pools);
+    return new ThreadDump(threads, onLoop, areCarriersBusy, counts, pools);
   }
 
   private Pool pool(List<DumpedThread> threads) {
@@ -254,7 +259,7 @@ final class RequestThreads {
 
   private boolean isReady(DumpedThread thread) {
     boolean isUnknown = thread.state.isEmpty() || thread.stack.insideJdk().has(Role.SOCKET);
-    return thread.state.equals("RUNNABLE") || (isUnknown && busyCarriers > 0);
+    return thread.state.equals("RUNNABLE") || (isUnknown && areCarriersBusy);
   }
 
   private @Nullable DumpedThread blocker(DumpedThread thread, Doing doing) {

@@ -113,7 +113,7 @@ public final class Sampler {
           Math.min(
               Math.max(2 * Duration.between(begin, Instant.now()).toNanos(), unreported.toNanos()),
               (virtual.isEmpty() ? MAX_REST : MAX_VIRTUAL_REST).toNanos());
-      var requests = new RequestThreads(platform, virtual, busyCarriers(platform, processors));
+      var requests = new RequestThreads(platform, virtual, areCarriersBusy(platform, processors));
       addOwners(requests, threads);
       record(requests.dump(), previous, begin);
       previous = begin;
@@ -146,10 +146,10 @@ public final class Sampler {
         && (sawVirtualRequest || !sawPlatformRequest || skipped++ % CHECK_EVERY == 0);
   }
 
-  private int busyCarriers(List<DumpedThread> platform, int processors) {
+  private boolean areCarriersBusy(List<DumpedThread> platform, int processors) {
     int carrying = (int) platform.stream().filter(thread -> thread.isCarrying).count();
     busyDumps = carrying >= processors ? busyDumps + 1 : 0;
-    return busyDumps >= MIN_BUSY_DUMPS ? processors : 0;
+    return busyDumps >= MIN_BUSY_DUMPS;
   }
 
   private static void addOwners(RequestThreads requests, ThreadMXBean threads) {

@@ -12,10 +12,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
@@ -75,6 +78,15 @@ class AccountingTest {
   }
 
   @Test
+  void addsTheRestOfAPoolsQueueToTheThreadsThatWereSeenInIt() {
+    target
+        .threads(about(80, thread("Cart.add", Activity.POOL, RESERVE)))
+        .series(CONNECTIONS, "waiting", inSlowSeconds(160));
+
+    assertThat(methods(target)).containsExactly("Billing.reserve");
+  }
+
+  @Test
   void namesThePoolAndNotTheCallsThatWaitForIt() {
     target
         .calling("search", inSlowSeconds(200))
@@ -109,6 +121,56 @@ class AccountingTest {
         .series(CONNECTIONS, "waiting for main", inSlowSeconds(190));
 
     assertThat(texts(target)).containsExactly("190 calls were waiting for main");
+  }
+
+  @Test
+  void blamesSteadyThreadsForSlowCallsOnlyIfTheyMakeThem() {
+    Function<Activity, Finding.Kind> whileThreadsAre =
+        activity ->
+            slowInSecondHalf()
+                .threads(second -> Map.of(thread("Quotes.fetch", activity, null), 5))
+                .calling("quotes", inSlowSeconds(200))
+                .findings(true)
+                .getFirst()
+                .kind();
+
+    assertThat(whileThreadsAre.apply(Activity.FILE)).isEqualTo(Finding.Kind.HTTP_CALL);
+    assertThat(whileThreadsAre.apply(Activity.HTTP)).isEqualTo(Finding.Kind.THREAD_POOL);
+  }
+
+  @Test
+  void prefersSlowCallsToABacklogOfOtherWork() {
+    target
+        .calling("billing", inSlowSeconds(200))
+        .series(QUEUE, "in the outbox", inSlowSeconds(5_000));
+
+    assertThat(texts(target)).containsExactly("200 calls were waiting for billing");
+  }
+
+  @Test
+  void takesNoSingleLibraryThreadForALimit() {
+    var tidying =
+        new SampledThread(
+            List.of(), new Site("okhttp3", "okhttp3"), Activity.HTTP, "waiting", "", null);
+    var pool = new ThreadDump.Pool("cleaner", Map.of(tidying, 1));
+    target.dumps(
+        s -> new ThreadDump(Map.of(), false, false, Map.of(), s < 15 ? List.of() : List.of(pool)));
+
+    assertThat(texts(target)).isEmpty();
+  }
+
+  @Test
+  void saysHowMuchWasNotSeenBesideMildThrottling() {
+    target.series(
+        new TargetMetric("jvm", "", TargetMetric.Kind.PAUSED, "")
+            .withCause(Finding.Kind.CPU_THROTTLING),
+        "throttled",
+        s -> 0.06);
+
+    assertThat(texts(target))
+        .singleElement()
+        .asString()
+        .contains("throttled for 6%", "100% of the delayed requests were not seen");
   }
 
   @Test

@@ -155,6 +155,25 @@ class DatabaseFindingsTest {
     assertThat(periodic.findings(true)).extracting(Finding::kind).contains(Kind.DATABASE_LOCK);
   }
 
+  @Test
+  void saysThatThePoolsConnectionsWereIdleInTransactions() {
+    assertThat(join(Map.of(HOLDER, 9, IDLE, 1), barePool()))
+        .singleElement()
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("9 sessions were idle in a transaction after \"LOCK …\"");
+  }
+
+  @Test
+  void saysHowOftenAStatementInALoopRan() {
+    Suspect waiting = suspect(Kind.NETWORK_IO, "PostgreSQL");
+
+    assertThat(join(Map.of(IDLE, 1), new Usage(30_000, 0, 0, 100), waiting).getFirst().text())
+        .endsWith("the database ran \"select a from t\" about 300 times for each request");
+    assertThat(join(Map.of(IDLE, 1), new Usage(300, 0, 0, 100), waiting))
+        .containsExactly(waiting.finding());
+  }
+
   private static Suspect barePool() {
     return suspect(new Suspect.Blame(Kind.CONNECTION_POOL, "main"));
   }

@@ -42,7 +42,7 @@ class RequestLinesTest {
   void doesNotNameFrameworkThatSometimesRunsOnEventLoop() {
     Site library = new Site("org.springframework", "org.springframework");
     var running = new SampledThread(List.of(), library, RUNNING, "running", "", null);
-    target.dumps(s -> TargetModel.onEventLoop(s % 3 == 0 ? Map.of() : Map.of(running, 1)));
+    target.dumps(s -> TargetModel.dump(s % 3 == 0 ? Map.of() : Map.of(running, 1)));
 
     assertThat(texts(target)).isEmpty();
   }

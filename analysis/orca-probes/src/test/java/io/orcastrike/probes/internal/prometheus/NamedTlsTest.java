@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -57,7 +56,7 @@ class NamedTlsTest {
     MetricsEndpoint replica = MetricsEndpoint.of(url).using(tls).at(loopback.getAddress());
     try (HttpClient client = replica.newClient()) {
       assertThat(replica.source()).startsWith("127.0.0.1:");
-      replica.scrape(client, Set.of());
+      replica.scrape(client, metric -> false);
     } finally {
       server.stop(0);
     }

@@ -130,6 +130,18 @@ class ReadingsTest {
   }
 
   @Test
+  void addsUpTheCallsOfAnyClient() {
+    String page =
+        "redis_command_seconds_sum{command=\"GET\"} %s\n"
+            + "redis_command_seconds_sum{command=\"SET\"} %s\n";
+
+    assertThat(read(page.formatted(0, 0), page.formatted(100, 20)))
+        .extracting(each -> each.metric().description(), Value::value)
+        .containsExactly(
+            tuple("waiting for a response in redis (redis_command_seconds_sum)", 30.0));
+  }
+
+  @Test
   void keepsOnlyTheLongestQueues() {
     IntStream.range(0, 500).forEach(size -> gauge("tasks.pending", size, "name", "q" + size));
 
@@ -190,7 +202,7 @@ class ReadingsTest {
       scheduler.shutdownNow();
       assertThat(values("", page))
           .containsEntry("executor_queued_tasks{name=\"full\"}", 3.0)
-          .doesNotContainKey("executor_queued_tasks{name=\"scheduler\"}");
+          .containsEntry("executor_queued_tasks{name=\"scheduler\"}", 0.0);
     }
   }
 

@@ -228,6 +228,17 @@ class RequestThreadsTest {
   }
 
   @Test
+  void takesEventLoopForBlockedOnlyIfItWaits() {
+    String loop =
+        "com.shop.Handler.channelRead"
+            + " io.netty.channel.AbstractChannelHandlerContext.fireChannelRead"
+            + " io.netty.util.concurrent.SingleThreadEventExecutor$4.run";
+
+    assertThat(dump(thread("loop-1", loop)).blocksEventLoop()).isFalse();
+    assertThat(dump(thread("loop-1", POSTGRESQL + loop)).blocksEventLoop()).isTrue();
+  }
+
+  @Test
   void namesFilterOfALibraryThatHandlesTheRequestItself() {
     String security = " org.springframework.security.";
     String login =
@@ -338,7 +349,7 @@ class RequestThreadsTest {
     String owner = thread("exec-1", POSTGRESQL + "com.shop.Rates.get" + TOMCAT);
     String waiter =
         thread("exec-2", lock).replace("#21", "#22") + "\t- parking to wait for  <0x07> (a Sync)\n";
-    var requests = new RequestThreads(parse(waiter + "\n" + owner), List.of(), 0);
+    var requests = new RequestThreads(parse(waiter + "\n" + owner), List.of(), false);
 
     requests.addOwner(requests.withUnknownOwner().getFirst(), 22);
 
@@ -362,9 +373,9 @@ class RequestThreadsTest {
               jdk.httpserver/com.sun.net.httpserver.Filter$Chain.doFilter(Filter.java:98)
         """;
 
-    assertThat(new RequestThreads(parse(carrier), parse(virtual), 1).dump().threads().keySet())
+    assertThat(new RequestThreads(parse(carrier), parse(virtual), true).dump().threads().keySet())
         .allMatch(thread -> thread.root().site().label().equals("Hasher.hash (line 3)"));
-    assertThat(new RequestThreads(parse(carrier), parse(virtual), 0).dump().threads().keySet())
+    assertThat(new RequestThreads(parse(carrier), parse(virtual), false).dump().threads().keySet())
         .extracting(SampledThread::activity)
         .containsExactly(Activity.RUNNING, Activity.SOCKET);
   }
@@ -391,10 +402,10 @@ class RequestThreadsTest {
             at jdk.httpserver/com.sun.net.httpserver.Filter$Chain.doFilter(Filter.java:98)
         """;
 
-    assertThat(new RequestThreads(List.of(), parse(virtual), 1).dump().threads().keySet())
+    assertThat(new RequestThreads(List.of(), parse(virtual), true).dump().threads().keySet())
         .extracting(SampledThread::activity)
         .containsExactly(Activity.RUNNING, Activity.CARRIER, Activity.LOCK);
-    assertThat(new RequestThreads(List.of(), parse(virtual), 0).dump().threads().keySet())
+    assertThat(new RequestThreads(List.of(), parse(virtual), false).dump().threads().keySet())
         .extracting(SampledThread::activity)
         .containsExactly(Activity.RUNNING, Activity.SOCKET, Activity.LOCK);
   }
@@ -410,7 +421,7 @@ class RequestThreadsTest {
   }
 
   private ThreadDump dump(String... threads) {
-    return new RequestThreads(parse(String.join("\n", threads)), List.of(), 0).dump();
+    return new RequestThreads(parse(String.join("\n", threads)), List.of(), false).dump();
   }
 
   private static int users(ThreadDump dump) {

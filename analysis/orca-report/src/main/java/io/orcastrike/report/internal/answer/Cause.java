@@ -11,6 +11,7 @@ import io.orcastrike.result.Load;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
+import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.FaultWording;
@@ -203,10 +204,12 @@ final class Cause {
 
   /** Returns where the most threads were, which is worth a look even if it is no finding. */
   private Optional<String> busiestPlace() {
+    double delayed =
+        report.requestLocations().stream().mapToDouble(RequestLocation::requests).sum();
     return report.profiles().stream()
         .flatMap(each -> each.places().stream())
         .max(Comparator.comparingDouble(Profile.Place::slowThreads))
-        .filter(it -> it.slowThreads() >= Math.max(1, 2 * it.fastThreads()))
+        .filter(it -> it.slowThreads() >= Math.max(1, Math.max(2 * it.fastThreads(), delayed / 4)))
         .map(
             it ->
                 "the most threads (%s) were %s in %s"

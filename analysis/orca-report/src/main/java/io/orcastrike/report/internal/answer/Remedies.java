@@ -10,13 +10,16 @@ final class Remedies {
 
   /** Returns the step against the first of some findings, if there is one. */
   static Optional<List<Line>> of(List<Finding> findings) {
-    return findings.stream().findFirst().map(it -> NextSteps.say(of(it.kind())));
+    return findings.stream().findFirst().map(it -> NextSteps.say(of(it)));
   }
 
-  private static String of(Finding.Kind kind) {
-    return switch (kind) {
+  private static String of(Finding finding) {
+    return switch (finding.kind()) {
       case CPU ->
-          "make the named method cheaper, for example by caching its result, or add processors";
+          finding.method().isPresent()
+              ? "make the named method cheaper, for example by caching its result, or add"
+                  + " processors"
+              : "give the service more CPU, or make its requests cheaper";
       case CPU_CONTENTION -> "move Orca and other programs to another machine";
       case CPU_THROTTLING -> "raise the container's CPU limit";
       case GARBAGE_COLLECTION -> "give the service a larger heap, or allocate less in each request";
@@ -36,7 +39,8 @@ final class Remedies {
       case SEMAPHORE -> "release permits or pooled objects sooner, or allow more of them";
       case QUEUE -> "speed up the queue's consumers, or add some";
       case HTTP_CALL -> "test the other service by itself, or call it less often";
-      case NETWORK_IO -> "make fewer or cheaper calls from the named line";
+      case NETWORK_IO ->
+          "make fewer or cheaper calls, and see what keeps the server that answers them busy";
       case FILE_IO -> "cache what you read, and write in batches";
       case LOGGING -> "log less, or use an asynchronous appender";
       case SLEEP ->

@@ -262,8 +262,10 @@ class RunAnswerTest {
 
     Fault unknown = new Fault.CauseUnknown("70% were not seen");
 
-    assertThat(
-            part(failed("p95 < 1 ms").profiles(List.of(profile)).faults(List.of(unknown)), "Cause"))
+    RunReportDataBuilder slow = failed("p95 < 1 ms").profiles(List.of(profile));
+    slow.faults(List.of(slow.build().faults().getFirst(), unknown));
+
+    assertThat(part(slow, "Cause"))
         .containsExactly(
             "Not known: 70% were not seen.", "The most threads (7) were sleeping in Mail.send.");
   }
