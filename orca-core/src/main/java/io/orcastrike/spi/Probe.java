@@ -132,7 +132,7 @@ public interface Probe {
      * Notes that a part of the target was not watched for the whole run, so that the run's costs
      * are unknown.
      *
-     * @param reason a warning, which replaces those that this recorder has got from {@link #warn}
+     * @param reason becomes a warning
      */
     default void missed(String reason) {
       warn(reason);

@@ -26,8 +26,8 @@ import javax.net.ssl.SSLContext;
  * Orca.test(ShopTest::new).probe(PrometheusProbe.of("http://shop:8080/actuator/prometheus"))
  * }</pre>
  *
- * <p>It records Micrometer's series for CPU, heap, garbage collection, and the pools of Hikari,
- * Tomcat and executors, plus those that thresholds or {@link #series} name. Counters are recorded
+ * <p>It records Micrometer's series for CPU, heap, garbage collection and Tomcat, the queues and
+ * calls of any library, plus those that thresholds or {@link #series} name. Counters are recorded
  * as rates per second, and as {@linkplain Cost costs} per iteration. A page may have 10 MB and take
  * 10 s; redirects are not followed. Failed scrapes cost one warning.
  *
@@ -124,7 +124,10 @@ public final class PrometheusProbe implements Probe {
 
   @Override
   public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
-    return Replicas.watch(endpoint.host(), recorder, this::scrape);
+    Optional<String> host = endpoint.host();
+    return host.isPresent()
+        ? Replicas.watch(host.get(), recorder, this::scrape)
+        : scrape(Optional.empty(), recorder);
   }
 
   private Scraper scrape(Optional<InetAddress> replica, Recorder recorder)

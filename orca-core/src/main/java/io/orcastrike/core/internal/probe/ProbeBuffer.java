@@ -357,10 +357,7 @@ public final class ProbeBuffer {
 
     @Override
     public void missed(String reason) {
-      synchronized (ProbeBuffer.this) {
-        warnings.clear();
-        addTo(misses, reason);
-      }
+      addTo(misses, reason);
     }
 
     private void addTo(Set<String> texts, String text) {

@@ -56,7 +56,7 @@ final class Accounting {
     // The metrics count threads too, and the time of a call includes its wait for a connection.
     calls = queues.largestCalls();
     boolean hasSlowCalls = calls.filter(it -> it.growth() >= HALF * delayed).isPresent();
-    queue = queues.largest(lines.waitingForPools()).filter(it -> !(hasSlowCalls && it.isBacklog()));
+    queue = queues.largest(lines.waitingForPools(), it -> !(hasSlowCalls && it.isBacklog()));
     queued = Math.min(delayed - atLines, queue.map(Queues.Queue::growth).orElse(0.0));
     double ofCalls =
         calls.map(Queues.Queue::growth).orElse(0.0) - queued - lines.doing(Activity.HTTP);

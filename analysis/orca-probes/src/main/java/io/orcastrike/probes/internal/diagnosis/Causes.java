@@ -42,9 +42,17 @@ final class Causes {
       accounting.slowCalls().ifPresent(found::add);
     }
     // Threads that wait for a processor look like running ones.
-    boolean isCrowded = Conditions.busyMachine(evidence).isPresent();
-    lacksProcessors = found.removeIf(each -> isCrowded && each.blame().kind() == Finding.Kind.CPU);
+    lacksProcessors =
+        found.removeIf(
+            each -> each.blame().kind() == Finding.Kind.CPU && isCrowded(each.metric().source()));
     causes.addAll(DatabaseFindings.addTo(found, seconds, databases));
+  }
+
+  /** Each source counts for itself, since a busy replica is another process to its neighbor. */
+  private boolean isCrowded(String source) {
+    return Conditions.busyMachine(
+            evidence.stream().filter(one -> one.metric().source().equals(source)).toList())
+        .isPresent();
   }
 
   /** Returns the causes, the most important first. */

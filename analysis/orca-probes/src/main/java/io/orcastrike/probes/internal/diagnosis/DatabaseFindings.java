@@ -77,12 +77,12 @@ final class DatabaseFindings {
   /** Returns what wastes a database's time or connections, although no statement is slow. */
   private static Optional<String> habit(
       Blame blame, SlowSeconds seconds, DatabaseHistory database) {
-    if (blame.kind() == Kind.CONNECTION_POOL) {
+    if (blame.kind() == Kind.CONNECTION_POOL && blame.site().isEmpty()) {
       Map<Session, Double> sessions = mean(database, seconds.isSlow());
       double all = sum(sessions);
       sessions.keySet().removeIf(session -> session.state() != State.IDLE_IN_TRANSACTION);
       return Optional.of(sessions)
-          .filter(idle -> sum(idle) > Accounting.HALF * all)
+          .filter(idle -> sum(idle) > Math.max(SEVERAL, Accounting.HALF * all))
           .map(
               idle ->
                   "in the database, %s idle in a transaction after %s"
@@ -98,6 +98,7 @@ final class DatabaseFindings {
             any ->
                 blame.kind() == Kind.STATEMENT
                     || blame.resource().equals(DatabaseRecorder.POSTGRESQL))
+        .filter(calls -> !known(calls.getKey()).isEmpty())
         .filter(calls -> requests > 0 && calls.getValue() >= MANY_CALLS * requests)
         .max(Map.Entry.comparingByValue())
         .map(

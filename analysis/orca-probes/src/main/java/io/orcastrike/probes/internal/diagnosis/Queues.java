@@ -71,7 +71,7 @@ final class Queues {
    *
    * @param threads how many threads the dumps show waiting for a pool. They are not counted again
    */
-  Optional<Queue> largest(double threads) {
+  Optional<Queue> largest(double threads, Predicate<Queue> selected) {
     return queues(each -> !each.isCalls(), 1)
         .map(
             it ->
@@ -79,7 +79,7 @@ final class Queues {
                     ? new Queue(
                         it.fullest, it.length, it.growth - threads, false, false, it.bySource)
                     : it)
-        .filter(it -> it.growth > 0)
+        .filter(it -> it.growth > 0 && selected.test(it))
         .max(comparingDouble(Queue::growth));
   }
 

@@ -176,7 +176,11 @@ final class RequestLines {
   /** Tells whether a limit would also make calls to other services take longer. */
   boolean limitDelaysCalls() {
     return limit
-        .filter(it -> it.kind() != Kind.THREAD_POOL || limited.activity() == Activity.HTTP)
+        .filter(
+            it ->
+                it.kind() != Kind.THREAD_POOL
+                    || limited.activity() == Activity.HTTP
+                    || limited.activity() == Activity.RUNNING)
         .isPresent();
   }
 

@@ -154,9 +154,7 @@ final class Trails {
   private Trail follow(BusyPool pool, Set<String> visitedPools) {
     visitedPools.add(pool.pool());
     Trail next = holders(pool.action(), pool.threads(), Activity.THREAD, visitedPools);
-    // More threads do not help if they lack connections or processors.
-    boolean isVictim =
-        Set.of(Kind.CONNECTION_POOL, Kind.CONNECTION_LEAK, Kind.CPU).contains(next.kind());
+    boolean isVictim = next.kind() == Kind.CONNECTION_POOL || next.kind() == Kind.CONNECTION_LEAK;
     return pool.limit() > 0 && !isVictim
         ? new Trail(next.lines(), Kind.THREAD_POOL, pool.pool(), next.site())
         : next;

@@ -8,6 +8,8 @@ import io.orcastrike.probes.internal.replica.Replicas;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -55,8 +58,11 @@ public final class MetricsEndpoint {
   private final URI url;
   private final @Nullable String authorization;
   private final @Nullable SSLContext tls;
+  private final boolean isReplica;
 
-  private MetricsEndpoint(URI url, @Nullable String authorization, @Nullable SSLContext tls) {
+  private MetricsEndpoint(
+      URI url, @Nullable String authorization, @Nullable SSLContext tls, boolean isReplica) {
+    this.isReplica = isReplica;
     this.url = url;
     this.authorization = authorization;
     this.tls = tls;
@@ -80,7 +86,7 @@ public final class MetricsEndpoint {
     if (url.getHost() == null || url.getPort() > 65_535) {
       throw invalid("no valid host and port");
     }
-    return new MetricsEndpoint(url, null, null);
+    return new MetricsEndpoint(url, null, null, false);
   }
 
   private static IllegalArgumentException invalid(String reason) {
@@ -91,26 +97,29 @@ public final class MetricsEndpoint {
 
   /** Returns a copy that sends this Authorization header. */
   public MetricsEndpoint authorizedBy(String header) {
-    return new MetricsEndpoint(url, header, tls);
+    return new MetricsEndpoint(url, header, tls, isReplica);
   }
 
   /** Returns a copy that uses this context for HTTPS. */
   public MetricsEndpoint using(SSLContext context) {
-    return new MetricsEndpoint(url, authorization, context);
+    return new MetricsEndpoint(url, authorization, context, isReplica);
   }
 
-  /** Returns the URL's host, which may stand for several replicas. */
-  public String host() {
-    return url.getHost();
+  /** Returns the URL's host, which may stand for several replicas, unless a proxy resolves it. */
+  public Optional<String> host() {
+    ProxySelector proxies = ProxySelector.getDefault();
+    boolean isDirect =
+        proxies == null || proxies.select(url).stream().allMatch(Proxy.NO_PROXY::equals);
+    return isDirect ? Optional.of(url.getHost()) : Optional.empty();
   }
 
   /** Returns a copy for one address of the host. A certificate must still name the host. */
   public MetricsEndpoint at(InetAddress replica) {
-    String rest = url.toString().substring((url.getScheme() + "://" + host()).length());
+    String rest = url.toString().substring((url.getScheme() + "://" + url.getHost()).length());
     URI direct = URI.create(url.getScheme() + "://" + Replicas.literal(replica) + rest);
     try {
       SSLContext trusted = tls == null ? SSLContext.getDefault() : tls;
-      return new MetricsEndpoint(direct, authorization, NamedTls.of(trusted, host()));
+      return new MetricsEndpoint(direct, authorization, NamedTls.of(trusted, url.getHost()), true);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("cannot load the JVM's TLS settings", e);
     }
@@ -139,6 +148,9 @@ public final class MetricsEndpoint {
 
   HttpClient newClient() {
     HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    if (isReplica) {
+      client.proxy(HttpClient.Builder.NO_PROXY); // http.nonProxyHosts has the name, not the address
+    }
     return (tls == null ? client : client.sslContext(tls)).build();
   }
 

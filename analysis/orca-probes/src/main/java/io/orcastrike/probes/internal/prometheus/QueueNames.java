@@ -38,7 +38,7 @@ final class QueueNames {
     return !metric.endsWith("_bucket")
         && (isGauge(metric)
             || isTimer(metric)
-            || isCalls(metric)
+            || mayBeCalls(metric)
             || countsUsers(metric)
             || isSize(metric));
   }
@@ -51,8 +51,18 @@ final class QueueNames {
     return metric.endsWith(TIMER) && QUEUE.matcher(metric).find();
   }
 
-  /** Tells whether a metric is the time of a client's calls that have ended. */
-  static boolean isCalls(String metric) {
+  /**
+   * Tells whether a series is the time of a client's calls that have ended. An application has
+   * commands of its own, so a command counts only if a label names its server.
+   */
+  static boolean isCalls(SeriesName series) {
+    return mayBeCalls(series.metric())
+        && (series.metric().contains("_client_")
+            || series.labels().keySet().stream()
+                .anyMatch(label -> label.matches("remote.*|server.*")));
+  }
+
+  private static boolean mayBeCalls(String metric) {
     return metric.endsWith(TIMER)
         && CALLS.matcher(metric).find()
         && !metric.contains("_active")

@@ -161,7 +161,7 @@ final class Readings {
     for (SeriesName queue :
         largest(metric -> QueueNames.isGauge(metric) && !page.isCounter(metric))) {
       families.add(QueueNames.family(queue.metric()));
-      add(queue(queue), isScheduler(queue) ? 0 : page.value(queue));
+      add(queue(queue), page.value(queue));
       String inUse =
           QueueNames.cause(queue) == Finding.Kind.CONNECTION_POOL
               ? "connections in use in "
@@ -187,7 +187,7 @@ final class Readings {
     return page.metrics().stream()
         .filter(metrics)
         .flatMap(metric -> page.series(metric).stream())
-        .filter(series -> page.value(series) >= 0)
+        .filter(series -> page.value(series) >= 0 && !isScheduler(series))
         .sorted(Comparator.comparingDouble(series -> -page.value(series)))
         .limit(MAX_QUEUES)
         .toList();
@@ -242,7 +242,8 @@ final class Readings {
   /** Adds the calls of other clients, such as those of Redis or gRPC, each with all its labels. */
   private void addOtherCalls() {
     page.metrics().stream()
-        .filter(metric -> QueueNames.isCalls(metric) && !metric.equals(HTTP_CALL_TIME))
+        .filter(metric -> page.series(metric).stream().anyMatch(QueueNames::isCalls))
+        .filter(metric -> !metric.contains("http_client") || page.series(HTTP_CALL_TIME).isEmpty())
         .limit(MAX_QUEUES)
         .forEach(
             metric -> {
@@ -293,7 +294,7 @@ final class Readings {
    * if it were empty.
    */
   private boolean isScheduler(SeriesName queued) {
-    return page.value(queued.sibling(EXECUTOR_ROOM)) == Integer.MAX_VALUE;
+    return page.value(queued) > 0 && page.value(queued.sibling(EXECUTOR_ROOM)) == Integer.MAX_VALUE;
   }
 
   /** An unbounded pool reports the largest integer as its size. */

@@ -116,7 +116,7 @@ class DatabaseFindingsTest {
         .singleElement()
         .extracting(Finding::text)
         .asString()
-        .endsWith("\nin the database, 2 sessions were running \"select a from t\"");
+        .contains("\nin the database, 2 sessions were running \"select a from t\"\n");
     assertThat(join(sessions, heldElsewhere)).containsExactly(heldElsewhere.finding());
   }
 

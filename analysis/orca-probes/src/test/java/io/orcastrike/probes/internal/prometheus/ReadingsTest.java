@@ -132,8 +132,11 @@ class ReadingsTest {
   @Test
   void addsUpTheCallsOfAnyClient() {
     String page =
-        "redis_command_seconds_sum{command=\"GET\"} %s\n"
-            + "redis_command_seconds_sum{command=\"SET\"} %s\n";
+        """
+        redis_command_seconds_sum{command="GET",remote="cache"} %1$s
+        redis_command_seconds_sum{command="SET",remote="cache"} %2$s
+        order_command_seconds_sum{command="place"} %1$s
+        """;
 
     assertThat(read(page.formatted(0, 0), page.formatted(100, 20)))
         .extracting(each -> each.metric().description(), Value::value)
@@ -202,7 +205,7 @@ class ReadingsTest {
       scheduler.shutdownNow();
       assertThat(values("", page))
           .containsEntry("executor_queued_tasks{name=\"full\"}", 3.0)
-          .containsEntry("executor_queued_tasks{name=\"scheduler\"}", 0.0);
+          .doesNotContainKey("executor_queued_tasks{name=\"scheduler\"}");
     }
   }
 
