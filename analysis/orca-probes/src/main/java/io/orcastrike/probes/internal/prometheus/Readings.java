@@ -289,10 +289,7 @@ final class Readings {
     }
   }
 
-  /**
-   * A scheduler's queue holds tasks that are not due yet. Its remaining capacity never shrinks, as
-   * if it were empty.
-   */
+  /** A scheduler's queue holds tasks that are not due yet. Its remaining capacity never shrinks. */
   private boolean isScheduler(SeriesName queued) {
     return page.value(queued) > 0 && page.value(queued.sibling(EXECUTOR_ROOM)) == Integer.MAX_VALUE;
   }

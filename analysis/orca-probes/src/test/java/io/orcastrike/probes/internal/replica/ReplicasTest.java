@@ -77,14 +77,14 @@ class ReplicasTest {
   }
 
   @Test
-  void replacesTheWarningsOfAReplicaThatHasLeft() throws Exception {
+  void keepsTheWarningsOfAReplicaThatHasLeft() throws Exception {
     warnsAtEnd = true;
     start(A, B);
     resolveTo(A, C);
     awaitWatched(A, C);
     assertThat(warnings())
         .containsExactly(
-            "shop:80 at 127.0.0.1, 127.0.0.3: scrapes failed",
+            "shop:80 at 127.0.0.1, 127.0.0.2, 127.0.0.3: scrapes failed",
             "shop:80 at 127.0.0.2, 127.0.0.3" + CHANGED);
   }
 
@@ -114,7 +114,9 @@ class ReplicasTest {
 
     refusing.clear();
     awaitWatched(A, B);
-    assertThat(warnings()).containsExactly("shop:80 at 127.0.0.2" + CHANGED);
+    assertThat(warnings())
+        .containsExactly(
+            "shop:80 at 127.0.0.2" + CHANGED, "shop:80 at 127.0.0.2: connection refused");
   }
 
   @Test
