@@ -25,6 +25,9 @@ final class Accounting {
   /** What fewer dumps show may be chance, however many threads they have. */
   static final int MIN_SAMPLES = 3;
 
+  private static final String IN_FRONT =
+      ", either in the service or in front of it, as behind the rate limit of a proxy";
+
   private final double delayed;
   private final RequestLines lines;
   private final Queues queues;
@@ -48,15 +51,14 @@ final class Accounting {
     lines = new RequestLines(dumps, seconds, queues);
     double withoutThread = delayed - lines.delayed();
     pool =
-        lines.hasLimit() || withoutThread < HALF * delayed
+        lines.hasLimit() || withoutThread < HALF * delayed || queues.hasBacklog()
             ? Optional.empty()
             : lines.poolFor(withoutThread);
     atLines = Math.min(delayed, lines.delayed() + workers());
 
     // The metrics count threads too, and the time of a call includes its wait for a connection.
     calls = queues.largestCalls();
-    boolean hasSlowCalls = calls.filter(it -> it.growth() >= HALF * delayed).isPresent();
-    queue = queues.largest(lines.waitingForPools(), it -> !(hasSlowCalls && it.isBacklog()));
+    queue = queues.largest(lines.waitingForPools());
     queued = Math.min(delayed - atLines, queue.map(Queues.Queue::growth).orElse(0.0));
     double ofCalls =
         calls.map(Queues.Queue::growth).orElse(0.0) - queued - lines.doing(Activity.HTTP);
@@ -70,7 +72,9 @@ final class Accounting {
 
   List<RequestLocation> locations() {
     List<RequestLocation> rows = new ArrayList<>();
-    rows.add(new RequestLocation("at a line of code", atLines));
+    if (lines.wereWatched()) {
+      rows.add(new RequestLocation("at a line of code", atLines));
+    }
     rows.add(
         new RequestLocation(
             queue.filter(any -> queued > 0).map(Queues.Queue::description).orElse("in a queue"),
@@ -107,7 +111,10 @@ final class Accounting {
             .orElse(Suspect.were(behind, "request") + " waiting without a thread");
 
     List<Suspect> suspects = new ArrayList<>(lines.suspects());
-    lines.atLimit(behind).ifPresent(it -> suspects.add(it.and(rest)));
+    boolean mayBeInFront = lines.stoodStill() && ofLimit.isEmpty();
+    lines
+        .atLimit(behind)
+        .ifPresent(it -> suspects.add(it.and(mayBeInFront ? rest + IN_FRONT : rest)));
     pool.map(it -> lines.follow(it, workers() + behind))
         .ifPresent(it -> suspects.add(hasLimit ? it.and(rest) : it));
     if (ofLimit.isEmpty()) {

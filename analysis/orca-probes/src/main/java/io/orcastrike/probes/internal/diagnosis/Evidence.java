@@ -24,8 +24,15 @@ import java.util.function.ToDoubleFunction;
  * @param before its mean in the fast seconds; without any, its first value
  * @param standsStill whether it had one value in nearly all slow seconds, although the number of
  *     requests in flight varied
+ * @param trend its {@linkplain SlowSeconds#trend trend} in the slow seconds
  */
-record Evidence(TargetMetric metric, double slow, double fast, double before, boolean standsStill) {
+record Evidence(
+    TargetMetric metric,
+    double slow,
+    double fast,
+    double before,
+    boolean standsStill,
+    double trend) {
   /** Leaves out the series that have no data in the slow seconds. */
   static List<Evidence> of(List<TargetSeries> series, SlowSeconds seconds) {
     return series.stream().flatMap(one -> of(one, seconds).stream()).toList();
@@ -50,7 +57,13 @@ record Evidence(TargetMetric metric, double slow, double fast, double before, bo
         Limit.steadyLevel(slow.stream().mapToDouble(value)) > 0
             && Limit.steadyLevel(slow.stream().mapToDouble(Second::waiting)) == 0;
     return Optional.of(
-        new Evidence(series.metric(), level, mean(fast, value), before, standsStill));
+        new Evidence(
+            series.metric(),
+            level,
+            mean(fast, value),
+            before,
+            standsStill,
+            SlowSeconds.trend(slow, value)));
   }
 
   boolean isCalls() {

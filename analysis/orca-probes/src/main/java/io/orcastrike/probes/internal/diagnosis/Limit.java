@@ -26,18 +26,25 @@ record Limit(Kind kind, String text) {
   private static final double BLOCKED = 0.25;
 
   /**
-   * Returns the limit that the dumps of a JVM show, given that most requests had no thread.
+   * Returns the limit that the dumps of a JVM show.
    *
    * @param fast the dumps of the fast seconds. A number that was higher then is no limit
+   * @param mostHaveNoThread whether that is so. Otherwise only an event loop is a limit
    */
   static Optional<Limit> of(
-      List<ThreadDump> dumps, List<ThreadDump> fast, Predicate<SampledThread> selected) {
+      List<ThreadDump> dumps,
+      List<ThreadDump> fast,
+      Predicate<SampledThread> selected,
+      boolean mostHaveNoThread) {
     if (Threads.of(dumps).only(selected).count() == 0) {
       return Optional.empty();
     }
 
     if (holdsIn(dumps, ThreadDump::blocksEventLoop, BLOCKED)) {
       return Optional.of(new Limit(Kind.EVENT_LOOP, "an event loop was blocked"));
+    }
+    if (!mostHaveNoThread) {
+      return Optional.empty();
     }
     if (holdsIn(dumps, ThreadDump::blocksCarriers, Accounting.HALF)) {
       return Optional.of(new Limit(Kind.CARRIER_THREAD, "all carrier threads were busy"));

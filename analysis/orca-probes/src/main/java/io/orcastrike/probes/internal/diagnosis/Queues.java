@@ -3,6 +3,7 @@ package io.orcastrike.probes.internal.diagnosis;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
@@ -37,15 +38,12 @@ final class Queues {
    * @param length its length in the slow seconds
    * @param growth by how much it grew
    * @param isFull whether it grew to a level at which it then stood still
-   * @param isBacklog whether it is so much longer than the requests in flight that it may hold
-   *     other work
    */
   record Queue(
       Evidence fullest,
       double length,
       double growth,
       boolean isFull,
-      boolean isBacklog,
       Map<String, Double> bySource) {
     String description() {
       return fullest.metric().description();
@@ -71,16 +69,43 @@ final class Queues {
    *
    * @param threads how many threads the dumps show waiting for a pool. They are not counted again
    */
-  Optional<Queue> largest(double threads, Predicate<Queue> selected) {
-    return queues(each -> !each.isCalls(), 1)
+  Optional<Queue> largest(double threads) {
+    return queues(each -> !each.isCalls() && !isBacklog(each), 1)
         .map(
             it ->
                 it.isForConnections() && threads > 0
-                    ? new Queue(
-                        it.fullest, it.length, it.growth - threads, false, false, it.bySource)
+                    ? new Queue(it.fullest, it.length, it.growth - threads, false, it.bySource)
                     : it)
-        .filter(it -> it.growth > 0 && selected.test(it))
+        .filter(it -> it.growth > 0)
         .max(comparingDouble(Queue::growth));
+  }
+
+  /** Tells whether the service has a queue of other work, which may be what keeps a pool busy. */
+  boolean hasBacklog() {
+    return queues(each -> !each.isCalls() && isBacklog(each), 1).findAny().isPresent();
+  }
+
+  /**
+   * A queue of our requests cannot keep growing unless the requests in flight do. That holds until
+   * requests fail, since the service may keep those that the client has given up.
+   */
+  private boolean isBacklog(Evidence queue) {
+    return queue.trend() >= 2
+        && SlowSeconds.trend(seconds.slow(), Second::waiting) < 1.5
+        && !seconds.hasFailures();
+  }
+
+  /** Tells whether the metrics show that the server would have given any request a thread. */
+  boolean hasSpareThreads() {
+    return evidence.stream()
+            .filter(
+                each ->
+                    each.metric().kind() == TargetMetric.Kind.SHARE
+                        && each.metric().cause() == Finding.Kind.THREAD_POOL)
+            .mapToDouble(Evidence::slow)
+            .max()
+            .orElse(1)
+        < Accounting.HALF;
   }
 
   /** Returns the calls that grew most. A higher load makes more calls even if none is slower. */
@@ -100,15 +125,12 @@ final class Queues {
               Map<String, Double> growths =
                   first.inAllSources(
                       evidence, each -> grew(each) ? each.slow() - moreLoad * each.fast() : 0);
-              boolean isBacklog =
-                  sum(growths) > MAX_OF_REQUESTS * seconds.waiting()
-                      && first.metric().cause() != Finding.Kind.CONNECTION_POOL;
+
               return new Queue(
                   first,
                   sum(first.inAllSources(evidence, Evidence::slow)),
                   sum(growths),
                   first.standsStill() && first.rose(MIN_FULL),
-                  isBacklog,
                   growths);
             });
   }

@@ -84,7 +84,8 @@ final class RequestLines {
           bySource.put(history.source(), threads);
           trails.add(history, dumps, calm);
           Optional<Limit> own =
-              mostHaveNoThread ? Limit.of(dumps, calm, selected) : Optional.empty();
+              Limit.of(dumps, calm, selected, mostHaveNoThread)
+                  .filter(it -> it.kind() != Kind.THREAD_POOL || !queues.hasSpareThreads());
           limit = limit.or(() -> own);
           (own.isPresent() ? limited : free).add(threads);
           fast.add(own.isPresent() ? List.of() : calm);
@@ -169,6 +170,15 @@ final class RequestLines {
     return doing(Activity.POOL) + doing(Activity.PERMIT);
   }
 
+  /** Tells whether the threads stood still. A limit on the rate of requests has the same effect. */
+  boolean stoodStill() {
+    return limit.filter(it -> it.kind() == Kind.THREAD_POOL).isPresent();
+  }
+
+  boolean wereWatched() {
+    return !bySource.isEmpty();
+  }
+
   boolean hasLimit() {
     return limit.isPresent();
   }
@@ -198,7 +208,11 @@ final class RequestLines {
     for (Group group : groups) {
       if (group.threads.only(SampledThread::isStuck).count() == 0) {
         Suspect next = suspect(group.threads, group.increase, Optional.empty());
-        Object blamed = next.blame().site().<Object>map(Site::method).orElse(group);
+        Object blamed =
+            next.blame()
+                .site()
+                .<Object>map(site -> List.of(site.method(), site.handler()))
+                .orElse(group);
         byMethod.merge(blamed, next, Suspect::plus);
       }
     }

@@ -58,6 +58,9 @@ record SlowSeconds(
   /** Pauses that take less of the time are the normal work of a collector. */
   private static final double MIN_PAUSES = 0.1;
 
+  /** A trend needs this many seconds in each half. */
+  private static final int MIN_FOR_TREND = 4;
+
   private static final int ONSET_SECONDS = 10;
   private static final int MAX_NAMED = 3;
 
@@ -257,6 +260,20 @@ record SlowSeconds(
     BitSet numbers = new BitSet();
     seconds.forEach(second -> numbers.set(second.slot.fromSecond(), second.slot.toSecond()));
     return second -> second >= 0 && numbers.get(second); // a reading may precede the load
+  }
+
+  /** Tells whether any request failed in the slow seconds. */
+  boolean hasFailures() {
+    return sum(slow, second -> second.slot.failed()) > 0;
+  }
+
+  /** Returns the median of a number in the second half of some seconds, over that in the first. */
+  static double trend(List<Second> seconds, ToDoubleFunction<Second> value) {
+    int half = seconds.size() / 2;
+    return half < MIN_FOR_TREND
+        ? 1
+        : Evidence.median(seconds.subList(half, seconds.size()), value)
+            / Math.max(1, Evidence.median(seconds.subList(0, half), value));
   }
 
   static double mean(List<Second> seconds, ToDoubleFunction<Second> value) {

@@ -209,12 +209,14 @@ final class Events {
             Finding.Kind.GARBAGE_COLLECTION,
             "paused for garbage collection",
             gcPause);
-    throttled =
-        ended.pause(
-            "jfr_cpu_throttled",
-            Finding.Kind.CPU_THROTTLING,
-            "throttled by its container's CPU limit",
-            throttled);
+    if (throttling != null) { // only a JVM that sees its container measures it
+      throttled =
+          ended.pause(
+              "jfr_cpu_throttled",
+              Finding.Kind.CPU_THROTTLING,
+              "throttled by its container's CPU limit",
+              throttled);
+    }
     // Virtual threads stand still only while every carrier is pinned, one for each processor.
     double carriers = Math.min(1, pinned / ended.length);
     ended.set(

@@ -91,6 +91,7 @@ final class QueueNames {
   static String pool(SeriesName queue) {
     return NAMES.stream()
         .map(queue::label)
+        .map(SeriesName::shown)
         .filter(name -> !name.isEmpty())
         .findFirst()
         .orElse(QUEUE.split(queue.metric(), 2)[0]);

@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.prometheus;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.text.TextClipper;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,7 +30,7 @@ record SeriesName(String metric, Map<String, String> labels) implements Comparab
     String text =
         new TreeMap<>(labels)
             .entrySet().stream()
-                .map(label -> label.getKey() + "=\"" + escape(label.getValue()) + "\"")
+                .map(label -> label.getKey() + "=\"" + escape(shown(label.getValue())) + "\"")
                 .collect(joining(",", metric + "{", "}"));
     return TextClipper.name(text, MAX_LENGTH);
   }
@@ -38,6 +39,11 @@ record SeriesName(String metric, Map<String, String> labels) implements Comparab
   @Override
   public int compareTo(SeriesName other) {
     return text().compareTo(other.text());
+  }
+
+  /** Returns a label's value for people. Some pools are named by their URL, with its password. */
+  static String shown(String value) {
+    return value.contains("://") ? Addresses.shown(value) : value;
   }
 
   private static String escape(String value) {

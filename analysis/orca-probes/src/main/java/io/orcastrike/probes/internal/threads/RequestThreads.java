@@ -189,12 +189,13 @@ final class RequestThreads {
     Map<String, List<DumpedThread>> byName =
         all.stream().filter(thread -> !thread.isCarrying).collect(groupingBy(DumpedThread::pool));
 
-    boolean onLoop =
+    long onLoops =
         requests.stream()
-            .anyMatch(
+            .filter(
                 thread ->
                     thread.stack.has(Role.EVENT_LOOP)
-                        && doing(thread).activity() != Activity.RUNNING);
+                        && doing(thread).activity() != Activity.RUNNING)
+            .count();
     Map<SampledThread, Integer> threads = samples(requests);
     List<Pool> pools =
         byName.values().stream()
@@ -204,7 +205,8 @@ final class RequestThreads {
             .toList();
     Map<String, Integer> counts = new HashMap<>();
     users.forEach((pool, found) -> counts.put(pool, found.size()));
-    return new ThreadDump(threads, onLoop, areCarriersBusy, counts, pools);
+    return new ThreadDump(
+        threads, onLoops > 0 && 2 * onLoops >= requests.size(), areCarriersBusy, counts, pools);
   }
 
   private Pool pool(List<DumpedThread> threads) {

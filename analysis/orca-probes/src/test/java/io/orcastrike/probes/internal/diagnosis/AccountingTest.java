@@ -142,9 +142,42 @@ class AccountingTest {
   void prefersSlowCallsToABacklogOfOtherWork() {
     target
         .calling("billing", inSlowSeconds(200))
-        .series(QUEUE, "in the outbox", inSlowSeconds(5_000));
+        .series(QUEUE, "in the outbox", s -> s < 15 ? 0 : 300 * (s - 15));
 
     assertThat(texts(target)).containsExactly("200 calls were waiting for billing");
+  }
+
+  @Test
+  void blamesNoPoolWhoseQueueGrowsWhileResponseTimesStayTheSame() {
+    var audit = new ThreadDump.Pool("audit", Map.of(RESERVE, 2));
+    target
+        .dumps(
+            s ->
+                new ThreadDump(
+                    Map.of(), false, false, Map.of(), s < 15 ? List.of() : List.of(audit)))
+        .series(QUEUE, "in the audit queue", s -> s < 15 ? 0 : 30 * (s - 15));
+
+    assertThat(texts(target)).isEmpty();
+  }
+
+  @Test
+  void namesABlockedEventLoopEvenIfMostRequestsAreOnOne() {
+    target.dumps(s -> TargetModel.onEventLoop(about(160, RESERVE).apply(s)));
+
+    assertThat(target.findings(true))
+        .extracting(Finding::kind)
+        .containsExactly(Finding.Kind.EVENT_LOOP);
+  }
+
+  @Test
+  void takesSteadyThreadsForNoLimitIfTheServerHadManyMore() {
+    var usage =
+        new TargetMetric("metrics", "", TargetMetric.Kind.SHARE, "")
+            .withCause(Finding.Kind.THREAD_POOL);
+
+    assertThat(
+            texts(target.threads(second -> Map.of(RESERVE, 4)).series(usage, "usage", s -> 0.02)))
+        .isEmpty();
   }
 
   @Test

@@ -57,7 +57,7 @@ class RequestLinesTest {
         .startsWith(
             "requests were limited to 4 threads, most often waiting for the network in"
                 + " Billing.reserve (line 88)")
-        .endsWith("requests were waiting without a thread");
+        .contains("requests were waiting without a thread, either in the service or in front");
     assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.THREAD_POOL);
   }
 

@@ -145,6 +145,21 @@ class ReadingsTest {
   }
 
   @Test
+  void hidesThePasswordOfAPoolThatIsNamedByItsUrl() {
+    gauge(
+        "db.connections.pending",
+        3,
+        "pool",
+        "jdbc:postgresql://app:s3cret@db/shop?password=s3cret");
+
+    assertThat(read("", registry.scrape()))
+        .singleElement()
+        .asString()
+        .contains("db/shop")
+        .doesNotContain("s3cret");
+  }
+
+  @Test
   void keepsOnlyTheLongestQueues() {
     IntStream.range(0, 500).forEach(size -> gauge("tasks.pending", size, "name", "q" + size));
 

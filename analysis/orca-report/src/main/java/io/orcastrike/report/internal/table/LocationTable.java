@@ -24,7 +24,7 @@ public record LocationTable(List<RequestLocation> locations) {
         "requests",
         RequestLocation::requests,
         mean -> Formats.number(Math.round(10 * mean) / 10.0));
-    table.number("share", row -> row.requests() / all, Formats::percent);
+    table.number("share", row -> Math.round(100 * row.requests() / all) / 100.0, Formats::percent);
     return table;
   }
 }
