@@ -9,8 +9,7 @@ import java.util.Map;
  * The request threads of a JVM at one instant, and the threads that may be working for them.
  *
  * @param threads the number of request threads with each stack
- * @param blocksEventLoop whether most of these threads were event loops that waited, which holds up
- *     all its connections
+ * @param blocksEventLoop whether at least half of the request threads were event loops that waited
  * @param blocksCarriers whether requests have kept all carriers of virtual threads busy for a while
  * @param users for the name of each pool that threads waited for, how many were seen to use it
  */
