@@ -31,7 +31,8 @@ import javax.net.ssl.SSLContext;
  * as rates per second, and as {@linkplain Cost costs} per iteration. A page may have 10 MB and take
  * 10 s; redirects are not followed. Failed scrapes cost one warning.
  *
- * <p>If the URL's host has several addresses, each is scraped as a replica, up to 16 in a run.
+ * <p>If the URL's host has several addresses, each is scraped as a replica, up to 16 in a run,
+ * unless the page is read through a proxy.
  *
  * <p>Immutable: each setting returns a copy.
  */

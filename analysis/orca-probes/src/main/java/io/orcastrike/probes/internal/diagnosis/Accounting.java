@@ -26,7 +26,7 @@ final class Accounting {
   static final int MIN_SAMPLES = 3;
 
   private static final String IN_FRONT =
-      ", either in the service or in front of it, as behind the rate limit of a proxy";
+      ", either in the service or in front of it, for example at a proxy's rate limit";
 
   private final double delayed;
   private final RequestLines lines;
@@ -58,7 +58,9 @@ final class Accounting {
 
     // The metrics count threads too, and the time of a call includes its wait for a connection.
     calls = queues.largestCalls();
-    queue = queues.largest(lines.waitingForPools());
+    boolean hasSlowCalls = calls.filter(it -> it.growth() >= HALF * delayed).isPresent();
+    queue =
+        queues.largest(lines.waitingForPools(), it -> !(hasSlowCalls && queues.isOversized(it)));
     queued = Math.min(delayed - atLines, queue.map(Queues.Queue::growth).orElse(0.0));
     double ofCalls =
         calls.map(Queues.Queue::growth).orElse(0.0) - queued - lines.doing(Activity.HTTP);

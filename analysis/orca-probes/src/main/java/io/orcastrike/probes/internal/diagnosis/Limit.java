@@ -29,7 +29,8 @@ record Limit(Kind kind, String text) {
    * Returns the limit that the dumps of a JVM show.
    *
    * @param fast the dumps of the fast seconds. A number that was higher then is no limit
-   * @param mostHaveNoThread whether that is so. Otherwise only an event loop is a limit
+   * @param mostHaveNoThread whether most requests had no thread. Otherwise only an event loop is a
+   *     limit
    */
   static Optional<Limit> of(
       List<ThreadDump> dumps,

@@ -69,15 +69,20 @@ final class Queues {
    *
    * @param threads how many threads the dumps show waiting for a pool. They are not counted again
    */
-  Optional<Queue> largest(double threads) {
+  Optional<Queue> largest(double threads, Predicate<Queue> selected) {
     return queues(each -> !each.isCalls() && !isBacklog(each), 1)
         .map(
             it ->
                 it.isForConnections() && threads > 0
                     ? new Queue(it.fullest, it.length, it.growth - threads, false, it.bySource)
                     : it)
-        .filter(it -> it.growth > 0)
+        .filter(it -> it.growth > 0 && selected.test(it))
         .max(comparingDouble(Queue::growth));
+  }
+
+  /** Tells whether a queue of tasks is much longer than the requests in flight. */
+  boolean isOversized(Queue queue) {
+    return !queue.isForConnections() && queue.growth > MAX_OF_REQUESTS * seconds.waiting();
   }
 
   /** Tells whether the service has a queue of other work, which may be what keeps a pool busy. */

@@ -85,7 +85,11 @@ final class RequestLines {
           trails.add(history, dumps, calm);
           Optional<Limit> own =
               Limit.of(dumps, calm, selected, mostHaveNoThread)
-                  .filter(it -> it.kind() != Kind.THREAD_POOL || !queues.hasSpareThreads());
+                  .filter(
+                      it ->
+                          it.kind() != Kind.THREAD_POOL
+                              || jvms.size() > 1
+                              || !queues.hasSpareThreads());
           limit = limit.or(() -> own);
           (own.isPresent() ? limited : free).add(threads);
           fast.add(own.isPresent() ? List.of() : calm);

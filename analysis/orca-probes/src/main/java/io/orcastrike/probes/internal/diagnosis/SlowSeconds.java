@@ -262,9 +262,10 @@ record SlowSeconds(
     return second -> second >= 0 && numbers.get(second); // a reading may precede the load
   }
 
-  /** Tells whether any request failed in the slow seconds. */
+  /** Tells whether a twentieth of the requests or more failed in the slow seconds. */
   boolean hasFailures() {
-    return sum(slow, second -> second.slot.failed()) > 0;
+    return sum(slow, second -> second.slot.failed()) * 20
+        >= sum(slow, second -> second.slot.requests());
   }
 
   /** Returns the median of a number in the second half of some seconds, over that in the first. */

@@ -229,7 +229,7 @@ final class Readings {
   }
 
   private void addHttpCalls(Map<String, String> label, List<SeriesName> times) {
-    String callee = String.join("", label.values());
+    String callee = SeriesName.shown(String.join("", label.values()));
     String description =
         "waiting for an HTTP response" + (label.isEmpty() ? "" : " from " + callee);
     addRate(
@@ -366,7 +366,7 @@ final class Readings {
     for (SeriesName counter : series) {
       double value = page.value(counter);
       if (value >= 0 && Double.isFinite(value)) {
-        values.put(TextClipper.name(counter.text(), MAX_KEY), value);
+        values.put(TextClipper.name(counter.key(), MAX_KEY), value);
       }
     }
     return values;

@@ -142,7 +142,7 @@ class AccountingTest {
   void prefersSlowCallsToABacklogOfOtherWork() {
     target
         .calling("billing", inSlowSeconds(200))
-        .series(QUEUE, "in the outbox", s -> s < 15 ? 0 : 300 * (s - 15));
+        .series(QUEUE, "in the outbox", inSlowSeconds(5_000));
 
     assertThat(texts(target)).containsExactly("200 calls were waiting for billing");
   }

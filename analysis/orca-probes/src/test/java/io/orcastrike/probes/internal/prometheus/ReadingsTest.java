@@ -144,18 +144,20 @@ class ReadingsTest {
             tuple("waiting for a response in redis (redis_command_seconds_sum)", 30.0));
   }
 
-  @Test
-  void hidesThePasswordOfAPoolThatIsNamedByItsUrl() {
-    gauge(
-        "db.connections.pending",
-        3,
-        "pool",
-        "jdbc:postgresql://app:s3cret@db/shop?password=s3cret");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "jdbc:postgresql://app:s3cret@db/shop?password=s3cret",
+        "jdbc:sqlserver://db;password=s3cret",
+        "jdbc:oracle:thin:app/s3cret@db"
+      })
+  void hidesThePasswordOfAPoolThatIsNamedByItsUrl(String url) {
+    gauge("db.connections.pending", 3, "pool", url);
 
     assertThat(read("", registry.scrape()))
         .singleElement()
         .asString()
-        .contains("db/shop")
+        .contains("jdbc:")
         .doesNotContain("s3cret");
   }
 
