@@ -81,7 +81,8 @@ public final class Swarm {
   }
 
   /**
-   * Returns a copy whose leader waits this long for enough drones. The default is 60 s.
+   * Returns a copy whose leader waits this long for enough drones. The default is 60 s. Once it has
+   * them, they get another two minutes to load and prepare the test.
    *
    * @throws IllegalArgumentException if the limit is negative
    */

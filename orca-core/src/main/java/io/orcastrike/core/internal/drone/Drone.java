@@ -343,7 +343,10 @@ public final class Drone implements Runnable, AutoCloseable {
     } catch (Preparation.RefusedException e) {
       ranOutOfMemory |= preparation.ranOutOfMemory();
       LOG.warn("drone {} cannot join run {}: {}", settings.name(), runId, e.getMessage());
-      perform(machine.refused(e.getMessage(), e.prepareFailed(), now()));
+      perform(
+          e.kind() == Preparation.RefusedException.Kind.OVER_LIMITS
+              ? machine.overLimits(e.getMessage(), now())
+              : machine.refused(e.getMessage(), e.prepareFailed(), now()));
     }
   }
 

@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.core.internal.drone.Preparation.RefusedException.Kind;
 import io.orcastrike.core.internal.engine.RequestLog;
 import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.metrics.Shortage;
@@ -96,9 +97,9 @@ public final class Preparation {
         throw refused;
       }
       if (cause instanceof TestNotFoundException) {
-        throw new RefusedException(String.valueOf(cause.getMessage()), false);
+        throw new RefusedException(String.valueOf(cause.getMessage()), Kind.OTHER);
       }
-      throw new RefusedException(TestCodeRunner.text(cause, text -> text), false);
+      throw new RefusedException(TestCodeRunner.text(cause, text -> text), Kind.OTHER);
     }
   }
 
@@ -184,7 +185,7 @@ public final class Preparation {
     if (content.isEmpty()) {
       throw new RefusedException(
           "the rows from setUp did not arrive within " + Formats.duration(MAX_WAITING_FOR_BUNDLE),
-          false);
+          Kind.OTHER);
     }
     return () -> SetUpRows.decode(invitation.rowCounts(), content.get());
   }
@@ -257,19 +258,19 @@ public final class Preparation {
     try {
       test = new DroneTestContext(settings, run, loaded, invitation, rows, parameters);
     } catch (Exception | Error e) {
-      throw new RefusedException(TestCodeRunner.text(e, mask), false);
+      throw new RefusedException(TestCodeRunner.text(e, mask), Kind.OTHER);
     }
     cleanup = test.cleanup();
     List<String> broken = LimitRules.violations(settings.limits(), test.plan());
     if (!broken.isEmpty()) {
-      throw new RefusedException(mask.apply(String.join("; ", broken)), false);
+      throw new RefusedException(mask.apply(String.join("; ", broken)), Kind.OVER_LIMITS);
     }
     if (settings.requestLog().isPresent()) {
       try {
         RequestLog.prepare(settings.requestLog().get());
       } catch (IOException e) {
         throw new RefusedException(
-            "cannot write the request log: " + e + "; choose another folder", false);
+            "cannot write the request log: " + e + "; choose another folder", Kind.OTHER);
       }
     }
     try {
@@ -281,7 +282,8 @@ public final class Preparation {
       ranOutOfMemory = Shortage.of(e).equals(Optional.of(Shortage.MEMORY));
       beginCleaning();
       cleanUp(test);
-      throw new RefusedException("prepare failed: " + TestCodeRunner.text(e, mask), true);
+      throw new RefusedException(
+          "prepare failed: " + TestCodeRunner.text(e, mask), Kind.PREPARE_FAILED);
     }
     return test;
   }
@@ -301,16 +303,26 @@ public final class Preparation {
   public static final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final boolean prepareFailed;
+    enum Kind {
+      OVER_LIMITS,
+      PREPARE_FAILED,
+      OTHER
+    }
 
-    RefusedException(String message, boolean prepareFailed) {
+    private final Kind kind;
+
+    RefusedException(String message, Kind kind) {
       super(message);
-      this.prepareFailed = prepareFailed;
+      this.kind = kind;
+    }
+
+    Kind kind() {
+      return kind;
     }
 
     /** Tells whether the test's {@code prepare} threw. */
     boolean prepareFailed() {
-      return prepareFailed;
+      return kind == Kind.PREPARE_FAILED;
     }
 
     @Override

@@ -59,10 +59,10 @@ public final class DroneMessageReader {
       case Message.Status unused -> {} // bounded by its constructor
       case Message.Preparing unused -> {}
       case Message.Refuse refuse -> {
-        return new Message.Refuse(
-            TextClipper.clip(refuse.name(), MAX_NAME_LENGTH),
-            TextClipper.clip(refuse.reason(), MAX_REASON_LENGTH),
-            refuse.prepareFailed());
+        return clipped(refuse);
+      }
+      case Message.OverLimits over -> {
+        return new Message.OverLimits(clipped(over.refusal()));
       }
       case Message.DroneHeartbeat heartbeat -> claims.check(heartbeat);
       case Message.Batch batch -> claims.check(batch);
@@ -72,5 +72,12 @@ public final class DroneMessageReader {
               "unexpected leader message from a drone: " + message.getClass().getSimpleName());
     }
     return message;
+  }
+
+  private static Message.Refuse clipped(Message.Refuse refuse) {
+    return new Message.Refuse(
+        TextClipper.clip(refuse.name(), MAX_NAME_LENGTH),
+        TextClipper.clip(refuse.reason(), MAX_REASON_LENGTH),
+        refuse.prepareFailed());
   }
 }

@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -39,7 +41,10 @@ final class Candidates {
   /** The first failure may be the drone's fault. After the second, the test is the likely cause. */
   private static final int MAX_FAILURES = 2;
 
-  /** For how many roll calls a refusal also holds for a new process with the same name. */
+  /**
+   * For how many roll calls a refusal also holds for a new process with the same name, and for how
+   * many a run waits if only drones answer whose limits it exceeds.
+   */
   private static final int REFUSAL_ROLL_CALLS = 30;
 
   private final String run;
@@ -55,13 +60,20 @@ final class Candidates {
   private final Map<String, Long> places = new HashMap<>();
 
   /** By name, the roll call in which a drone refused. A drone that restarts forgets that it did. */
-  private final Map<String, Long> refusals = new HashMap<>();
+  private final SequencedMap<String, Long> refusals = new LinkedHashMap<>();
+
+  /** The names of the drones whose limits the plan exceeds. They are never invited again. */
+  private final Set<String> overLimits = new HashSet<>();
 
   /** The names of the drones that fell silent while they prepared the test. */
   private final List<String> vanished = new ArrayList<>();
 
   private int failedPreparations;
   private long rollCalls;
+
+  // The last roll calls that a drone in overLimits answered, and that any other drone did.
+  private long overLimitsAnswered;
+  private long othersAnswered;
 
   private record Candidate(Message.Status status, long firstRollCall, long lastRollCall) {
     boolean wasPresentAt(long rollCall) {
@@ -80,8 +92,12 @@ final class Candidates {
   void add(Header from, Message.Status status) {
     String process = from.sender();
     Candidate known = all.get(process);
-    if (known == null
-        && (all.size() >= DroneRegistry.MAX_DRONES || refusals.containsKey(status.name()))) {
+    if (known == null && overLimits.contains(status.name())) {
+      overLimitsAnswered = rollCalls;
+      return;
+    }
+    othersAnswered = rollCalls;
+    if (known == null && (all.size() >= DroneRegistry.MAX_DRONES || hasJustRefused(status))) {
       return;
     }
     if (from.number() < places.getOrDefault(process, 0L)) {
@@ -94,6 +110,38 @@ final class Candidates {
       places.remove(process);
       uninvited.add(process);
     }
+  }
+
+  private boolean hasJustRefused(Message.Status status) {
+    Long refusal = refusals.get(status.name());
+    return refusal != null && rollCalls - refusal <= REFUSAL_ROLL_CALLS;
+  }
+
+  /** Notes that a drone has refused, or repeats its refusal. Call before {@link #refused}. */
+  void heardRefusal(String process, boolean isForLimits) {
+    Candidate known = all.get(process);
+    if (!isForLimits) {
+      othersAnswered = rollCalls;
+      return;
+    }
+    overLimitsAnswered = rollCalls;
+    if (known != null
+        && places.containsKey(process)
+        && overLimits.size() < DroneRegistry.MAX_DRONES) {
+      overLimits.add(known.status().name());
+    }
+  }
+
+  /** Tells whether only drones whose limits the plan exceeds have answered for a long time. */
+  boolean exceedsAllLimits() {
+    return !overLimits.isEmpty()
+        && rollCalls - othersAnswered > REFUSAL_ROLL_CALLS
+        && rollCalls - overLimitsAnswered <= maxMissed;
+  }
+
+  /** Tells whether enough drones have a place, and some of them are still preparing the test. */
+  boolean isOnlyPreparing() {
+    return places.size() >= quorum && statuses().anyMatch(this::isPreparing);
   }
 
   /** Gives a drone a place if it has one already or one is free, and tells whether it did. */
@@ -139,7 +187,11 @@ final class Candidates {
     if (known == null || places.remove(process) == null) {
       return;
     }
+    refusals.remove(known.status().name());
     refusals.put(known.status().name(), rollCalls);
+    if (refusals.size() > DroneRegistry.MAX_DRONES) {
+      refusals.pollFirstEntry();
+    }
     if (prepareFailed) {
       failedPreparations++;
     }
@@ -167,7 +219,7 @@ final class Candidates {
     all.values().removeIf(this::isSilent);
     uninvited.retainAll(all.keySet());
     places.keySet().retainAll(all.keySet());
-    refusals.values().removeIf(rollCall -> rollCalls - rollCall > REFUSAL_ROLL_CALLS);
+
     return rollCalls;
   }
 
@@ -213,7 +265,10 @@ final class Candidates {
     long missing = rollCalls > 1 ? Math.max(0, quorum - countFree()) : 0; // once all have answered
     Set<String> needed =
         all.entrySet().stream()
-            .filter(each -> isStartingYoungerRun(each.getValue().status()))
+            .filter(
+                each ->
+                    isStartingYoungerRun(each.getValue().status())
+                        && mayAsk(each.getValue().status()))
             .limit(missing)
             .map(Map.Entry::getKey)
             .collect(toSet());
@@ -222,11 +277,17 @@ final class Candidates {
 
       if (!isOurs(status)
           && !status.draining()
+          && mayAsk(status)
           && (!isStartingYoungerRun(status) || needed.contains(process))) {
         invite.accept(process, status.nonce());
       }
     }
     uninvited.clear();
+  }
+
+  /** A drone that has refused this run will probably do so again, so it is asked only when idle. */
+  private boolean mayAsk(Message.Status status) {
+    return status.state() == DroneInfo.State.IDLE || !refusals.containsKey(status.name());
   }
 
   private boolean isStartingYoungerRun(Message.Status status) {

@@ -67,6 +67,7 @@ public final class Codec {
     @JsonSubTypes.Type(value = Message.Join.class, name = "join"),
     @JsonSubTypes.Type(value = Message.Preparing.class, name = "preparing"),
     @JsonSubTypes.Type(value = Message.Refuse.class, name = "refuse"),
+    @JsonSubTypes.Type(value = Message.OverLimits.class, name = "over-limits"),
     @JsonSubTypes.Type(value = Message.Confirm.class, name = "confirm"),
     @JsonSubTypes.Type(value = Message.DroneHeartbeat.class, name = "heartbeat"),
     @JsonSubTypes.Type(value = Message.Batch.class, name = BATCH)

@@ -336,7 +336,7 @@ final class DroneSession {
     }
   }
 
-  void refused(Message.Refuse refusal, ClockReading now) {
+  void refused(Message refusal, ClockReading now) {
     send(refusal, now);
     leave("the drone refused it", now);
   }

@@ -41,12 +41,12 @@ public final class DroneStateMachine {
   private final List<Effect> effects = new ArrayList<>();
 
   /** Runs not to be joined again, the oldest forgotten first; with the reason, where refused. */
-  private final Map<String, Optional<Message.Refuse>> spent =
+  private final Map<String, Optional<Message>> spent =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Optional<Message.Refuse>> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, Optional<Message>> eldest) {
           return size() > MAX_REMEMBERED;
         }
       };
@@ -259,8 +259,16 @@ public final class DroneStateMachine {
 
   /** The drone will not take part. */
   public List<Effect> refused(String reason, boolean prepareFailed, ClockReading now) {
+    return refuse(new Message.Refuse(name, reason, prepareFailed), now);
+  }
+
+  /** The drone will not take part, because the plan exceeds its limits. */
+  public List<Effect> overLimits(String reason, ClockReading now) {
+    return refuse(new Message.OverLimits(new Message.Refuse(name, reason, false)), now);
+  }
+
+  private List<Effect> refuse(Message refusal, ClockReading now) {
     if (current != null && current.state() == DroneSession.State.PREPARING) {
-      Message.Refuse refusal = new Message.Refuse(name, reason, prepareFailed);
       spent.put(current.run(), Optional.of(refusal));
       current.refused(refusal, now);
     }
@@ -306,7 +314,7 @@ public final class DroneStateMachine {
   }
 
   private void answerRollCall(Header from, ClockReading now) {
-    Optional<Message.Refuse> refusal = spent.getOrDefault(from.run(), Optional.empty());
+    Optional<Message> refusal = spent.getOrDefault(from.run(), Optional.empty());
     Message answer = refusal.isPresent() ? refusal.get() : status(now);
     Envelope envelope = envelopes.wrap(answer, from.run(), from.sender(), now);
     effects.add(new Effect.Send(channels.leader(from.run()), envelope));

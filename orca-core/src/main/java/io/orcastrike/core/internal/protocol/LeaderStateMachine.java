@@ -77,6 +77,10 @@ public final class LeaderStateMachine {
 
   private long bundleAt = Long.MAX_VALUE;
   private long bundleSentAt = Long.MIN_VALUE;
+
+  /** For how long enough drones have been preparing, which does not count as waiting for them. */
+  private long preparingNanos;
+
   private final long announcedAt;
   private final long clockGap;
   private long abortedAt;
@@ -270,7 +274,13 @@ public final class LeaderStateMachine {
       handleOwnHeartbeat(from, now);
     } else if (isForThisRun && envelope.message() instanceof Message.Status status) {
       handleStatus(from, status, now);
+    } else if (isForThisRun && envelope.message() instanceof Message.OverLimits over) {
+      candidates.heardRefusal(from.sender(), true);
+      handle(new Envelope(from, over.refusal()), now);
     } else if (isForThisRun) {
+      if (envelope.message() instanceof Message.Refuse) {
+        candidates.heardRefusal(from.sender(), false);
+      }
       handle(envelope, now);
     }
     return effects.taken();
@@ -406,10 +416,14 @@ public final class LeaderStateMachine {
       bundleSentAt = now.nanos();
       effects.add(new Effect.SendBundle());
     }
-    if (now.nanos() - announcedAt >= timing.quorumWithin().toNanos()) {
+    if (now.nanos() - announcedAt - preparingNanos >= timing.quorumWithin().toNanos()) {
       failWithoutQuorum(now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.heartbeat().toNanos();
+      if (candidates.isOnlyPreparing()) {
+        preparingNanos =
+            Math.min(preparingNanos + timing.heartbeat().toNanos(), timing.prepare().toNanos());
+      }
       effects.callRoll(now);
       if (candidates.countRollCall() % ROLL_CALLS_PER_NOTICE == 0) {
         explainWait();
@@ -610,7 +624,9 @@ public final class LeaderStateMachine {
   private void failIfQuorumUnreachable(ClockReading now) {
     int min = role.invitation().min();
     if (state == State.ANNOUNCING
-        && (candidates.isExhausted() || registry.isQuorumUnreachable(role.everyone(), min))) {
+        && (candidates.isExhausted()
+            || candidates.exceedsAllLimits()
+            || registry.isQuorumUnreachable(role.everyone(), min))) {
       fail(registry.describe(min, now) + describeVanished().map("; "::concat).orElse(""), now);
     }
   }

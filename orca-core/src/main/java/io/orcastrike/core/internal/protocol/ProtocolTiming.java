@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * @param goRepeat how often GO is sent until T0
  * @param late how long after T0 a drone that learns of GO still begins
  * @param joinCounts how long a JOIN or an invitation stays valid
- * @param quorumWithin how long to wait for a quorum
+ * @param quorumWithin how long to wait for a quorum, without the time in which it prepares the test
  * @param prepare how long a leader lets a drone load and prepare the test; also how long its
  *     threads may go on after the drone has left, since a surplus drone leaves in the middle of
  *     that

@@ -147,6 +147,80 @@ class AdmissionTest extends LeaderFixture {
   }
 
   @Test
+  void neverAsksAgainADroneWhoseLimitsThePlanExceeds() {
+    refuseForLimits("a");
+
+    for (int second = 0; second < 50; second++) {
+      hear("b", status("b", State.RUNNING, "another"));
+      assertThat(hear("new a", status("a", State.IDLE, ""))).isEmpty();
+      pass(1);
+    }
+    assertThat(leader.failure()).as("b may still take the run").isEmpty();
+  }
+
+  @Test
+  void endsOnceOnlySuchDronesHaveAnsweredForThirtyRollCalls() {
+    refuseForLimits("a");
+
+    for (int second = 0; second <= 30; second++) {
+      assertThat(leader.failure()).isEmpty();
+      hear("new a", status("a", State.IDLE, ""));
+      pass(1);
+    }
+    assertThat(leader.failure()).contains("0 of 1 drones joined; a refused: too fast");
+  }
+
+  @Test
+  void keepsWaitingIfSuchADroneHasGoneToo() {
+    refuseForLimits("a");
+    pass(50);
+
+    assertThat(leader.failure()).isEmpty();
+  }
+
+  private void refuseForLimits(String drone) {
+    idle(drone);
+    getsPlace(drone);
+    hear(drone, new Message.OverLimits(new Message.Refuse(drone, "too fast", false)));
+  }
+
+  @Test
+  void takesNoDroneThatHasRefusedItFromAYoungerRun() {
+    idle("a");
+    getsPlace("a");
+    hear("a", new Message.Refuse("a", "test not found", false));
+    pass(31);
+
+    assertThat(hear("new a", status("a", State.PREPARING, "younger"))).isEmpty();
+    assertThat(hear("new a", status("a", State.IDLE, ""))).hasSize(1);
+  }
+
+  @Test
+  void doesNotCountThePreparationAsWaitingForDrones() {
+    pass(50);
+    idle("a");
+    getsPlace("a");
+    for (int second = 0; second < 110; second++) {
+      hear("a", status("a", State.PREPARING, Times.RUN));
+      pass(1);
+    }
+
+    assertThat(sent(join("a"), Message.Start.class)).hasSize(1);
+  }
+
+  @Test
+  void endsIfADroneNeverAdmitsHowLongItHasPrepared() {
+    idle("a");
+    getsPlace("a");
+    for (int second = 0; second < 180; second++) {
+      hear("a", status("a", State.PREPARING, Times.RUN));
+      pass(1);
+    }
+
+    assertThat(leader.failure().orElseThrow()).endsWith("still loading or preparing the test: a");
+  }
+
+  @Test
   void endsAtOnceWithTheReasonOfADroneThatMustExit() {
     running("a");
 

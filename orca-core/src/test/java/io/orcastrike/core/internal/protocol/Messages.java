@@ -121,6 +121,7 @@ final class Messages {
         new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
         new Message.Preparing(true),
         new Message.Refuse("north", HOSTILE, true),
+        new Message.OverLimits(new Message.Refuse("north", HOSTILE, false)),
         new Message.Confirm(Long.MIN_VALUE),
         new Message.DroneHeartbeat(Phase.STOPPED, 1, 32, 0, List.of()),
         new Message.Batch(3, 1, full, true, null),

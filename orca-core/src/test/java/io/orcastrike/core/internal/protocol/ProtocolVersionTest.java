@@ -33,7 +33,8 @@ class ProtocolVersionTest {
           entry(18, "ca9896cb551086b8"),
           entry(19, "b67eb493b65e7c04"),
           entry(20, "aec70d5285bfa235"),
-          entry(21, "e4f2b666d96451d3"));
+          entry(21, "e4f2b666d96451d3"),
+          entry(22, "4db6b27efd8fd207"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -35,7 +35,9 @@ public final class TeamOptions {
   @Option(
       names = "--quorum-within",
       paramLabel = "TIME",
-      description = "How long to wait for the server, and then for the quorum; 60s by default.")
+      description =
+          "How long to wait for the server, and then for the quorum, not counting its preparation;"
+              + " 60s by default.")
   private @Nullable Duration quorumWithin;
 
   @Option(

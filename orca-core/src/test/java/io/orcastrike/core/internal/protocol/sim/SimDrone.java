@@ -180,7 +180,7 @@ final class SimDrone extends Participant {
       Duration length = Duration.ofSeconds(spec.seconds());
       perform(
           refuses
-              ? machine.refused("policy", random.nextBoolean(), clock.now())
+              ? refuse()
               : machine.prepared(
                   new PreparedTest(World.PLAN, length, length, List.of()), clock.now()));
     }
@@ -355,5 +355,12 @@ final class SimDrone extends Participant {
     }
     load.stop();
     world.truth(run).part(process).bar("its load was stopped");
+  }
+
+  private List<Effect> refuse() {
+    int kind = random.nextInt(3);
+    return kind == 0
+        ? machine.overLimits("policy", clock.now())
+        : machine.refused("policy", kind == 1, clock.now());
   }
 }
