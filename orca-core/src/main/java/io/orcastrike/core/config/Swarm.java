@@ -20,9 +20,15 @@ public final class Swarm {
   private static final Pattern NAMESPACE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
   private static final Duration QUORUM_WITHIN = Duration.ofSeconds(60);
 
+  private static final Duration PREPARE_WITHIN = Duration.ofMinutes(2);
+
+  /** A drone leaves a run that has not started within an hour. */
+  private static final Duration MAX_PREPARE_WITHIN = Duration.ofMinutes(50);
+
   private final Transport transport;
   private final String namespace;
   private final @Nullable Duration quorumWithin;
+  private final Duration prepareWithin;
   private final double timeScale;
   private final OptionalInt size;
 
@@ -30,18 +36,20 @@ public final class Swarm {
       Transport transport,
       String namespace,
       @Nullable Duration quorumWithin,
+      Duration prepareWithin,
       double timeScale,
       OptionalInt size) {
     this.transport = transport;
     this.namespace = namespace;
     this.quorumWithin = quorumWithin;
+    this.prepareWithin = prepareWithin;
     this.timeScale = timeScale;
     this.size = size;
   }
 
   /** Returns a swarm on the transport, with default settings. */
   public static Swarm on(Transport transport) {
-    return new Swarm(transport, DEFAULT_NAMESPACE, null, 1, OptionalInt.empty());
+    return new Swarm(transport, DEFAULT_NAMESPACE, null, PREPARE_WITHIN, 1, OptionalInt.empty());
   }
 
   /**
@@ -72,7 +80,8 @@ public final class Swarm {
    */
   @CheckReturnValue
   public Swarm namespace(String name) {
-    return new Swarm(transport, requireNamespace(name), quorumWithin, timeScale, size);
+    return new Swarm(
+        transport, requireNamespace(name), quorumWithin, prepareWithin, timeScale, size);
   }
 
   /** Returns the namespace. */
@@ -81,8 +90,8 @@ public final class Swarm {
   }
 
   /**
-   * Returns a copy whose leader waits this long for enough drones. The default is 60 s. Once it has
-   * them, they get another two minutes to load and prepare the test.
+   * Returns a copy whose leader waits this long for enough drones. The default is 60 s. The time in
+   * which they {@linkplain #prepareWithin(Duration) prepare the test} does not count.
    *
    * @throws IllegalArgumentException if the limit is negative
    */
@@ -91,7 +100,7 @@ public final class Swarm {
     if (limit.isNegative()) {
       throw new IllegalArgumentException("quorumWithin must be >= 0, was " + limit);
     }
-    return new Swarm(transport, namespace, limit, timeScale, size);
+    return new Swarm(transport, namespace, limit, prepareWithin, timeScale, size);
   }
 
   /** Returns how long a leader waits for enough drones. */
@@ -99,6 +108,28 @@ public final class Swarm {
     return quorumWithin != null
         ? quorumWithin
         : Duration.ofNanos((long) (QUORUM_WITHIN.toNanos() * timeScale));
+  }
+
+  /**
+   * Returns a copy whose leader gives a drone this long to load and prepare the test. The default
+   * is two minutes.
+   *
+   * @throws IllegalArgumentException unless the limit is positive and at most 50 minutes
+   */
+  @Experimental
+  @CheckReturnValue
+  public Swarm prepareWithin(Duration limit) {
+    if (!limit.isPositive() || limit.compareTo(MAX_PREPARE_WITHIN) > 0) {
+      throw new IllegalArgumentException(
+          "prepareWithin must be positive and at most 50 minutes, was " + limit);
+    }
+    return new Swarm(transport, namespace, quorumWithin, limit, timeScale, size);
+  }
+
+  /** Returns how long a drone may take to load and prepare the test. */
+  @Experimental
+  public Duration prepareWithin() {
+    return prepareWithin;
   }
 
   /**
@@ -113,7 +144,8 @@ public final class Swarm {
     if (drones < 1) {
       throw new IllegalArgumentException("size must be positive, was " + drones);
     }
-    return new Swarm(transport, namespace, quorumWithin, timeScale, OptionalInt.of(drones));
+    return new Swarm(
+        transport, namespace, quorumWithin, prepareWithin, timeScale, OptionalInt.of(drones));
   }
 
   /** Returns how many drones the swarm has, if that was set. */
@@ -133,7 +165,7 @@ public final class Swarm {
     if (!(factor > 0 && Double.isFinite(factor))) {
       throw new IllegalArgumentException("timeScale must be positive and finite, was " + factor);
     }
-    return new Swarm(transport, namespace, quorumWithin, factor, size);
+    return new Swarm(transport, namespace, quorumWithin, prepareWithin, factor, size);
   }
 
   /** Returns the factor for heartbeats and default timeouts. */

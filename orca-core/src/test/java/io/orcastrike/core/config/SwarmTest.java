@@ -29,4 +29,12 @@ class SwarmTest {
         .isThrownBy(() -> swarm.quorumWithin(Duration.ofSeconds(-1)))
         .withMessage("quorumWithin must be >= 0, was PT-1S");
   }
+
+  @Test
+  void hasALimitOfItsOwnForPreparing() {
+    Swarm patient = swarm.prepareWithin(Duration.ofMinutes(10)).quorumWithin(Duration.ofSeconds(8));
+
+    assertThat(ProtocolTiming.of(patient.timeScale(0.5).size(2)).prepare()).hasMinutes(10);
+    assertThatIllegalArgumentException().isThrownBy(() -> swarm.prepareWithin(Duration.ofHours(1)));
+  }
 }

@@ -42,7 +42,8 @@ final class HelpGroups {
           new Group("Run a drone as a service", "runs run-within finish-within alive"),
           new Group(
               "Choose and connect drones",
-              "max-drones quorum-within swarm-size on-loss sign-with namespace trust-certificates"),
+              "max-drones quorum-within prepare-within swarm-size on-loss sign-with namespace"
+                  + " trust-certificates"),
           new Group("Label and print the result", "tag note trace-url json quiet fetch-within"),
           new Group(
               "Send results elsewhere",

@@ -448,7 +448,7 @@ public final class LeaderStateMachine {
     if (stuck.isPresent() && now.nanos() - announcedAt >= timing.prepare().toNanos()) {
       prepareTimedOut = true;
       fail(
-          "loading and preparing the test took more than %s on %s; the drone's log shows where it was"
+          "loading and preparing the test took more than %s on %s; the drone's log shows where it was, and on a swarm --prepare-within allows more time"
               .formatted(Formats.duration(timing.prepare()), stuck.get()),
           now);
     }

@@ -100,7 +100,10 @@ public record ProtocolTiming(
 
   /** Returns the timing that a swarm's settings ask for. */
   public static ProtocolTiming of(Swarm swarm) {
-    return SWARM.scaled(swarm.timeScale()).withQuorumWithin(swarm.quorumWithin());
+    return ProtocolTimingBuilder.builder(SWARM.scaled(swarm.timeScale()))
+        .quorumWithin(swarm.quorumWithin())
+        .prepare(swarm.prepareWithin())
+        .build();
   }
 
   /** Returns how long a leader waits for drones to confirm their release. */

@@ -41,6 +41,12 @@ public final class TeamOptions {
   private @Nullable Duration quorumWithin;
 
   @Option(
+      names = "--prepare-within",
+      paramLabel = "TIME",
+      description = "How long a drone may take to load and prepare the test; 2m by default.")
+  private @Nullable Duration prepareWithin;
+
+  @Option(
       names = "--swarm-size",
       paramLabel = "N",
       description =
@@ -74,6 +80,11 @@ public final class TeamOptions {
           "--quorum and --max-drones: " + e.getMessage(), "orca lead --help");
     }
     Swarm sized = swarmSize == 0 ? swarm : swarm.size(swarmSize);
+    try {
+      sized = prepareWithin == null ? sized : sized.prepareWithin(prepareWithin);
+    } catch (IllegalArgumentException e) {
+      throw LoadOptions.invalidOption("--prepare-within: " + e.getMessage(), "orca lead --help");
+    }
     try {
       builder.on(quorumWithin == null ? sized : sized.quorumWithin(quorumWithin));
     } catch (IllegalArgumentException e) {

@@ -15,7 +15,8 @@ class FlagsTest {
     assertRepeats(
         new TeamOptions(),
         TeamOptions::flags,
-        "--quorum 3 --max-drones 5 --quorum-within 90s --on-loss carry-on:0.3 --sign-with a.key");
+        "--quorum 3 --max-drones 5 --quorum-within 90s --prepare-within 90s --on-loss carry-on:0.3"
+            + " --sign-with a.key");
     assertRepeats(
         new SinkOptions(),
         SinkOptions::flags,

@@ -242,7 +242,9 @@ public final class RunAnswer {
       case INCONCLUSIVE, NOT_COMPLETED -> advice(NextSteps.SOLVE_IT);
       case USAGE, NOT_PREPARED -> steps.checkTest();
       case NO_QUORUM ->
-          NextSteps.say("start enough drones on the same server, and run the test again");
+          NextSteps.say(
+              "start enough drones on the same server, or wait longer for busy ones with"
+                  + " --quorum-within");
       case INTERRUPTED, TERMINATED -> steps.runAgain("run the test to its end");
       case INTERNAL_ERROR -> NextSteps.say("report this as a bug in Orca, with the run's log");
       case UNKNOWN -> NextSteps.say("open the result with the version of Orca that wrote it");
