@@ -134,7 +134,7 @@ public final class DroneBuilder {
             .transport(swarm.transport())
             .loader(loader)
             .clock(clock)
-            .timing(ProtocolTiming.of(swarm))
+            .timing(ProtocolTiming.SWARM.scaled(swarm.timeScale()))
             .secrets(secrets)
             .warmUp(new DroneWarmUp(clock, jvmWarmUp))
             .unsent(new UnsentBatches(folder))

@@ -71,9 +71,10 @@ final class Candidates {
   private int failedPreparations;
   private long rollCalls;
 
-  // The last roll calls that a drone in overLimits answered, and that any other drone did.
-  private long overLimitsAnswered;
-  private long othersAnswered;
+  /** The roll calls that such drones have answered since any other drone last did. */
+  private int overLimitsAnswers;
+
+  private boolean hasOverLimitsAnswer;
 
   private record Candidate(Message.Status status, long firstRollCall, long lastRollCall) {
     boolean wasPresentAt(long rollCall) {
@@ -93,10 +94,10 @@ final class Candidates {
     String process = from.sender();
     Candidate known = all.get(process);
     if (known == null && overLimits.contains(status.name())) {
-      overLimitsAnswered = rollCalls;
+      hasOverLimitsAnswer = true;
       return;
     }
-    othersAnswered = rollCalls;
+    overLimitsAnswers = 0;
     if (known == null && (all.size() >= DroneRegistry.MAX_DRONES || hasJustRefused(status))) {
       return;
     }
@@ -121,10 +122,10 @@ final class Candidates {
   void heardRefusal(String process, boolean isForLimits) {
     Candidate known = all.get(process);
     if (!isForLimits) {
-      othersAnswered = rollCalls;
+      overLimitsAnswers = 0;
       return;
     }
-    overLimitsAnswered = rollCalls;
+    hasOverLimitsAnswer = true;
     if (known != null
         && places.containsKey(process)
         && overLimits.size() < DroneRegistry.MAX_DRONES) {
@@ -134,9 +135,7 @@ final class Candidates {
 
   /** Tells whether only drones whose limits the plan exceeds have answered for a long time. */
   boolean exceedsAllLimits() {
-    return !overLimits.isEmpty()
-        && rollCalls - othersAnswered > REFUSAL_ROLL_CALLS
-        && rollCalls - overLimitsAnswered <= maxMissed;
+    return !overLimits.isEmpty() && overLimitsAnswers > REFUSAL_ROLL_CALLS;
   }
 
   /** Tells whether enough drones have a place, and some of them are still preparing the test. */
@@ -205,6 +204,8 @@ final class Candidates {
   long countRollCall() {
     boolean transportWorks = all.values().stream().anyMatch(each -> each.wasPresentAt(rollCalls));
     rollCalls++;
+    overLimitsAnswers += hasOverLimitsAnswer ? 1 : 0;
+    hasOverLimitsAnswer = false;
     all.forEach(
         (process, each) -> {
           // A test that crashes its JVM must not go on to crash every drone.

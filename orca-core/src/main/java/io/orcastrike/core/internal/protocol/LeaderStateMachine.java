@@ -73,12 +73,15 @@ public final class LeaderStateMachine {
   private long echoCountsFrom;
 
   /** Until when a run that has its quorum waits for further drones that are preparing. */
-  private long extrasBy;
+  private long extrasBy = Long.MAX_VALUE;
 
   private long bundleAt = Long.MAX_VALUE;
   private long bundleSentAt = Long.MIN_VALUE;
 
-  /** For how long enough drones have been preparing, which does not count as waiting for them. */
+  /**
+   * For how long enough drones have been preparing, which does not count as waiting for them. It
+   * allows for two attempts.
+   */
   private long preparingNanos;
 
   private final long announcedAt;
@@ -96,7 +99,7 @@ public final class LeaderStateMachine {
     this.startLead = timing.startLead().toNanos();
     this.clockGap = now.wall() - now.nanos();
     this.announcedAt = now.nanos();
-    this.extrasBy = announcedAt + timing.quorumWithin().minus(timing.joinCounts()).toNanos();
+
     this.repeatAt = now.nanos();
     this.heartbeatAt = now.nanos();
   }
@@ -416,13 +419,13 @@ public final class LeaderStateMachine {
       bundleSentAt = now.nanos();
       effects.add(new Effect.SendBundle());
     }
-    if (now.nanos() - announcedAt - preparingNanos >= timing.quorumWithin().toNanos()) {
+    if (quorumTimeLeft(now) <= 0) {
       failWithoutQuorum(now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.heartbeat().toNanos();
       if (candidates.isOnlyPreparing()) {
         preparingNanos =
-            Math.min(preparingNanos + timing.heartbeat().toNanos(), timing.prepare().toNanos());
+            Math.min(preparingNanos + timing.heartbeat().toNanos(), 2 * timing.prepare().toNanos());
       }
       effects.callRoll(now);
       if (candidates.countRollCall() % ROLL_CALLS_PER_NOTICE == 0) {
@@ -432,6 +435,10 @@ public final class LeaderStateMachine {
       failIfPrepareHangs(now);
       failIfQuorumUnreachable(now);
     }
+  }
+
+  private long quorumTimeLeft(ClockReading now) {
+    return timing.quorumWithin().toNanos() - (now.nanos() - announcedAt - preparingNanos);
   }
 
   private void explainWait() {
@@ -495,6 +502,7 @@ public final class LeaderStateMachine {
     boolean awaitsExtras =
         ready.size() < role.invitation().max()
             && now.nanos() < extrasBy
+            && quorumTimeLeft(now) > timing.joinCounts().toNanos()
             && candidates.preparing(Duration.ZERO).isPresent();
     if (!awaitsExtras) {
       team = new Team(ready.subList(0, Math.min(ready.size(), role.invitation().max())));

@@ -171,9 +171,11 @@ class AdmissionTest extends LeaderFixture {
   }
 
   @Test
-  void keepsWaitingIfSuchADroneHasGoneToo() {
+  void doesNotCountAnOutageAsRefusals() {
     refuseForLimits("a");
     pass(50);
+    hear("new a", status("a", State.IDLE, ""));
+    pass(1);
 
     assertThat(leader.failure()).isEmpty();
   }
@@ -209,10 +211,24 @@ class AdmissionTest extends LeaderFixture {
   }
 
   @Test
+  void stillWaitsForExtraDronesAfterALongPreparation() {
+    leader = leader(1, 2);
+    idle("a", "b");
+    assertThat(List.of("a", "b")).allMatch(this::getsPlace);
+    for (int second = 0; second < 70; second++) {
+      List.of("a", "b").forEach(drone -> hear(drone, status(drone, State.PREPARING, Times.RUN)));
+      pass(1);
+    }
+
+    assertThat(sent(join("a"), Message.Start.class)).isEmpty();
+    assertThat(sent(join("b"), Message.Start.class).getFirst().team()).hasSize(2);
+  }
+
+  @Test
   void endsIfADroneNeverAdmitsHowLongItHasPrepared() {
     idle("a");
     getsPlace("a");
-    for (int second = 0; second < 180; second++) {
+    for (int second = 0; second < 300; second++) {
       hear("a", status("a", State.PREPARING, Times.RUN));
       pass(1);
     }

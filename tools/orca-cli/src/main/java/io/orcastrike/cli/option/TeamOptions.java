@@ -36,8 +36,8 @@ public final class TeamOptions {
       names = "--quorum-within",
       paramLabel = "TIME",
       description =
-          "How long to wait for the server, and then for the quorum, not counting its preparation;"
-              + " 60s by default.")
+          "How long to wait for the server, and then for the quorum; 60s by default. Preparing the"
+              + " test does not count.")
   private @Nullable Duration quorumWithin;
 
   @Option(
