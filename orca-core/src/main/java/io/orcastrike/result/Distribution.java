@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,7 +143,13 @@ public final class Distribution {
 
   /** Returns the largest value, exact to three digits. */
   public OptionalLong max() {
-    return few != null || isEmpty() ? percentile(100) : OptionalLong.of(histogram().getMaxValue());
+    if (isEmpty()) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(
+        few == null
+            ? histogram().getMaxValue()
+            : PRECISION.highestEquivalentValue(few[few.length - 1]));
   }
 
   /** Returns the mean. */
@@ -180,8 +185,15 @@ public final class Distribution {
   public List<Bucket> buckets() {
     List<Bucket> buckets = new ArrayList<>();
     if (few == null) {
-      for (HistogramIterationValue value : histogram().recordedValues()) {
-        buckets.add(new Bucket(value.getValueIteratedTo(), value.getCountAtValueIteratedTo()));
+      // The library's iterator is slower: it starts at 0, and works out percentiles on its way.
+      Histogram all = histogram();
+      long max = all.getMaxValue();
+      for (long upTo = all.getMinValue() - 1; upTo < max; ) {
+        upTo = all.highestEquivalentValue(upTo + 1);
+        long values = all.getCountAtValue(upTo);
+        if (values > 0) {
+          buckets.add(new Bucket(upTo, values));
+        }
       }
       return buckets;
     }

@@ -26,6 +26,9 @@ public final class DistributionBuilder {
   private int size;
   private @Nullable Histogram histogram;
 
+  /** Whether a distribution has the histogram too, so that it must be copied before a change. */
+  private boolean isShared;
+
   static Histogram histogram() {
     return histogram(0);
   }
@@ -97,8 +100,26 @@ public final class DistributionBuilder {
   }
 
   private void recordAll(long[] values, int count) {
-    for (int i = 0; i < count; i++) {
-      record(values[i]);
+    if (histogram == null && size + count <= Distribution.FEW) {
+      merge(values, count);
+    } else if (count > 0) {
+      Histogram all = collecting();
+      for (int i = 0; i < count; i++) {
+        all.recordValue(values[i]);
+      }
+    }
+  }
+
+  /** Adds values to the list. If both are sorted, so is the result, which spares a later sort. */
+  private void merge(long[] values, int count) {
+    int kept = size;
+    size += count;
+    if (size > few.length) {
+      few = Arrays.copyOf(few, Math.max(4, 2 * Integer.highestOneBit(size - 1)));
+    }
+    for (int added = count; added > 0; ) {
+      int last = kept + added - 1;
+      few[last] = kept > 0 && few[kept - 1] > values[added - 1] ? few[--kept] : values[--added];
     }
   }
 
@@ -113,17 +134,21 @@ public final class DistributionBuilder {
       return Distribution.EMPTY;
     }
     if (histogram != null) {
-      return new Distribution(histogram.copy());
+      isShared = true;
+      return new Distribution(histogram);
     }
     long[] sorted = Arrays.copyOf(few, size);
     Arrays.sort(sorted);
     return new Distribution(sorted, 0);
   }
 
-  /** Removes all values and keeps the memory for reuse. */
+  /** Removes all values, and keeps room for as many. */
   public void clear() {
     size = 0;
-    if (histogram != null) {
+    if (histogram != null && isShared) {
+      histogram = histogram(histogram.getHighestTrackableValue());
+      isShared = false;
+    } else if (histogram != null) {
       histogram.reset();
     }
   }
@@ -134,6 +159,9 @@ public final class DistributionBuilder {
       recordAll(few, size);
       few = NONE;
       size = 0;
+    } else if (isShared) {
+      histogram = histogram.copy();
+      isShared = false;
     }
     return histogram;
   }

@@ -160,7 +160,7 @@ final class DistributionCodec {
     Inflater inflater = new Inflater();
     try {
       inflater.setInput(encoded, 8, length);
-      byte[] plain = new byte[Math.min(MAX_BYTES, 16 * length + HEADER)];
+      byte[] plain = new byte[Math.min(MAX_BYTES, 2 * length + HEADER)];
       int size = inflater.inflate(plain);
       while (!inflater.finished() && size == plain.length && size < MAX_BYTES) {
         plain = Arrays.copyOf(plain, Math.min(MAX_BYTES, 4 * plain.length));

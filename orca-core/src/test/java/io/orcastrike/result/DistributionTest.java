@@ -10,6 +10,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
 import org.junit.jupiter.api.Test;
 
 class DistributionTest {
@@ -182,6 +185,67 @@ class DistributionTest {
 
     assertThat(before.count()).isEqualTo(1);
     assertThat(before.max().orElseThrow()).isEqualTo(1);
+  }
+
+  @Test
+  void keepsManyValuesWhenBuilderChangesLater() {
+    Distribution part = many(7, 2_000).build();
+    List<Consumer<DistributionBuilder>> changes =
+        List.of(
+            builder -> builder.record(Long.MAX_VALUE),
+            builder -> builder.record(5, 3),
+            builder -> builder.add(part),
+            builder -> builder.add(many(5, 10)),
+            builder -> builder.add(many(5, 2_000)),
+            builder -> builder.subtract(part),
+            DistributionBuilder::clear);
+    for (Consumer<DistributionBuilder> first : changes) {
+      for (Consumer<DistributionBuilder> second : changes) {
+        DistributionBuilder builder = many(7, 5_000);
+        DistributionBuilder neverBuilt = many(7, 5_000);
+        for (Consumer<DistributionBuilder> change : List.of(first, second)) {
+          builder.add(part);
+          neverBuilt.add(part);
+          Distribution before = builder.build();
+          List<Distribution.Bucket> buckets = before.buckets();
+          change.accept(builder);
+          change.accept(neverBuilt);
+
+          assertThat(before.buckets()).isEqualTo(buckets);
+        }
+        assertThat(builder.build()).isEqualTo(neverBuilt.build());
+      }
+    }
+  }
+
+  private static DistributionBuilder many(long value, int count) {
+    DistributionBuilder builder = new DistributionBuilder();
+    for (int i = 0; i < count; i++) {
+      builder.record(value);
+    }
+    return builder;
+  }
+
+  @Test
+  void hasTheBucketsThatHdrHistogramFinds() {
+    for (long seed = 0; seed < 40; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      DistributionBuilder builder = new DistributionBuilder();
+      Histogram reference = new Histogram(3);
+      for (int i = random.nextInt(4); i >= 0; i--) {
+        long value = new long[] {0, Long.MAX_VALUE, value(random)}[random.nextInt(3)];
+        builder.record(value, 1_000 + i);
+        reference.recordValueWithCount(value, 1_000 + i);
+      }
+      List<Distribution.Bucket> expected = new ArrayList<>();
+      for (HistogramIterationValue each : reference.recordedValues()) {
+        expected.add(
+            new Distribution.Bucket(each.getValueIteratedTo(), each.getCountAtValueIteratedTo()));
+      }
+
+      assertThat(builder.build().buckets()).as("seed %d", seed).isEqualTo(expected);
+      assertThat(builder.build().packed().buckets()).as("seed %d", seed).isEqualTo(expected);
+    }
   }
 
   @Test
