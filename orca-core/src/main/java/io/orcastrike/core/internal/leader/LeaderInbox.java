@@ -109,14 +109,15 @@ public final class LeaderInbox implements AutoCloseable {
   }
 
   /**
-   * Skips the content of a repeated batch, which only needs an acknowledgement. Drones repeat
-   * batches when the leader is slow, so decoding them again would make it slower still.
+   * Skips the content of a batch that is repeated or out of order, and so only needs an
+   * acknowledgement. Both are common when the leader is slow, so decoding them would make it slower
+   * still.
    */
   private Envelope decode(LeaderStateMachine leader, byte[] bytes) throws CodecException {
-    Optional<Envelope> repeated =
-        codec.peekBatch(bytes).map(Envelope::identified).filter(leader::hasBatch);
+    Optional<Envelope> ignored =
+        codec.peekBatch(bytes).map(Envelope::identified).filter(leader::ignoresBatch);
     // Read the clock after the message: the leader may have been paused just before it.
-    return repeated.isPresent() ? repeated.get() : intake.read(bytes, elapsedNanos.getAsLong());
+    return ignored.isPresent() ? ignored.get() : intake.read(bytes, elapsedNanos.getAsLong());
   }
 
   private List<Effect> handleHeartbeat(LeaderStateMachine leader, byte[] bytes) {

@@ -202,7 +202,7 @@ public final class Codec {
   }
 
   /**
-   * Reads only the header and the number of a batch, which precede its content.
+   * Reads only the header and the numbers of a batch, which precede its content.
    *
    * @return the batch without its content; empty for all other bytes
    */
@@ -212,13 +212,16 @@ public final class Codec {
     }
     Header header = part(bytes, "/header", Header.class);
     Long number = part(bytes, "/message/number", Long.class);
+    Long oldestHeld = part(bytes, "/message/oldestHeld", Long.class);
     if (header == null
         || number == null
+        || oldestHeld == null
         || !header.hasPlainIds()
         || header.version() != Header.VERSION) {
       return Optional.empty();
     }
-    return Optional.of(new Envelope(header, new Message.Batch(number, number, null, false, null)));
+    Message batch = new Message.Batch(number, Math.min(number, oldestHeld), null, false, null);
+    return Optional.of(new Envelope(header, batch));
   }
 
   /** Reads the version of Orca from a roll call in any protocol; empty if it states none. */

@@ -198,9 +198,8 @@ public sealed interface Message {
   record Refuse(String name, String reason, boolean prepareFailed) implements Message {}
 
   /**
-   * Drone to leader: a refusal because the plan exceeds the drone's limits, which a restart will
-   * not change. It is a message of its own, since every version must be able to read a {@link
-   * Refuse}.
+   * Drone to leader: a refusal because the plan exceeds the drone's limits. It is a message of its
+   * own, since every version must be able to read a {@link Refuse}.
    */
   record OverLimits(Refuse refusal) implements Message {}
 

@@ -56,6 +56,21 @@ class RepeatedBatchTest extends LeaderFixture {
   }
 
   @Test
+  void doesNotDecodeABatchThatMustWaitForAnEarlierOne() throws Exception {
+    List<Effect> effects = deliver(spoiled(json(Header.VERSION, FIRST, 3)));
+
+    assertThat(effects).hasSize(1);
+    assertThat(sent(effects, Message.Acknowledgement.class).getFirst().nextBatch()).isEqualTo(2);
+  }
+
+  @Test
+  void decodesALaterBatchIfTheEarlierOneIsGone() throws Exception {
+    String json = json(Header.VERSION, FIRST, 3).replace("\"oldestHeld\":1", "\"oldestHeld\":3");
+
+    assertThat(only(deliver(json), Effect.Merge.class)).hasSize(1);
+  }
+
+  @Test
   void decodesNextBatch() throws Exception {
     assertExpels(spoiled(json(Header.VERSION, FIRST, 2)));
   }
