@@ -91,7 +91,8 @@ public final class Swarm {
 
   /**
    * Returns a copy whose leader waits this long for enough drones. The default is 60 s. The time in
-   * which they {@linkplain #prepareWithin(Duration) prepare the test} does not count.
+   * which they {@linkplain #prepareWithin(Duration) prepare the test} does not count, for up to two
+   * attempts.
    *
    * @throws IllegalArgumentException if the limit is negative
    */

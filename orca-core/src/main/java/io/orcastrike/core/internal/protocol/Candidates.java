@@ -71,7 +71,10 @@ final class Candidates {
   private int failedPreparations;
   private long rollCalls;
 
-  /** The roll calls that such drones have answered since any other drone last did. */
+  /**
+   * The roll calls that the drones in {@link #overLimits} have answered since any other drone last
+   * did.
+   */
   private int overLimitsAnswers;
 
   private boolean hasOverLimitsAnswer;

@@ -36,8 +36,8 @@ public final class TeamOptions {
       names = "--quorum-within",
       paramLabel = "TIME",
       description =
-          "How long to wait for the server, and then for the quorum; 60s by default. Preparing the"
-              + " test does not count.")
+          "How long to wait for the server, and then for the quorum; 60s by default. Time in which"
+              + " enough drones prepare the test does not count, for up to two attempts.")
   private @Nullable Duration quorumWithin;
 
   @Option(
