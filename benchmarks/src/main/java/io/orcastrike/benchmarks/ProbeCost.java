@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
@@ -142,7 +143,11 @@ public final class ProbeCost {
 
     @Override
     public <A extends Analysis> A analysis(Class<A> type) {
-      throw new UnsupportedOperationException("a metrics page has only numbers");
+      return ServiceLoader.load(Analysis.class).stream()
+          .filter(provider -> provider.type() == type)
+          .map(provider -> type.cast(provider.get()))
+          .findFirst()
+          .orElseThrow();
     }
 
     @Override
