@@ -6,14 +6,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Matches the names of parameters. Only letters and digits count, and case is ignored, since the
  * variable for {@code baseUrl} or {@code base-url} is usually written {@code ORCA_PARAM_BASE_URL}.
  */
 public final class ParameterNames {
-  private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{Nd}]");
 
   private ParameterNames() {}
 
@@ -36,14 +34,18 @@ public final class ParameterNames {
   }
 
   private static String normalized(String name) {
-    return PUNCTUATION.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
+    StringBuilder text = new StringBuilder();
+    name.codePoints().filter(Character::isLetterOrDigit).forEach(text::appendCodePoint);
+    return text.toString().toLowerCase(Locale.ROOT);
   }
 
   /** Returns the given names that supply a parameter: its exact name, or else all that match. */
   public static List<String> find(String name, Set<String> given) {
-    return given.contains(name)
-        ? List.of(name)
-        : given.stream().filter(each -> match(each, name)).sorted().toList();
+    if (given.contains(name)) {
+      return List.of(name);
+    }
+    String wanted = normalized(name);
+    return given.stream().filter(each -> normalized(each).equals(wanted)).sorted().toList();
   }
 
   /** Removes parameters, however they are spelled. */

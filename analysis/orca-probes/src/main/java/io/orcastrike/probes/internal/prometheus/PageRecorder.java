@@ -22,6 +22,10 @@ final class PageRecorder {
   private final Duration interval;
   private final List<SeriesSelector> selectors = new ArrayList<>();
   private final List<SeriesSelector> unseen;
+
+  /** The names of the well-known metrics, and of those that a selector asks for. */
+  private final Set<String> wanted = new HashSet<>(Readings.KNOWN);
+
   private final Rates rates;
   private final Rates costs;
 
@@ -40,6 +44,8 @@ final class PageRecorder {
     this.interval = interval;
     recorder.required().forEach(this::require);
     selectors.addAll(named);
+    Readings.COSTS.values().forEach(selector -> wanted.add(selector.metric()));
+    selectors.forEach(selector -> wanted.add(selector.metric()));
     unseen = new ArrayList<>(named);
     rates = new Rates(recorder, recorder::set, interval);
     costs = new Rates(recorder, this::count, interval);
@@ -60,15 +66,7 @@ final class PageRecorder {
 
   /** Returns the metrics to read from a page. */
   Predicate<String> metrics() {
-    Set<String> named = named();
-    return metric -> named.contains(metric) || QueueNames.isRelevant(metric);
-  }
-
-  private Set<String> named() {
-    Set<String> metrics = new HashSet<>(Readings.KNOWN);
-    Readings.COSTS.values().forEach(selector -> metrics.add(selector.metric()));
-    selectors.forEach(selector -> metrics.add(selector.metric()));
-    return metrics;
+    return metric -> wanted.contains(metric) || QueueNames.isRelevant(metric);
   }
 
   void add(Scrape scrape) {
@@ -77,7 +75,7 @@ final class PageRecorder {
       recorder.warn("the page has too many series or labels, so " + metric + " is left out");
     }
     page.assumeCounters(counters);
-    page.counters().stream().filter(named()::contains).forEach(counters::add);
+    page.counters().stream().filter(wanted::contains).forEach(counters::add);
     Readings readings = Readings.of(source, page, selectors);
     Instant to = scrape.time();
     Instant from = previous == null ? to.minus(interval) : previous;
