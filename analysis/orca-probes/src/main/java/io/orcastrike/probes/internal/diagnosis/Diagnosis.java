@@ -69,9 +69,10 @@ record Diagnosis(
 
     List<Evidence> evidence = Evidence.of(series, seconds);
     Queues queues = new Queues(series, evidence, seconds);
-    Causes causes = new Causes(seconds, evidence, queues, dumps, databases);
+    SlownessCauses causes = new SlownessCauses(seconds, evidence, queues, dumps, databases);
     if (causes.list().isEmpty() && seconds.neverFast()) {
-      Causes ofWholeRun = new Causes(seconds.withoutFast(), evidence, queues, dumps, databases);
+      SlownessCauses ofWholeRun =
+          new SlownessCauses(seconds.withoutFast(), evidence, queues, dumps, databases);
       causes = ofWholeRun.list().isEmpty() ? causes : ofWholeRun;
     }
     causes.list().forEach(one -> found.add(one.and(seconds.when())));

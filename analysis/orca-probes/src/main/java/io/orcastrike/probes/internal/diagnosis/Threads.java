@@ -66,7 +66,7 @@ final class Threads {
 
   /** Tells whether a dump has any of them. */
   boolean appearIn(ThreadDump dump) {
-    return dump.threads().keySet().stream().anyMatch(counts::containsKey);
+    return dump.threads().keySet().stream().anyMatch(this::contains);
   }
 
   /** Returns one of them; there must be one. */

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Chooses the causes of a run that has slow seconds. */
-final class Causes {
+final class SlownessCauses {
   private final SlowSeconds seconds;
   private final List<DumpHistory> dumps;
   private final List<Evidence> evidence;
@@ -24,7 +24,7 @@ final class Causes {
   private final boolean lacksProcessors;
   private final List<Suspect> causes = new ArrayList<>();
 
-  Causes(
+  SlownessCauses(
       SlowSeconds seconds,
       List<Evidence> evidence,
       Queues queues,
