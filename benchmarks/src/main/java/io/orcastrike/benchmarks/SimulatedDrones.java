@@ -44,7 +44,7 @@ final class SimulatedDrones {
   private final Clock clock = Clock.system();
   private final List<String> canonical;
   private final int seconds;
-  private final int series;
+  private final RecordedSeconds recorded;
   private final List<Drone> drones = new ArrayList<>();
   private final Transport.Subscription broadcast;
   private boolean over;
@@ -55,8 +55,7 @@ final class SimulatedDrones {
     private final DroneStateMachine machine;
     private final Transport.Subscription own;
     private final CountAggregator sums = new CountAggregator();
-    private final RecordedSecond recorded;
-    private MetricsRecorder recorder = Loads.recorder(0);
+    private final int number;
     private long t0;
     private int cut;
     private boolean admitted;
@@ -66,7 +65,7 @@ final class SimulatedDrones {
     Drone(int number) throws IOException {
       identity = new Identity("process-%s-%s".formatted(ProcessHandle.current().pid(), number));
       process = identity.process();
-      recorded = new RecordedSecond(series, new SplittableRandom(number));
+      this.number = number;
       machine =
           new DroneStateMachine(
               process, "drone-" + number, "", ProtocolTiming.SWARM, channels, codec, now());
@@ -80,7 +79,6 @@ final class SimulatedDrones {
           case Effect.Prepare prepare -> prepare(prepare.run());
           case Effect.Begin begin -> {
             t0 = begin.t0();
-            recorder = Loads.recorder(t0);
             loading = true;
           }
           case Effect.Stop unused -> stopping = true;
@@ -131,9 +129,8 @@ final class SimulatedDrones {
     }
 
     private MetricsSnapshot snapshot(int to) {
-      recorded.record(recorder, t0 + (to - 1) * SECOND);
+      MetricsSnapshot snapshot = recorded.snapshot(number, cut, to);
       cut = to;
-      MetricsSnapshot snapshot = recorder.cut(to, new DroneHealthData(0, 0, 0), 0, 0, 0);
       sums.add(snapshot);
       return snapshot;
     }
@@ -155,7 +152,7 @@ final class SimulatedDrones {
         RunPlan.of(plan, new PlanOverrides(1, 1, Optional.empty()), getClass().getClassLoader())
             .canonical();
     this.seconds = (int) plan.duration().toSeconds();
-    this.series = series;
+    this.recorded = new RecordedSeconds(series);
     this.broadcast = transport.subscribe(channels.announce());
     for (int i = 0; i < count; i++) {
       drones.add(new Drone(i));

@@ -87,13 +87,13 @@ public final class SwarmSize {
       double cpu = (cpuAfter - cpuBefore) / (double) Math.max(1, to.minus(from).toNanos());
       return String.format(
           Locale.ROOT,
-          "%6s %6s %9.1f %9.2f %9.2f %12.1f  %s",
+          "%6s %6s %9.1f %9.2f %9.2f %13.1f  %s",
           size.drones(),
           size.series(),
           cpu * 100,
           sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2],
           sorted.length == 0 ? Double.NaN : sorted[sorted.length - 1],
-          cpu * 1e6 / size.drones(),
+          cpu * 1e6 / size.drones() / size.series(),
           report.hasAllData() ? "complete" : "incomplete: " + report.reasons());
     }
   }
@@ -132,8 +132,8 @@ public final class SwarmSize {
     try {
       awaitPort(port);
       System.out.printf(
-          "%6s %6s %9s %9s %9s %12s%n",
-          "drones", "series", "leader %", "behind s", "at most", "µs per drone");
+          "%6s %6s %9s %9s %9s %13s%n",
+          "drones", "series", "leader %", "behind s", "at most", "µs per series");
       for (String size : sizes) {
         System.out.println(measure("redis://127.0.0.1:" + port, Size.of(size), folder));
       }
