@@ -33,9 +33,6 @@ final class DroneSession {
   /** How long after T0 the start skew is measured. After that, clocks have drifted. */
   private static final long SKEW_WITHIN = 10_000_000_000L;
 
-  /** A leader that was silent for this many heartbeats counts as having been unreachable. */
-  private static final int UNREACHABLE_HEARTBEATS = 3;
-
   private final String run;
   private final Message.Invitation invitation;
   private final String name;
@@ -270,7 +267,7 @@ final class DroneSession {
               .build(),
           now);
     }
-    outbox.due(now.nanos()).forEach(message -> send(message, now));
+    outbox.sendDue(now.nanos(), teamSize, batch -> send(batch, now));
   }
 
   private DroneHeartbeatBuilder status(Phase phase) {
@@ -354,19 +351,15 @@ final class DroneSession {
   private void answered(Header from, Message.Acknowledgement answer, ClockReading now) {
     if (from.number() > answerNumber) { // a replayed answer is no sign of life
       answerNumber = from.number();
-      if (now.nanos() - answeredAt > UNREACHABLE_HEARTBEATS * timing.heartbeat().toNanos()) {
-        outbox.retryNow(now.nanos());
-      }
       answeredAt = now.nanos();
     }
     offset.sample(answer.echoedSentAt(), from.sentAt(), now.wall());
     if (state == State.RUNNING && now.nanos() - startedAt < SKEW_WITHIN) {
       skew.measured(offset.nanos(), offset.bound(now.wall()));
     }
-    if (outbox.acknowledge(answer.nextBatch())) {
+    if (outbox.acknowledge(answer)) {
       acknowledgedAt = now.nanos();
     }
-    outbox.missed(answer.nextBatch(), now.nanos() - (now.wall() - answer.echoedSentAt()));
     switch (answer.view()) {
       case WELCOME -> {
         if (state == State.PREPARING && !admitted) {
@@ -522,8 +515,11 @@ final class DroneSession {
     }
   }
 
-  private void send(Message message, ClockReading now) {
-    effects.add(new Effect.Send(channels.leader(run), wrap(message, now)));
+  /** Sends a message to the leader, and returns its number. */
+  private long send(Message message, ClockReading now) {
+    Envelope envelope = wrap(message, now);
+    effects.add(new Effect.Send(channels.leader(run), envelope));
+    return envelope.header().number();
   }
 
   private Envelope wrap(Message message, ClockReading now) {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import java.util.function.ToLongFunction;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,27 +10,41 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A drone's unacknowledged batches, retransmitted oldest first with exponential backoff. While the
- * queue is full, no snapshot may be taken and the current one grows.
+ * A drone's unacknowledged batches. While the queue is full, no snapshot may be taken and the
+ * current one grows.
+ *
+ * <p>Two rules keep drones from adding to the work of a leader that is slow. Only the oldest few
+ * batches are on their way at a time. And a batch is repeated only when it is known to be lost:
+ * the leader has answered it, or a later message, and still expects it.
  */
 final class RetransmissionQueue {
   private static final int MAX_BATCHES = 32;
-  private static final int MAX_DOUBLINGS = 4;
+
+  /** How many batches a whole team may have on their way. A leader's mailbox holds that many. */
+  private static final int MAX_SENT_BY_TEAM = 256;
+
+  /** How many batches a drone may have on their way, however large its team is. */
+  private static final int MIN_SENT = 2;
 
   private final SnapshotSplitter parts;
   private final long repeatNanos;
   private final Deque<PendingBatch> held = new ArrayDeque<>();
   private long nextNumber = 1;
 
+  /** The number of the drone's latest message that the leader has answered. */
+  private long answered;
+
   private static final class PendingBatch {
     private final Message.Batch batch;
-    private long sendAt;
-    private long sentAt;
-    private int times;
+
+    /** The number of the message that last carried it; 0 until it is sent. */
+    private long message;
+
+    private long sendFrom;
 
     PendingBatch(Message.Batch batch, long now) {
       this.batch = batch;
-      this.sendAt = now;
+      this.sendFrom = now;
     }
   }
 
@@ -76,48 +91,13 @@ final class RetransmissionQueue {
   }
 
   /**
-   * Removes all batches below the number that the leader expects next. Resets the backoff of the
-   * oldest remaining one, which may have been discarded as out of order.
+   * Removes all batches below the number that the leader expects next.
    *
    * @return whether any were removed
    */
-  boolean acknowledge(long next) {
-    int before = held.size();
-    while (!held.isEmpty() && held.getFirst().batch.number() < next) {
-      held.removeFirst();
-    }
-    PendingBatch first = held.peekFirst();
-    boolean progress = held.size() < before;
-    if (progress && first != null && first.times > 0) {
-      first.times = 1;
-      first.sendAt = Math.min(first.sendAt, first.sentAt + repeatNanos);
-    }
-    return progress;
-  }
-
-  /**
-   * Resets the oldest batch's backoff if it was lost in transit: the leader acknowledged a later
-   * message but still expects it.
-   */
-  void missed(long next, long reportedAt) {
-    PendingBatch first = held.peekFirst();
-    if (first != null
-        && first.batch.number() == next
-        && first.times > 1
-        && first.sentAt < reportedAt) {
-      first.times = 1;
-      first.sendAt = Math.min(first.sendAt, first.sentAt + repeatNanos);
-    }
-  }
-
-  /** Makes all batches that are backing off due at once. */
-  void retryNow(long now) {
-    for (PendingBatch item : held) {
-      if (item.times > 1) {
-        item.times = 1;
-        item.sendAt = now;
-      }
-    }
+  boolean acknowledge(Message.Acknowledgement answer) {
+    answered = Math.max(answered, answer.echoedNumber());
+    return held.removeIf(item -> item.batch.number() < answer.nextBatch());
   }
 
   /** Forgets everything. */
@@ -130,20 +110,22 @@ final class RetransmissionQueue {
     return held.stream().map(item -> (Message) item.batch).toList();
   }
 
-  /** Returns what is to be sent now, in order. */
-  List<Message> due(long now) {
-    List<Message> due = new ArrayList<>();
-    for (PendingBatch item : held) {
-      if (item.sendAt <= now) {
-        item.sentAt = now;
-        item.sendAt = now + (repeatNanos << Math.min(item.times, MAX_DOUBLINGS));
-        item.times++;
+  /**
+   * Sends the batches that are due, in order.
+   *
+   * @param send sends one, and returns the number of its message
+   */
+  void sendDue(long now, int teamSize, ToLongFunction<Message.Batch> send) {
+    int window = Math.max(MIN_SENT, MAX_SENT_BY_TEAM / teamSize);
+    for (PendingBatch item : held.stream().limit(window).toList()) {
+      if (item.message <= answered && item.sendFrom <= now) {
         Message.Batch batch = item.batch;
-        due.add(
-            new Message.Batch(
-                batch.number(), oldest(), batch.snapshot(), batch.closes(), batch.last()));
+        item.sendFrom = now + repeatNanos;
+        item.message =
+            send.applyAsLong(
+                new Message.Batch(
+                    batch.number(), oldest(), batch.snapshot(), batch.closes(), batch.last()));
       }
     }
-    return due;
   }
 }

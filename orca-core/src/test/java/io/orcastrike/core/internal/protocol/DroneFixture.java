@@ -23,6 +23,9 @@ public abstract class DroneFixture {
   String leader = LEADER;
   long number;
 
+  /** The number of the drone's last message at a tick, which the leader's answers echo. */
+  private long lastSent = 1;
+
   public List<Effect> hear(Message message) {
     return hear(++number, message);
   }
@@ -73,11 +76,13 @@ public abstract class DroneFixture {
   }
 
   List<Effect> answered(Membership view, long nextBatch) {
-    return hear(new Message.Acknowledgement(view, "", 1, times.now().wall(), nextBatch));
+    return hear(new Message.Acknowledgement(view, "", lastSent, times.now().wall(), nextBatch));
   }
 
   List<Effect> tick() {
-    return drone.tick(times.now());
+    List<Effect> effects = drone.tick(times.now());
+    only(effects, Effect.Send.class).forEach(send -> lastSent = send.envelope().header().number());
+    return effects;
   }
 
   /** Lets time pass, second by second; the leader answers. */

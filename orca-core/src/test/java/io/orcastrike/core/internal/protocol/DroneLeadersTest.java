@@ -109,13 +109,13 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   @Test
-  void keepsResendingUnacknowledgedBatches() {
+  void resendsItsBatchesAfterItHasLeftOnceTheLeaderAnswers() {
     leftWithData();
     List<Effect> effects = passAlone(60);
-    assertThat(sent(effects, Message.Batch.class)).isNotEmpty();
     assertThat(sent(effects, Message.DroneHeartbeat.class))
         .isNotEmpty()
         .allMatch(heartbeat -> heartbeat.phase() == Phase.STOPPED);
+    assertThat(sent(pass(1), Message.Batch.class)).isNotEmpty();
     answered(3);
     assertThat(sent(passAlone(2), Message.Batch.class)).isEmpty();
     assertThat(only(passAlone(700), Effect.SaveUnsent.class)).isEmpty();

@@ -224,7 +224,7 @@ class DroneLeaseTest extends DroneFixture {
     running();
     drone.recorded(Slices.of(0, 1, 5), times.now());
     drone.recorded(Slices.of(1, 2, 5), times.now());
-    passAlone(8); // the next attempt would be at 15 s
+    assertThat(sent(passAlone(8), Message.Batch.class)).isEmpty();
 
     answered(1);
 
@@ -234,7 +234,7 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void resendsOnlyTheMissingBatchEverySecondWhileTheLeaderAnswers() {
+  void resendsMissingBatchesEverySecondWhileTheLeaderAnswers() {
     running();
     drone.recorded(Slices.of(0, 1, 5), times.now());
     drone.recorded(Slices.of(1, 2, 5), times.now());
@@ -242,7 +242,7 @@ class DroneLeaseTest extends DroneFixture {
 
     assertThat(sent(pass(3), Message.Batch.class))
         .extracting(Message.Batch::number)
-        .containsExactly(1L, 1L, 1L);
+        .containsExactly(1L, 2L, 1L, 2L, 1L, 2L);
   }
 
   @Test

@@ -218,8 +218,7 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(first).hasSize(1);
     assertThat(first.getFirst().number()).isEqualTo(1);
     assertThat(first.getFirst().closes()).isTrue();
-    times.pass(1_000);
-    assertThat(sent(tick(), Message.Batch.class)).isEqualTo(first);
+    assertThat(sent(pass(2), Message.Batch.class)).isEqualTo(first);
     List<Message.Batch> both =
         sent(drone.recorded(snapshots.next(), times.now()), Message.Batch.class);
     assertThat(both).extracting(Message.Batch::number).containsExactly(2L);

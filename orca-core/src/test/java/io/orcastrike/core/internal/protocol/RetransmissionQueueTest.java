@@ -2,6 +2,9 @@ package io.orcastrike.core.internal.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.SeriesStats;
@@ -18,86 +21,110 @@ class RetransmissionQueueTest {
   private final Codec codec = new Codec();
   private final RetransmissionQueue outbox = new RetransmissionQueue(codec, Duration.ofSeconds(1));
 
+  private int teamSize = 1;
+  private long lastMessage;
+
   private List<Message.Batch> due(long now) {
-    return outbox.due(now).stream().map(Message.Batch.class::cast).toList();
+    List<Message.Batch> sent = new ArrayList<>();
+    outbox.sendDue(
+        now,
+        teamSize,
+        batch -> {
+          sent.add(batch);
+          return ++lastMessage;
+        });
+    return sent;
+  }
+
+  private void addSeconds(int count) {
+    for (int i = 0; i < count; i++) {
+      outbox.add(Slices.of(i, i + 1, 5), null, 0);
+    }
+  }
+
+  private void answer(long message, long nextBatch) {
+    outbox.acknowledge(new Message.Acknowledgement(Membership.WELCOME, "", message, 0, nextBatch));
   }
 
   @Test
   void sendsTheOldestFirst() {
-    for (int i = 0; i < 3; i++) {
-      outbox.add(Slices.of(i, i + 1, 5), null, 0);
-    }
+    addSeconds(3);
     assertThat(due(0)).extracting(Message.Batch::number).containsExactly(1L, 2L, 3L);
     assertThat(due(0)).isEmpty();
   }
 
   @Test
   void reportsOldestPendingBatch() {
-    outbox.add(Slices.of(0, 1, 5), null, 0);
-    outbox.add(Slices.of(1, 2, 5), null, 0);
+    addSeconds(2);
     assertThat(due(0)).allMatch(batch -> batch.oldestHeld() == 1);
-    outbox.acknowledge(2);
+    answer(2, 2);
     assertThat(due(SECOND)).singleElement().matches(batch -> batch.oldestHeld() == 2);
-    outbox.acknowledge(3);
+    answer(3, 3);
     assertThat(outbox.isEmpty()).isTrue();
     assertThat(outbox.oldest()).isEqualTo(3);
     assertThat(outbox.newest()).isEqualTo(2);
   }
 
   @Test
-  void backsOffBetweenRetries() {
-    outbox.add(Slices.of(0, 1, 5), null, 0);
-    List<Long> sentAt = new ArrayList<>();
-    for (long second = 0; second < 64; second++) {
-      if (!due(second * SECOND).isEmpty()) {
-        sentAt.add(second);
-      }
-    }
-    assertThat(sentAt).containsExactly(0L, 1L, 3L, 7L, 15L, 31L, 47L, 63L);
-  }
-
-  @Test
-  void resetsBackoffOnProgress() {
-    outbox.add(Slices.of(0, 1, 5), null, 0);
-    outbox.add(Slices.of(1, 2, 5), null, 0);
-    for (long second = 0; second < 16; second++) {
-      due(second * SECOND);
-    }
-    outbox.acknowledge(2);
-    assertThat(due(16 * SECOND)).extracting(Message.Batch::number).containsExactly(2L);
-    assertThat(due(16 * SECOND)).isEmpty();
-    assertThat(due(17 * SECOND)).isEmpty();
-    assertThat(due(18 * SECOND)).hasSize(1);
-  }
-
-  @Test
-  void resendsOldestEverySecondWhileLeaderReportsItMissing() {
-    outbox.add(Slices.of(0, 1, 5), null, 0);
-    List<Long> sentAt = new ArrayList<>();
-    for (long second = 0; second < 7; second++) {
-      if (!due(second * SECOND).isEmpty()) {
-        sentAt.add(second);
-      }
-      outbox.missed(1, second * SECOND + SECOND / 2);
-    }
-    assertThat(sentAt).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
-  }
-
-  @Test
-  void doesNotResendEarlyOnStaleResponse() {
-    outbox.add(Slices.of(0, 1, 5), null, 0);
+  void repeatsNothingThatASlowLeaderHasNotReadYet() {
+    addSeconds(3);
     due(0);
-    due(SECOND);
-    outbox.missed(1, SECOND);
-    assertThat(due(2 * SECOND)).isEmpty();
-    assertThat(due(3 * SECOND)).hasSize(1);
+    assertThat(due(20 * SECOND)).isEmpty();
+    answer(1, 2);
+    assertThat(due(40 * SECOND)).isEmpty();
+  }
+
+  @Test
+  void repeatsALostBatchAndThoseThatTheLeaderDiscardedAfterIt() {
+    addSeconds(4);
+    due(0);
+    answer(3, 2);
+    assertThat(due(SECOND)).extracting(Message.Batch::number).containsExactly(2L, 3L);
+  }
+
+  @Test
+  void repeatsTheLastBatchOnceALaterHeartbeatIsAnswered() {
+    addSeconds(1);
+    due(0);
+    answer(++lastMessage, 1);
+    assertThat(due(SECOND)).hasSize(1);
+  }
+
+  @Test
+  void repeatsABatchAtMostOnceASecond() {
+    addSeconds(1);
+    List<Long> sentAt = new ArrayList<>();
+    for (long now = 0; now < 3 * SECOND; now += SECOND / 10) {
+      if (!due(now).isEmpty()) {
+        sentAt.add(now);
+      }
+      answer(lastMessage, 1);
+    }
+    assertThat(sentAt).containsExactly(0L, SECOND, 2 * SECOND);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 30", "40, 6", "1000, 2"})
+  void limitsTheBatchesOnTheirWayByTheSizeOfTheTeam(int drones, int expected) {
+    teamSize = drones;
+    addSeconds(30);
+    assertThat(due(0)).hasSize(expected);
+  }
+
+  @Test
+  void sendsTheNextBatchAsSoonAsOneIsAcknowledged() {
+    teamSize = 1_000;
+    addSeconds(5);
+    due(0);
+    answer(1, 2);
+    assertThat(due(0)).extracting(Message.Batch::number).containsExactly(3L);
   }
 
   @Test
   void ignoresStaleAcknowledgement() {
-    outbox.add(Slices.of(0, 1, 5), null, 0);
-    outbox.acknowledge(2);
-    outbox.acknowledge(1);
+    addSeconds(1);
+    answer(2, 2);
+    answer(1, 1);
     assertThat(outbox.isEmpty()).isTrue();
   }
 
