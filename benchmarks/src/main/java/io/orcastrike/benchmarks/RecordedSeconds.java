@@ -16,7 +16,9 @@ import java.util.SplittableRandom;
  * once and used again, since recording would take the processors that the leader is measured on.
  */
 final class RecordedSeconds {
-  private static final int VALUES = 100;
+  /** How many values each series has in a second, and so how many iterations there are. */
+  static final int VALUES = 100;
+
   private static final int DIFFERENT_SECONDS = 61;
   private static final Reply OK = new Reply("200", 200, 2_000, false);
 

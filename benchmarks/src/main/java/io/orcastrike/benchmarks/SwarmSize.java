@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 /**
  * What a swarm's size costs its leader: one leader with a journal, a real Redis, and 10 to 1,000
  * {@link SimulatedDrones} in a process of their own, each of which sends its series once a second.
- * The leader's processor time over elapsed time, and by how much its view is behind. A redis-server
- * is needed.
+ * It prints the leader's share of a processor, by how much its figures are behind, and its
+ * processor time for each series and second that it has merged. A redis-server is needed.
  */
 public final class SwarmSize {
   private static final int SECONDS = 75;
@@ -52,11 +52,10 @@ public final class SwarmSize {
   private static final class View implements ResultSink {
     private final OperatingSystemMXBean system =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    private final List<Double> behind = new ArrayList<>();
-    private long cpuBefore;
-    private long cpuAfter;
-    private Duration from = Duration.ZERO;
-    private Duration to = Duration.ZERO;
+    private final List<Sample> samples = new ArrayList<>();
+
+    /** How the run stood at some time. A snapshot is one second of one drone. */
+    private record Sample(double seconds, double behind, double cpuSeconds, long snapshots) {}
 
     @Override
     public String name() {
@@ -70,30 +69,35 @@ public final class SwarmSize {
           || progress.recent().isEmpty()) {
         return;
       }
-      if (cpuBefore == 0) {
-        cpuBefore = system.getProcessCpuTime();
-        from = progress.elapsed();
-      }
-      cpuAfter = system.getProcessCpuTime();
-      to = progress.elapsed();
-      behind.add(progress.elapsed().toMillis() / 1e3 - progress.recent().getLast().toSecond());
+      double seconds = progress.elapsed().toMillis() / 1e3;
+      samples.add(
+          new Sample(
+              seconds,
+              seconds - progress.recent().getLast().toSecond(),
+              system.getProcessCpuTime() / 1e9,
+              progress.iterationTotals().started() / RecordedSeconds.VALUES));
     }
 
     @Override
     public void ended(RunReport report) {}
 
     String text(Size size, RunReport report) {
-      double[] sorted = behind.stream().mapToDouble(Double::doubleValue).sorted().toArray();
-      double cpu = (cpuAfter - cpuBefore) / (double) Math.max(1, to.minus(from).toNanos());
+      if (samples.size() < 2) {
+        return "%6s %6s  no figures: %s".formatted(size.drones(), size.series(), report.reasons());
+      }
+      double[] behind = samples.stream().mapToDouble(Sample::behind).sorted().toArray();
+      Sample first = samples.getFirst();
+      Sample last = samples.getLast();
+      double cpu = last.cpuSeconds - first.cpuSeconds;
       return String.format(
           Locale.ROOT,
           "%6s %6s %9.1f %9.2f %9.2f %13.1f  %s",
           size.drones(),
           size.series(),
-          cpu * 100,
-          sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2],
-          sorted.length == 0 ? Double.NaN : sorted[sorted.length - 1],
-          cpu * 1e6 / size.drones() / size.series(),
+          100 * cpu / (last.seconds - first.seconds),
+          behind[behind.length / 2],
+          behind[behind.length - 1],
+          1e6 * cpu / (last.snapshots - first.snapshots) / size.series(),
           report.hasAllData() ? "complete" : "incomplete: " + report.reasons());
     }
   }
