@@ -65,7 +65,7 @@ public record Notice(
      * flight.
      */
     LOAD,
-    /** The run could not start or finish, or it lost a drone or data. */
+    /** The run could not start or finish, it lost a drone or data, or its leader fell behind. */
     RUN,
     /** A person, a program or a signal stopped or aborted the run. */
     STOP,

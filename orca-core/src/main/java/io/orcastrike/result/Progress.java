@@ -31,6 +31,13 @@ public interface Progress {
   boolean isWarmingUp();
 
   /**
+   * Tells whether the leader cannot keep up with the drones. All of them then seem {@linkplain
+   * DroneStatus#late late}.
+   */
+  @Experimental
+  boolean isLeaderBehind();
+
+  /**
    * Returns how long the leader still waits before it reads a {@linkplain
    * io.orcastrike.api.Ledger#settlingFor ledger that settles} again, in whole seconds; empty unless
    * it is waiting.

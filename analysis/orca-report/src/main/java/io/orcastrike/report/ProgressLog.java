@@ -132,7 +132,7 @@ public final class ProgressLog implements ResultSink {
     Optional<String> note =
         progress.hasCurrentData()
             ? progress.invalid().stream().findFirst()
-            : Optional.of("no current data");
+            : Optional.of(now.noCurrentData());
     note.ifPresent(text -> line.add("note=" + quoted(text)));
     return line.toString();
   }

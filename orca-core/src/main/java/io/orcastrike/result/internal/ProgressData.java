@@ -26,6 +26,7 @@ public record ProgressData(
     boolean hasOnlyUsers,
     State state,
     boolean isWarmingUp,
+    boolean isLeaderBehind,
     Optional<Duration> settling,
     Optional<Duration> graceLeft,
     IterationTotals iterationTotals,

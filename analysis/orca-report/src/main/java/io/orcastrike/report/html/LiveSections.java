@@ -133,7 +133,9 @@ final class LiveSections {
     List<String> trouble = new ArrayList<>(progress.invalid());
     progress.losses().forEach(loss -> trouble.add(DronesSection.text(loss)));
     if (!progress.hasCurrentData()) {
-      trouble.add("the figures are not current, because drones are late or silent");
+      trouble.add(
+          "the figures are not current, because "
+              + (progress.isLeaderBehind() ? "the leader is behind" : "drones are late or silent"));
     }
     if (!trouble.isEmpty()) {
       html.begin("section", "class", "answer doubtful", "id", "trust");

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.internal.metrics.Workers;
 import io.orcastrike.core.internal.metrics.DroneIntervalMerger;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -66,6 +67,8 @@ final class IntervalWriter {
 
   private void record(int drone, long number, MetricsSnapshot interval) {
     TeamMember member = team.get(drone);
+    // Distributions keep their encoding, which is most of the work below.
+    Workers.forEach(interval.series(), interval.memoryBytes(), each -> each.times().encoded());
     List<MetricsSnapshot> divided = parts.of(figures(interval));
     for (int i = 0; i < divided.size(); i++) {
       boolean closes = i == divided.size() - 1;

@@ -1,5 +1,8 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.internal.metrics.Workers;
+import java.util.ArrayList;
+import java.util.List;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
@@ -23,6 +26,7 @@ public class JournalWriter implements AutoCloseable {
   private final Codec codec = new Codec();
   private final @Nullable JournalFile journal;
   private final @Nullable JournalFile intervals;
+  private final List<JournalEntry> unwritten = new ArrayList<>();
   private @Nullable IOException failure;
 
   public JournalWriter(@Nullable JournalFile journal, @Nullable JournalFile intervals) {
@@ -65,10 +69,13 @@ public class JournalWriter implements AutoCloseable {
 
   /** Appends an entry to the journal. It is durable after the next {@link #sync}. */
   void append(JournalEntry entry) {
-    write(journal, entry);
+    if (journal != null && failure == null) {
+      unwritten.add(entry);
+    }
   }
 
   void sync() throws IOException {
+    writeAppended();
     if (journal != null && failure == null) {
       try {
         journal.sync();
@@ -81,6 +88,18 @@ public class JournalWriter implements AutoCloseable {
     }
   }
 
+  private void writeAppended() {
+    long bytes = unwritten.stream().mapToLong(JournalWriter::memoryBytes).sum();
+    Workers.map(unwritten, bytes, codec::encode).forEach(entry -> write(journal, entry));
+    unwritten.clear();
+  }
+
+  private static long memoryBytes(JournalEntry entry) {
+    return entry instanceof JournalEntry.LoggedMessage logged
+        ? logged.envelope().message().memoryBytes()
+        : 0;
+  }
+
   /** Tells whether a write has failed. */
   public boolean hasFailed() {
     return failure != null;
@@ -88,13 +107,15 @@ public class JournalWriter implements AutoCloseable {
 
   /** Adds an interval, or a part of one. */
   void record(JournalEntry interval) {
-    write(intervals, interval);
+    if (intervals != null) {
+      write(intervals, codec.encode(interval));
+    }
   }
 
-  private void write(@Nullable JournalFile file, JournalEntry entry) {
+  private void write(@Nullable JournalFile file, byte[] entry) {
     if (file != null && failure == null) {
       try {
-        file.append(codec.encode(entry));
+        file.append(entry);
       } catch (IOException e) {
         failure = e;
       }
@@ -105,7 +126,7 @@ public class JournalWriter implements AutoCloseable {
   public void close() throws IOException {
     try (JournalFile first = journal;
         JournalFile second = intervals) {
-      // closes both, even if one fails
+      writeAppended(); // and closes both, even if one fails
     }
   }
 }

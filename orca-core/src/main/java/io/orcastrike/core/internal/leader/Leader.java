@@ -67,6 +67,7 @@ public final class Leader {
   private final long clockGap;
   private final String process = UUID.randomUUID().toString();
   private final Codec codec = new Codec();
+  private final LeaderLag lag = new LeaderLag();
 
   /** The state machine's effects that have not been performed yet, in order. */
   private final List<Effect> pending = new ArrayList<>();
@@ -178,6 +179,7 @@ public final class Leader {
       test.tearDown(termination.begin(Stage.TEAR_DOWN))
           .ifPresent(text -> reports.warn(Notice.Kind.TEST, text));
     }
+    lag.warning().ifPresent(text -> reports.warn(Notice.Kind.RUN, text));
     probes.warnings().forEach(text -> reports.warn(Notice.Kind.PROBE, text));
     return reports.build(load);
   }
@@ -236,13 +238,7 @@ public final class Leader {
   /** Collects the effects of messages, endings and time, and performs them. */
   private void turn(LeaderStateMachine machine, LeaderInbox inbox) throws InterruptedException {
     sendWaitingStop(machine);
-    inbox.read(
-        machine,
-        TICK,
-        effects -> {
-          pending.addAll(effects);
-          sendWaitingStop(machine);
-        });
+    inbox.read(machine, TICK, pending::addAll, () -> sendWaitingStop(machine));
     pending.addAll(control.apply(machine, now()));
     pending.addAll(control.enforceTermination(machine, now()));
     pending.addAll(machine.tick(now()));
@@ -250,7 +246,7 @@ public final class Leader {
     pending.clear();
     perform(machine, effects);
     if (machine.state() == LeaderStateMachine.State.RUNNING) {
-      load.ifPresent(this::watch);
+      load.ifPresent(running -> watch(running, inbox));
     }
     waitingReason =
         outbox.failure().map(ReportAssembler::cannotReachDrones).or(machine::waitingReason);
@@ -350,7 +346,7 @@ public final class Leader {
    * Ends the run if a mistake, threshold or timeout requires it, and publishes progress once a
    * second. The first update precedes the load, so that cold code does not disturb it.
    */
-  private void watch(RunningLoad running) {
+  private void watch(RunningLoad running, LeaderInbox inbox) {
     if (!reports.isEnding()) {
       running.mistake().ifPresent(control::end);
     }
@@ -358,7 +354,6 @@ public final class Leader {
     if (running.isOver()) { // an abort would only shorten the cleanup
       probes.loadEnded();
     } else if (failed.isPresent() && !reports.isEnding()) {
-
       control.endLoad(StopReason.thresholdFailed(failed.get()));
     }
     if (running.isOverdue(now())) {
@@ -369,8 +364,19 @@ public final class Leader {
     if (clock.nanos() >= progressAt) {
       progressAt = clock.nanos() + SECOND;
       takeFromProbes(running);
-      publish(running.progressOfLoad(runId, now(), reports.isEnding()));
+      checkLag(running, inbox);
+      Progress progress = running.progressOfLoad(runId, now(), reports.isEnding());
+      publish(ProgressData.toBuilder(progress).isLeaderBehind(lag.isBehind()).build());
     }
+  }
+
+  private void checkLag(RunningLoad running, LeaderInbox inbox) {
+    boolean hasWarned = lag.warning().isPresent();
+    lag.update(
+        Duration.ofNanos(running.elapsed(now())),
+        Duration.ofSeconds(running.results().aggregation().furthest()),
+        inbox.idleNanos());
+    lag.warning().filter(text -> !hasWarned).ifPresent(LOG::warn);
   }
 
   private void takeFromProbes(RunningLoad running) {

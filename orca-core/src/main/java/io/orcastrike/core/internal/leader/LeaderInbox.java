@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.internal.metrics.Workers;
+import java.util.ArrayList;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
@@ -35,6 +37,10 @@ public final class LeaderInbox implements AutoCloseable {
   /** The minimum memory counted per message. */
   private static final long BASE_BYTES = 32 << 10;
 
+  /** How many messages are decoded at once. Even hostile ones fit in a quarter of the heap. */
+  private static final int MAX_DECODED =
+      Math.clamp(Runtime.getRuntime().maxMemory() / 4 / Codec.MAX_UNPACKED, 1, 64);
+
   private final Codec codec;
   private final DroneMessageReader intake;
   private final Supplier<ClockReading> now;
@@ -43,6 +49,13 @@ public final class LeaderInbox implements AutoCloseable {
   private final Transport.Subscription heartbeats;
   private final DropLog dropped =
       new DropLog(reason -> LOG.warn("the leader dropped a message: {}", reason));
+  private long idleNanos;
+
+  private sealed interface Decoded {}
+
+  private record Valid(Envelope envelope) implements Decoded {}
+
+  private record Invalid(CodecException reason) implements Decoded {}
 
   /**
    * Subscribes to a run's channels.
@@ -72,15 +85,25 @@ public final class LeaderInbox implements AutoCloseable {
    * measure a drone's silence, which the leader's own backlog must not add to.
    *
    * @param timeout how long to wait for the first message
-   * @param effects receives the effects of each message, before the next one is read
+   * @param effects receives the effects of each message
+   * @param urgent runs between any two messages, for what cannot wait until the round is over
    */
-  public void read(LeaderStateMachine leader, Duration timeout, Consumer<List<Effect>> effects)
+  public void read(
+      LeaderStateMachine leader, Duration timeout, Consumer<List<Effect>> effects, Runnable urgent)
       throws InterruptedException {
+    long waitingSince = now.get().nanos();
+    Optional<byte[]> first = drones.next(timeout);
+    idleNanos += now.get().nanos() - waitingSince;
     long bytes = 0;
-    Optional<byte[]> message = drones.next(timeout);
-    while (message.isPresent()) {
-      bytes += handle(leader, message.get(), effects);
-      message = bytes < MAX_BYTES ? drones.next(Duration.ZERO) : Optional.empty();
+    while (first.isPresent()) {
+      List<byte[]> messages = withFollowing(first.get(), urgent);
+      bytes += messages.stream().mapToLong(each -> Math.max(BASE_BYTES, each.length)).sum();
+      for (Decoded decoded : decode(messages)) {
+        bytes += decoded instanceof Valid valid ? valid.envelope.message().memoryBytes() : 0;
+        effects.accept(handle(leader, decoded));
+        urgent.run();
+      }
+      first = bytes < MAX_BYTES ? drones.next(Duration.ZERO) : Optional.empty();
     }
     for (bytes = 0; bytes < MAX_BYTES; bytes += BASE_BYTES) {
       Optional<byte[]> heartbeat = heartbeats.next(Duration.ZERO);
@@ -88,36 +111,53 @@ public final class LeaderInbox implements AutoCloseable {
         break;
       }
       effects.accept(handleHeartbeat(leader, heartbeat.get()));
+      urgent.run();
     }
   }
 
-  /** Handles a message and returns its memory size. */
-  private long handle(LeaderStateMachine leader, byte[] bytes, Consumer<List<Effect>> effects) {
+  /** Returns for how long the leader has waited for messages, in all. */
+  long idleNanos() {
+    return idleNanos;
+  }
+
+  /** Returns a message and those that wait behind it, up to the limit. */
+  private List<byte[]> withFollowing(byte[] first, Runnable urgent) throws InterruptedException {
+    List<byte[]> messages = new ArrayList<>();
+    Optional<byte[]> next = Optional.of(first);
+    while (next.isPresent()) {
+      messages.add(next.get());
+      urgent.run();
+      next = messages.size() < MAX_DECODED ? drones.next(Duration.ZERO) : Optional.empty();
+    }
+    return messages;
+  }
+
+  private List<Decoded> decode(List<byte[]> messages) {
+    // Read the clock after the messages: the leader may have been paused just before one of them.
+    long elapsed = elapsedNanos.getAsLong();
+    long bytes = messages.stream().mapToLong(message -> message.length).sum();
+    return Workers.map(messages, bytes, message -> decode(message, elapsed));
+  }
+
+  private Decoded decode(byte[] message, long elapsed) {
     try {
-      Envelope received = decode(leader, bytes);
-      effects.accept(leader.receive(received, now.get()));
-      return Math.max(BASE_BYTES, bytes.length)
-          + (received.message() instanceof Message.Batch batch ? batch.unpackedBytes() : 0);
+      return new Valid(intake.read(message, elapsed));
     } catch (CodecException e) {
-      drop(e);
-      effects.accept(
-          e.from()
-              .map(from -> leader.evict(from, String.valueOf(e.getMessage()), now.get()))
-              .orElse(List.of()));
-      return BASE_BYTES;
+      return new Invalid(e);
     }
   }
 
-  /**
-   * Skips the content of a batch that is repeated or out of order, and so only needs an
-   * acknowledgement. Both are common when the leader is slow, so decoding them would make it slower
-   * still.
-   */
-  private Envelope decode(LeaderStateMachine leader, byte[] bytes) throws CodecException {
-    Optional<Envelope> ignored =
-        codec.peekBatch(bytes).map(Envelope::identified).filter(leader::ignoresBatch);
-    // Read the clock after the message: the leader may have been paused just before it.
-    return ignored.isPresent() ? ignored.get() : intake.read(bytes, elapsedNanos.getAsLong());
+  private List<Effect> handle(LeaderStateMachine leader, Decoded decoded) {
+    return switch (decoded) {
+      case Valid(Envelope envelope) -> leader.receive(envelope, now.get());
+      case Invalid(CodecException reason) -> {
+        drop(reason);
+        yield reason
+            .from()
+            .map(from -> leader.evict(from, String.valueOf(reason.getMessage()), now.get()))
+            .orElse(List.of());
+      }
+    };
   }
 
   private List<Effect> handleHeartbeat(LeaderStateMachine leader, byte[] bytes) {

@@ -31,6 +31,9 @@ import java.util.function.Predicate;
  * <p>Used by one thread at a time.
  */
 public final class MetricsAggregator {
+  /** The memory that times may take before they are merged. */
+  private static final long MAX_UNMERGED_BYTES = 4 << 20;
+
   private final Map<SeriesKey, SeriesAggregator> series = new HashMap<>();
   private final Map<String, List<SeriesKey>> keysByStep = new HashMap<>();
   private final CountAggregator sums = new CountAggregator();
@@ -43,6 +46,14 @@ public final class MetricsAggregator {
   private final SlowIterationAggregator slow = new SlowIterationAggregator();
   private final Map<ScenarioKey, Long> longest = new HashMap<>();
   private final Map<ScenarioKey, Unfinished> unfinished = new HashMap<>();
+
+  /**
+   * Times wait here until they are read. Merging many at once, series by series, keeps each sum in
+   * a processor's cache, and lets all processors share the work.
+   */
+  private final Map<SeriesAggregator, List<Distribution>> unmerged = new HashMap<>();
+
+  private long unmergedBytes;
   private DelayHistory.Delay delay = DelayHistory.Delay.NONE;
   private int to;
 
@@ -51,7 +62,10 @@ public final class MetricsAggregator {
   private record CheckKey(String scenario, String name) {}
 
   void add(MetricsSnapshot snapshot) {
-    snapshot.series().forEach(part -> sum(part.key()).add(part));
+    snapshot.series().forEach(this::add);
+    if (unmergedBytes > MAX_UNMERGED_BYTES) {
+      mergeTimes();
+    }
     sums.add(snapshot);
     snapshot
         .checks()
@@ -81,6 +95,24 @@ public final class MetricsAggregator {
                     new ScenarioKey(each.workload(), each.scenario()), each, Unfinished::plus));
     delay = delay.worst(DelayHistory.Delay.of(snapshot.drone()));
     to = Math.max(to, snapshot.to());
+  }
+
+  private void add(SeriesStats part) {
+    SeriesAggregator sum = sum(part.key());
+    sum.addCounts(part);
+    unmerged.computeIfAbsent(sum, first -> new ArrayList<>()).add(part.times());
+    unmergedBytes += MetricsSnapshot.memoryBytes(part.times());
+  }
+
+  private void mergeTimes() {
+    if (!unmerged.isEmpty()) {
+      Workers.forEach(
+          unmerged.entrySet(),
+          unmergedBytes,
+          each -> each.getValue().forEach(each.getKey().times()::add));
+      unmerged.clear();
+      unmergedBytes = 0;
+    }
   }
 
   /** Returns the iterations that did not finish, for each scenario that has any. */
@@ -150,6 +182,7 @@ public final class MetricsAggregator {
 
   /** Hands the times of every series to an action, which must not change them. */
   void forEachSeries(BiConsumer<SeriesKey, DistributionBuilder> action) {
+    mergeTimes();
     series.forEach((key, sum) -> action.accept(key, sum.times()));
   }
 
@@ -164,12 +197,14 @@ public final class MetricsAggregator {
 
   /** Returns the times of one series, without searching all series. */
   public Distribution timesOf(SeriesKey key) {
+    mergeTimes();
     SeriesAggregator found = series.get(key);
     return found == null ? Distribution.EMPTY : found.times().build();
   }
 
   /** Merges the times of the selected series. */
   public Distribution times(Predicate<SeriesKey> selected) {
+    mergeTimes();
     DistributionBuilder sum = new DistributionBuilder();
     series.forEach(
         (key, part) -> {
@@ -191,6 +226,7 @@ public final class MetricsAggregator {
    * @param step empty for iterations and unnamed requests
    */
   public long count(String step, Predicate<SeriesKey> selected) {
+    mergeTimes();
     return keysByStep.getOrDefault(step, List.of()).stream()
         .filter(selected)
         .mapToLong(key -> sum(key).times().count())
@@ -261,6 +297,7 @@ public final class MetricsAggregator {
 
   /** Returns the selected series, in order. */
   public List<SeriesStats> series(Predicate<SeriesKey> selected) {
+    mergeTimes();
     List<SeriesStats> result = new ArrayList<>();
     series.forEach(
         (key, sum) -> {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
@@ -221,16 +222,30 @@ public record MetricsSnapshot(
     return sums.totals(workload -> true, true);
   }
 
-  /** Returns how much memory the distributions of this take, in bytes. */
+  /** Returns how much memory the distributions of this would take as histograms, in bytes. */
   public long unpackedBytes() {
+    return allDistributions().mapToLong(Distribution::unpackedBytes).sum();
+  }
+
+  /** Returns roughly how much memory the distributions of this take, in bytes. */
+  public long memoryBytes() {
+    return allDistributions().mapToLong(MetricsSnapshot::memoryBytes).sum();
+  }
+
+  /** A list needs eight bytes for each value, two for its encoding, and some for its objects. */
+  static long memoryBytes(Distribution values) {
+    return values.count() > DistributionBuilder.MAX_LISTED
+        ? values.unpackedBytes()
+        : 200 + 10 * values.count();
+  }
+
+  private Stream<Distribution> allDistributions() {
     return Stream.of(
             series.stream().map(SeriesStats::times),
             distributions.stream().map(CustomDistribution::distribution),
             Stream.of(drone.lag(), drone.wakeUpLag()))
         .flatMap(distributions -> distributions)
-        .filter(distribution -> !distribution.isEmpty())
-        .mapToLong(Distribution::unpackedBytes)
-        .sum();
+        .filter(distribution -> !distribution.isEmpty());
   }
 
   /** Tells whether {@link #halves()} makes smaller ones. */

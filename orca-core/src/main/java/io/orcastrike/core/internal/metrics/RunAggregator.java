@@ -161,7 +161,7 @@ public final class RunAggregator {
    * end, returns the furthest.
    */
   private int reached() {
-    int furthest = drones.stream().mapToInt(DroneAggregator::covered).max().orElse(0);
+    int furthest = furthest();
     int slowest =
         drones.stream()
             .filter(drone -> !drone.isFinished())
@@ -169,6 +169,11 @@ public final class RunAggregator {
             .min()
             .orElse(furthest);
     return Math.max(slowest, furthest - MAX_BEHIND);
+  }
+
+  /** Returns the second up to which any drone's data has arrived. */
+  public int furthest() {
+    return drones.stream().mapToInt(DroneAggregator::covered).max().orElse(0);
   }
 
   /** Returns the second up to which every drone's data has arrived. */

@@ -61,6 +61,11 @@ public final class SeriesAggregator {
 
   public void add(SeriesStats part) {
     times.add(part.times());
+    addCounts(part);
+  }
+
+  /** Adds a part without its times. */
+  void addCounts(SeriesStats part) {
     pausedMicros += part.pausedMicros();
     duringLoad += part.duringLoad();
     afterLoad += part.afterLoad();

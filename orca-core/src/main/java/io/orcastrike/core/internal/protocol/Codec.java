@@ -45,13 +45,12 @@ public final class Codec {
   public static final int MAX_BYTES = 256 * 1024;
 
   /** The memory limit for a message's distributions. A few encoded bytes can unpack to 442 KB. */
-  static final long MAX_UNPACKED = 32 << 20;
+  public static final long MAX_UNPACKED = 32 << 20;
 
   /** Several times deeper than any message is. */
   private static final int DEEPEST = 50;
 
   private static final int MAX_REASON_LENGTH = 200;
-  private static final String BATCH = "batch";
 
   /** Shared, since it learns how each type is written and read, which takes a while. */
   private static final ObjectMapper JSON = json();
@@ -70,7 +69,7 @@ public final class Codec {
     @JsonSubTypes.Type(value = Message.OverLimits.class, name = "over-limits"),
     @JsonSubTypes.Type(value = Message.Confirm.class, name = "confirm"),
     @JsonSubTypes.Type(value = Message.DroneHeartbeat.class, name = "heartbeat"),
-    @JsonSubTypes.Type(value = Message.Batch.class, name = BATCH)
+    @JsonSubTypes.Type(value = Message.Batch.class, name = "batch")
   })
   private interface TypedMessage {}
 
@@ -199,29 +198,6 @@ public final class Codec {
     }
     check(envelope.header());
     return envelope;
-  }
-
-  /**
-   * Reads only the header and the numbers of a batch, which precede its content.
-   *
-   * @return the batch without its content; empty for all other bytes
-   */
-  public Optional<Envelope> peekBatch(byte[] bytes) {
-    if (bytes.length > MAX_BYTES || !BATCH.equals(part(bytes, "/message/type", String.class))) {
-      return Optional.empty();
-    }
-    Header header = part(bytes, "/header", Header.class);
-    Long number = part(bytes, "/message/number", Long.class);
-    Long oldestHeld = part(bytes, "/message/oldestHeld", Long.class);
-    if (header == null
-        || number == null
-        || oldestHeld == null
-        || !header.hasPlainIds()
-        || header.version() != Header.VERSION) {
-      return Optional.empty();
-    }
-    Message batch = new Message.Batch(number, Math.min(number, oldestHeld), null, false, null);
-    return Optional.of(new Envelope(header, batch));
   }
 
   /** Reads the version of Orca from a roll call in any protocol; empty if it states none. */

@@ -183,19 +183,6 @@ public final class LeaderStateMachine {
     return team.at(drone).finished && !team.at(drone).gap;
   }
 
-  /**
-   * Tells whether a message is a batch whose content would not be used: it has been taken already,
-   * or it must wait for an earlier one that the drone will repeat.
-   */
-  public boolean ignoresBatch(Envelope envelope) {
-    RegisteredDrone peer = registry.find(envelope.header().sender());
-    return peer != null
-        && envelope.message() instanceof Message.Batch batch
-        && batch.number() >= 1
-        && batch.number() != peer.nextBatch
-        && batch.oldestHeld() <= peer.nextBatch;
-  }
-
   /** Tells whether a drone's heartbeats arrive. */
   public boolean isHeard(int drone) {
     return !team.at(drone).isSuspect(timing);

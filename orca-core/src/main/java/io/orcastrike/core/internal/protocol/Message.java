@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Message {
 
+  /** Returns roughly how much memory its distributions take, in bytes. */
+  default long memoryBytes() {
+    return 0;
+  }
+
   /**
    * Leader to all, each second until it has a team: every drone is to send its status.
    *
@@ -248,9 +253,9 @@ public sealed interface Message {
       boolean closes,
       @JsonSetter(nulls = Nulls.SET) @Nullable FinalReport last)
       implements Message {
-    /** Returns how much memory its distributions take, in bytes. */
-    public long unpackedBytes() {
-      return snapshot == null ? 0 : snapshot.unpackedBytes();
+    @Override
+    public long memoryBytes() {
+      return snapshot == null ? 0 : snapshot.memoryBytes();
     }
   }
 

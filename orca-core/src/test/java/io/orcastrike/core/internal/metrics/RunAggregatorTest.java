@@ -2,6 +2,9 @@ package io.orcastrike.core.internal.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.DistributionBuilder;
+import java.util.stream.LongStream;
+import java.util.HashMap;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.load.Plans;
@@ -66,6 +69,44 @@ class RunAggregatorTest {
       assertThat(many.series().get(i).times().encoded())
           .isEqualTo(one.series().get(i).times().encoded());
     }
+  }
+
+  /** Enough data for times to be merged on several threads, and before they are read. */
+  @Test
+  void mergesEachSecondOfALargeTeamExactly() {
+    int drones = 60;
+    SplittableRandom random = new SplittableRandom(1);
+    Map<String, DistributionBuilder> expected = new HashMap<>();
+    Map<String, Distribution> merged = new HashMap<>();
+    RunAggregator aggregation =
+        new RunAggregator(
+            drones,
+            Set.of(),
+            (second, interval) ->
+                second
+                    .counts()
+                    .series(key -> true)
+                    .forEach(each -> merged.put(each.key().step() + second.number(), each.times())));
+    for (int second = 0; second < 2; second++) {
+      for (int drone = 0; drone < drones; drone++) {
+        List<SeriesStats> series = new ArrayList<>();
+        for (String step : IntStream.range(0, 100).mapToObj(i -> i + " in ").toList()) {
+          long[] times = random.longs(100, 0, 50_000).toArray();
+          for (String sum : List.of(step + second, step + "all")) {
+            LongStream.of(times)
+                .forEach(expected.computeIfAbsent(sum, first -> new DistributionBuilder())::record);
+          }
+          SeriesKey key = new SeriesKey("load", "a", step, IterationOutcome.SUCCEEDED, false);
+          series.add(new SeriesStats(key, Slices.micros(times)));
+        }
+        MetricsSnapshot empty = Slices.second(second).build();
+        aggregation.add(drone, MetricsSnapshotBuilder.builder(empty).series(series).build(), true);
+      }
+    }
+
+    aggregation.series().forEach(each -> merged.put(each.key().step() + "all", each.times()));
+    assertThat(merged).hasSameSizeAs(expected);
+    expected.forEach((sum, times) -> assertThat(merged.get(sum)).as(sum).isEqualTo(times.build()));
   }
 
   @Test

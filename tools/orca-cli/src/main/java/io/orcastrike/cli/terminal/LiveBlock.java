@@ -127,7 +127,7 @@ public final class LiveBlock {
           .toString();
     }
     if (!progress.hasCurrentData()) {
-      return line.add("no current data", TextStyle.DOUBTFUL).toString();
+      return line.add(now.noCurrentData(), TextStyle.DOUBTFUL).toString();
     }
     if (progress.state() == Progress.State.FINISHING) {
       return line.add("load ended")

@@ -174,6 +174,16 @@ class ProgressLogTest {
         .anyMatch(line -> line.contains("1 working, 1 not reporting"));
   }
 
+  @Test
+  void doesNotBlameTheDronesWhileTheLeaderIsBehind() {
+    Progress.DroneStatus late =
+        new DroneStatusData("d1", true, true, 0, Optional.empty(), OptionalLong.of(0));
+
+    assertThat(line(ProgressData.toBuilder(at(10, List.of(late))).isLeaderBehind(true).build()))
+        .doesNotContain("late_drones")
+        .endsWith(" note=\"no current data: the leader is behind\"");
+  }
+
   private static String line(Progress progress) {
     List<String> lines = new ArrayList<>();
     new ProgressLog(lines::add).progressed(progress);

@@ -127,11 +127,20 @@ public record ProgressSummary(Progress progress) {
   }
 
   public long working() {
-    return progress.drones().stream().filter(drone -> drone.working() && !drone.late()).count();
+    return progress.drones().stream().filter(drone -> drone.working() && !isLate(drone)).count();
   }
 
   public long late() {
-    return progress.drones().stream().filter(drone -> drone.working() && drone.late()).count();
+    return progress.drones().stream().filter(drone -> drone.working() && isLate(drone)).count();
+  }
+
+  private boolean isLate(Progress.DroneStatus drone) {
+    return drone.late() && !progress.isLeaderBehind();
+  }
+
+  /** Returns what stands in place of figures that are not current. */
+  public String noCurrentData() {
+    return progress.isLeaderBehind() ? "no current data: the leader is behind" : "no current data";
   }
 
   public long lost() {

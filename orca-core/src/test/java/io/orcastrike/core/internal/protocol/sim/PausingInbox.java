@@ -68,7 +68,7 @@ final class PausingInbox implements Transport {
     elapsedBeforeRound = leader.elapsed();
     try {
       List<Effect> effects = new ArrayList<>();
-      inbox.read(machine, Duration.ZERO, effects::addAll);
+      inbox.read(machine, Duration.ZERO, effects::addAll, () -> {});
       return effects;
     } catch (InterruptedException e) {
       throw new IllegalStateException("nothing waits here", e);

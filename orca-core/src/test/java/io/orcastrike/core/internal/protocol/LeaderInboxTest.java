@@ -8,6 +8,7 @@ import static io.orcastrike.core.internal.protocol.Times.sent;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.leader.LeaderInbox;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The leader decodes each batch once. Content that cannot be decoded shows whether it tried. */
-class RepeatedBatchTest extends LeaderFixture {
+/** Messages that wait together are decoded on several threads, and must still count one by one. */
+class LeaderInboxTest extends LeaderFixture {
   private static final Identity FIRST = new Identity("first-secret");
   private static final Identity SECOND = new Identity("second-secret");
   private static final Plan PLAN =
@@ -47,8 +48,8 @@ class RepeatedBatchTest extends LeaderFixture {
   }
 
   @Test
-  void acknowledgesRepeatedBatchWithoutDecodingIt() throws Exception {
-    List<Effect> effects = deliver(spoiled(json(Header.VERSION, FIRST, 1)));
+  void acknowledgesARepeatedBatchWithoutMergingIt() throws Exception {
+    List<Effect> effects = deliver(json(Header.VERSION, FIRST, 1));
 
     assertThat(effects).hasSize(1);
     assertThat(sent(effects, Message.Acknowledgement.class))
@@ -56,28 +57,30 @@ class RepeatedBatchTest extends LeaderFixture {
   }
 
   @Test
-  void doesNotDecodeABatchThatMustWaitForAnEarlierOne() throws Exception {
-    List<Effect> effects = deliver(spoiled(json(Header.VERSION, FIRST, 3)));
+  void mergesManyLargeBatchesInTheirOrder() throws Exception {
+    String[] batches =
+        LongStream.rangeClosed(2, 100)
+            .mapToObj(batch -> json(Header.VERSION, FIRST, batch))
+            .toArray(String[]::new);
 
-    assertThat(effects).hasSize(1);
-    assertThat(sent(effects, Message.Acknowledgement.class).getFirst().nextBatch()).isEqualTo(2);
+    assertThat(only(deliver(batches), Effect.Merge.class))
+        .map(merge -> merge.batch().number())
+        .isEqualTo(LongStream.rangeClosed(2, 100).boxed().toList());
   }
 
   @Test
-  void decodesALaterBatchIfTheEarlierOneIsGone() throws Exception {
-    String json = json(Header.VERSION, FIRST, 3).replace("\"oldestHeld\":1", "\"oldestHeld\":3");
+  void expelsOnlyTheDroneWhoseBatchIsMalformed() throws Exception {
+    List<Effect> effects =
+        deliver(
+            json(Header.VERSION, FIRST, 2),
+            json(Header.VERSION, SECOND, 1).replace("\"series\"", "not JSON"),
+            json(Header.VERSION, FIRST, 3));
 
-    assertThat(only(deliver(json), Effect.Merge.class)).hasSize(1);
-  }
-
-  @Test
-  void decodesNextBatch() throws Exception {
-    assertExpels(spoiled(json(Header.VERSION, FIRST, 2)));
-  }
-
-  @Test
-  void decodesSameNumberFromAnotherDrone() throws Exception {
-    assertExpels(spoiled(json(Header.VERSION, SECOND, 1)));
+    assertThat(only(effects, Effect.Lost.class)).hasSize(1);
+    assertThat(only(effects, Effect.Merge.class))
+        .hasSize(2)
+        .map(Effect.Merge::drone)
+        .doesNotContain(leader.losses().getFirst().drone());
   }
 
   @Test
@@ -94,19 +97,19 @@ class RepeatedBatchTest extends LeaderFixture {
     assertThat(only(deliver(json), Effect.Lost.class)).hasSize(1);
   }
 
+  /** Returns a batch that is padded to 100 KB. */
   private String json(int version, Identity drone, long batch) {
     Header header = new Header(version, RUN, LEADER, drone.secret(), ++number, 0);
-    return new String(codec.encode(new Envelope(header, batch(batch, 1))), UTF_8);
+    Message message = new Message.Batch(batch, 1, Slices.of(0, 1, 5), true, null);
+    return new String(codec.encode(new Envelope(header, message)), UTF_8) + " ".repeat(100_000);
   }
 
-  private static String spoiled(String json) {
-    return json.substring(0, json.indexOf("\"series\"")) + "not JSON";
-  }
-
-  private List<Effect> deliver(String json) throws Exception {
-    transport.publish(CHANNELS.leader(RUN), json.getBytes(UTF_8));
+  private List<Effect> deliver(String... messages) throws Exception {
+    for (String json : messages) {
+      transport.publish(CHANNELS.leader(RUN), json.getBytes(UTF_8));
+    }
     List<Effect> effects = new ArrayList<>();
-    inbox.read(leader, Duration.ZERO, effects::addAll);
+    inbox.read(leader, Duration.ZERO, effects::addAll, () -> {});
     return effects;
   }
 }

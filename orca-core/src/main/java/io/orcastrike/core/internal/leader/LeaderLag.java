@@ -1,0 +1,59 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.api.internal.Formats;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Notices when the leader cannot keep up with its drones: its newest figures are old, although it
+ * is nearly always busy. When the drones or the transport are late, the leader is idle instead.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class LeaderLag {
+  private static final Duration MAX_AGE = Duration.ofSeconds(5);
+
+  /** Over how long the leader's idle time is measured. */
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+
+  private static final double MIN_IDLE_SHARE = 0.2;
+
+  private Duration periodStart = Duration.ZERO;
+  private long idleBefore;
+  private boolean isBehind;
+  private Duration worst = Duration.ZERO;
+
+  /**
+   * Takes note of how the leader is doing.
+   *
+   * @param elapsed since the start of the load
+   * @param received up to when the leader has figures of any drone
+   * @param idleNanos how long it has waited for messages, in all
+   */
+  void update(Duration elapsed, Duration received, long idleNanos) {
+    Duration period = elapsed.minus(periodStart);
+    if (elapsed.isZero() || period.compareTo(PERIOD) >= 0) {
+      Duration age = elapsed.minus(received);
+      boolean isBusy = idleNanos - idleBefore < MIN_IDLE_SHARE * period.toNanos();
+      isBehind = isBusy && age.compareTo(MAX_AGE) > 0;
+      worst = isBehind && age.compareTo(worst) > 0 ? age : worst;
+      periodStart = elapsed;
+      idleBefore = idleNanos;
+    }
+  }
+
+  boolean isBehind() {
+    return isBehind;
+  }
+
+  /** Returns a warning if the leader has been behind at any time. */
+  Optional<String> warning() {
+    return worst.isZero()
+        ? Optional.empty()
+        : Optional.of(
+            ("the leader could not keep up with the drones, and was up to %s behind, which delays"
+                    + " live figures and thresholds that end a run; give it more processors, or"
+                    + " use fewer drones or request names")
+                .formatted(Formats.duration(Duration.ofSeconds(worst.toSeconds()))));
+  }
+}
