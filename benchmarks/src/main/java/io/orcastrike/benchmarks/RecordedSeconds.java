@@ -1,8 +1,8 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -59,7 +59,9 @@ final class RecordedSeconds {
     return recorder.cut(1, new DroneHealthData(0, 0, 0), 0, 0, 0);
   }
 
-  /** Returns a call that takes as long as those of a server: mostly about 5 ms, a few much longer. */
+  /**
+   * Returns a call that takes as long as those of a server: mostly about 5 ms, a few much longer.
+   */
   private ScenarioRecorder.Call call() {
     long nanos = (long) (5e6 * Math.exp(0.5 * random.nextGaussian()));
     return new ScenarioRecorder.Call(null, 0, nanos, nanos);

@@ -17,10 +17,8 @@ import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.PreparedTest;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
-import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.redis.RedisAddress;
 import io.orcastrike.redis.RedisTransport;
-import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -28,7 +26,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 
 /**
  * Many drones in one process that speak the protocol and make no load: each second each of them

@@ -1,11 +1,11 @@
 package io.orcastrike.core.internal.leader;
 
-import io.orcastrike.core.internal.metrics.Workers;
 import io.orcastrike.core.internal.metrics.DroneIntervalMerger;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.SwarmIntervalBuilder;
+import io.orcastrike.core.internal.metrics.Workers;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.Message;

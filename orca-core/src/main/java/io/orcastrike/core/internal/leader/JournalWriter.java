@@ -1,9 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
-import io.orcastrike.core.internal.metrics.Workers;
-import java.util.ArrayList;
-import java.util.List;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.metrics.Workers;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
@@ -11,6 +9,8 @@ import io.orcastrike.core.internal.protocol.JournalReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
-import io.orcastrike.core.internal.metrics.Workers;
-import java.util.ArrayList;
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.metrics.Workers;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Codec;
@@ -15,6 +14,7 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

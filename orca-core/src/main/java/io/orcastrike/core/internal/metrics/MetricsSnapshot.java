@@ -1,9 +1,9 @@
 package io.orcastrike.core.internal.metrics;
 
-import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;

@@ -1,12 +1,11 @@
 package io.orcastrike.core.internal.protocol;
 
-import java.util.function.ToLongFunction;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * current one grows.
  *
  * <p>Two rules keep drones from adding to the work of a leader that is slow. Only the oldest few
- * batches are on their way at a time. And a batch is repeated only when it is known to be lost:
- * the leader has answered it, or a later message, and still expects it.
+ * batches are on their way at a time. And a batch is repeated only when it is known to be lost: the
+ * leader has answered it, or a later message, and still expects it.
  */
 final class RetransmissionQueue {
   private static final int MAX_BATCHES = 32;

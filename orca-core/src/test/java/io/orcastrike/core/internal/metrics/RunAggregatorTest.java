@@ -2,13 +2,11 @@ package io.orcastrike.core.internal.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.DistributionBuilder;
-import java.util.stream.LongStream;
-import java.util.HashMap;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
@@ -17,12 +15,14 @@ import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.SlowIterationData;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RunAggregatorTest {
@@ -86,7 +86,8 @@ class RunAggregatorTest {
                 second
                     .counts()
                     .series(key -> true)
-                    .forEach(each -> merged.put(each.key().step() + second.number(), each.times())));
+                    .forEach(
+                        each -> merged.put(each.key().step() + second.number(), each.times())));
     for (int second = 0; second < 2; second++) {
       for (int drone = 0; drone < drones; drone++) {
         List<SeriesStats> series = new ArrayList<>();
