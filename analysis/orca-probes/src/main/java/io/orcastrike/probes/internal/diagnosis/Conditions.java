@@ -11,7 +11,9 @@ import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -47,14 +49,9 @@ final class Conditions {
         evidence.stream()
             .filter(one -> includes(one.metric()) && matters(one, seconds))
             .map(one -> suspect(one, evidence));
-    long heaps = series.stream().filter(Conditions::isHeap).count();
     Set<Kind> mentioned = EnumSet.noneOf(Kind.class);
     List<Suspect> all =
-        Stream.concat(
-                measured,
-                series.stream()
-                    .filter(Conditions::isHeap)
-                    .flatMap(one -> fullHeap(one, seconds, heaps > 1)))
+        Stream.concat(measured, fullHeap(series, seconds).stream())
             .sorted(
                 Comparator.comparing((Suspect one) -> one.blame().kind() == Kind.CPU_CONTENTION)
                     .thenComparingDouble(one -> -one.share()))
@@ -115,22 +112,32 @@ final class Conditions {
    * Reports a heap that was full at its last reading up to the end of the slow seconds. That
    * reading may be older than they are, since a JVM that is out of memory stops answering.
    */
-  private static Stream<Suspect> fullHeap(
-      TargetSeries heap, SlowSeconds seconds, boolean isOneOfSeveral) {
+  private static Optional<Suspect> fullHeap(List<TargetSeries> series, SlowSeconds seconds) {
     int end = seconds.slow().getLast().slot().toSecond();
-    String where = isOneOfSeveral ? ", on " + heap.metric().source() : "";
+    List<TargetSeries> heaps = series.stream().filter(Conditions::isHeap).toList();
+    Map<String, Double> bySource = new HashMap<>();
+    heaps.forEach(heap -> bySource.merge(heap.metric().source(), fullness(heap, end), Math::max));
+    return heaps.stream()
+        .filter(heap -> fullness(heap, end) > 0)
+        .max(Comparator.comparingDouble(heap -> fullness(heap, end)))
+        .map(
+            heap -> {
+              double used = fullness(heap, end);
+              String text =
+                  "the heap was still %s full after garbage collection"
+                      .formatted(Formats.percent(used));
+              Suspect.Blame blame = new Suspect.Blame(Kind.HEAP, "");
+              return new Suspect(heap.metric(), List.of(text), used, blame).on(bySource);
+            });
+  }
+
+  /** Returns the share of a heap that was used at its last reading; 0 unless it was full. */
+  private static double fullness(TargetSeries heap, int beforeSecond) {
     return heap.points().reversed().stream()
-        .filter(point -> point.fromSecond() < end)
-        .limit(1)
+        .filter(point -> point.fromSecond() < beforeSecond)
+        .findFirst()
         .map(last -> Math.min(1, last.max()))
         .filter(used -> used >= FULL)
-        .map(
-            used -> {
-              String text =
-                  "the heap was still %s full after garbage collection%s"
-                      .formatted(Formats.percent(used), where);
-              return new Suspect(
-                  heap.metric(), List.of(text), used, new Suspect.Blame(Kind.HEAP, ""));
-            });
+        .orElse(0.0);
   }
 }

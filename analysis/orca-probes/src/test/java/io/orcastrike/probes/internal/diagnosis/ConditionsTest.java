@@ -47,6 +47,17 @@ class ConditionsTest {
   }
 
   @Test
+  void namesEveryReplicaWhoseHeapIsFull() {
+    target
+        .series("a", RETAINED_SHARE, "heap", s -> 0.95)
+        .series("b", RETAINED_SHARE, "heap", s -> 0.6)
+        .series("c", RETAINED_SHARE, "heap", s -> 0.92);
+
+    assertThat(texts(target).getFirst())
+        .isEqualTo("the heap was still 95% full after garbage collection, on a and c");
+  }
+
+  @Test
   void standsAloneIfNothingElseStandsOut() {
     assertThat(target.series(PAUSES, "paused", s -> 0.6).findings(true))
         .singleElement()
