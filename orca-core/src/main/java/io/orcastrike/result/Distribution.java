@@ -89,7 +89,10 @@ public final class Distribution {
    */
   public static Distribution decode(byte[] encoded) {
     Distribution decoded = DistributionCodec.decode(encoded);
-    decoded.cachedEncoding = encoded.clone();
+    // Padded bytes are not kept, since they could take far more memory than the values.
+    if (encoded.length <= DistributionCodec.maxLength(decoded.count)) {
+      decoded.cachedEncoding = encoded.clone();
+    }
     return decoded;
   }
 
@@ -211,7 +214,7 @@ public final class Distribution {
 
   /**
    * Returns this as bytes, in HdrHistogram's compressed V2 format. A {@linkplain #decode decoded}
-   * distribution returns the bytes that it was read from.
+   * distribution returns the bytes that it was read from, unless they were needlessly long.
    */
   public byte[] encoded() {
     byte[] bytes = cachedEncoding;

@@ -69,6 +69,11 @@ final class DistributionCodec {
     return deflate(plain.array(), length);
   }
 
+  /** Returns an upper bound on the length of the encoding of so many values. */
+  static long maxLength(long values) {
+    return HEADER + 64 + 4 * values;
+  }
+
   private static byte[] deflate(byte[] plain, int length) {
     Deflater deflater = new Deflater();
     try {
@@ -78,6 +83,7 @@ final class DistributionCodec {
       deflater.finish();
       byte[] deflated = new byte[length + 64 + length / 100];
       int size = 0;
+      // The first call only applies the strategy.
       while (!deflater.finished() && size < deflated.length) {
         size += deflater.deflate(deflated, size, deflated.length - size);
       }

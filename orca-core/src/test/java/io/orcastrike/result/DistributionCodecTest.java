@@ -201,6 +201,21 @@ class DistributionCodecTest {
   }
 
   @Test
+  void doesNotKeepPaddedBytes() {
+    // One value, and then 1,999 empty counts, one by one.
+    byte[] plain = Arrays.copyOf(header(COOKIE, 2_000, 0, 3, 1, 1_000, 1.0), 2_040);
+    plain[40] = 2;
+    Deflater stored = new Deflater(Deflater.NO_COMPRESSION);
+    stored.setInput(plain);
+    stored.finish();
+    byte[] padded = new byte[3_000];
+    padded = Arrays.copyOf(padded, stored.deflate(padded));
+    stored.end();
+
+    assertThat(Distribution.decode(enveloped(padded)).encoded()).hasSizeLessThan(100);
+  }
+
+  @Test
   void handlesFlippedBitsWithoutUnexpectedExceptions() {
     for (long seed = 0; seed < 2_000; seed++) {
       SplittableRandom random = new SplittableRandom(seed);

@@ -47,10 +47,7 @@ public final class MetricsAggregator {
   private final Map<ScenarioKey, Long> longest = new HashMap<>();
   private final Map<ScenarioKey, Unfinished> unfinished = new HashMap<>();
 
-  /**
-   * Times wait here until they are read. Merging many at once, series by series, keeps each sum in
-   * a processor's cache, and lets all processors share the work.
-   */
+  /** Deferred times, which are merged before any times are read. */
   private final Map<SeriesAggregator, List<Distribution>> unmerged = new HashMap<>();
 
   private long unmergedBytes;
@@ -62,10 +59,23 @@ public final class MetricsAggregator {
   private record CheckKey(String scenario, String name) {}
 
   void add(MetricsSnapshot snapshot) {
-    snapshot.series().forEach(this::add);
+    snapshot.series().forEach(part -> sum(part.key()).add(part));
+    addRest(snapshot);
+  }
+
+  /**
+   * Adds a snapshot, but merges its times later, with those of other drones. That needs more
+   * memory, but keeps each sum in a processor's cache, and lets all processors share the work.
+   */
+  void addDeferred(MetricsSnapshot snapshot) {
+    snapshot.series().forEach(this::addDeferred);
     if (unmergedBytes > MAX_UNMERGED_BYTES) {
       mergeTimes();
     }
+    addRest(snapshot);
+  }
+
+  private void addRest(MetricsSnapshot snapshot) {
     sums.add(snapshot);
     snapshot
         .checks()
@@ -97,7 +107,7 @@ public final class MetricsAggregator {
     to = Math.max(to, snapshot.to());
   }
 
-  private void add(SeriesStats part) {
+  private void addDeferred(SeriesStats part) {
     SeriesAggregator sum = sum(part.key());
     sum.addCounts(part);
     unmerged.computeIfAbsent(sum, first -> new ArrayList<>()).add(part.times());

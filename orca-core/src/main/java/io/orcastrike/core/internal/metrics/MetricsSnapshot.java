@@ -232,11 +232,11 @@ public record MetricsSnapshot(
     return allDistributions().mapToLong(MetricsSnapshot::memoryBytes).sum();
   }
 
-  /** A list needs eight bytes for each value, two for its encoding, and some for its objects. */
+  /** A list needs eight bytes for each value, four for its encoding, and some for its objects. */
   static long memoryBytes(Distribution values) {
     return values.count() > DistributionBuilder.MAX_LISTED
         ? values.unpackedBytes()
-        : 200 + 10 * values.count();
+        : 256 + 12 * values.count();
   }
 
   private Stream<Distribution> allDistributions() {

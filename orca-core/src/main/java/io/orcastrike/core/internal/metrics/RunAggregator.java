@@ -82,7 +82,7 @@ public final class RunAggregator {
           .add(drones.get(drone).newPauses(received.drone()));
     }
     MetricsSnapshot added = addToTotals(drone, received, closes);
-    seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
+    seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).addDeferred(added);
     drones.get(drone).losses().add(second, added);
     coverUpTo(reached());
     return added;
@@ -96,14 +96,14 @@ public final class RunAggregator {
     MetricsSnapshot added = addToTotals(drone, received, closes);
     if (!added.counters().isEmpty() || !added.distributions().isEmpty()) {
       int second = Math.max(covered, received.from());
-      seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
+      seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).addDeferred(added);
     }
   }
 
   private MetricsSnapshot addToTotals(int drone, MetricsSnapshot received, boolean closes) {
     drones.get(drone).add(received, closes);
     MetricsSnapshot added = names.limited(drone, received).of(drone);
-    whole.add(added);
+    whole.addDeferred(added);
     added.slowest().stream().filter(each -> !each.trace().isEmpty()).forEach(slowTraced::add);
     for (MetricsSnapshot.Journey journey : received.journeys()) {
       journeys

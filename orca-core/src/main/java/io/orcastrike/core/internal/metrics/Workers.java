@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.metrics;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -27,7 +28,7 @@ public final class Workers {
   private Workers() {}
 
   /**
-   * Returns the result for each item, in their order.
+   * Returns the result for each item, in their order. Throws what the work throws.
    *
    * @param bytes roughly how much data all items hold
    */
@@ -39,7 +40,14 @@ public final class Workers {
         items.stream()
             .map(item -> CompletableFuture.supplyAsync(() -> work.apply(item), THREADS))
             .toList();
-    CompletableFuture.allOf(results.toArray(CompletableFuture[]::new)).join();
+    try {
+      CompletableFuture.allOf(results.toArray(CompletableFuture[]::new)).join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
     return results.stream().map(CompletableFuture::join).toList();
   }
 
