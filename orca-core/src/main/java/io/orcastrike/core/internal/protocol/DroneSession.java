@@ -267,7 +267,11 @@ final class DroneSession {
               .build(),
           now);
     }
-    outbox.sendDue(now.nanos(), teamSize, batch -> send(batch, now));
+    if (now.nanos() - answeredAt < timing.lease().toNanos()) {
+      outbox.sendDue(now.nanos(), teamSize, batch -> send(batch, now));
+    } else {
+      outbox.sendAll(now.nanos(), batch -> send(batch, now));
+    }
   }
 
   private DroneHeartbeatBuilder status(Phase phase) {
@@ -338,14 +342,14 @@ final class DroneSession {
     leave("the drone refused it", now);
   }
 
-  void recorded(MetricsSnapshot snapshot, ClockReading now) {
-    outbox.add(snapshot, null, now.nanos());
+  void recorded(MetricsSnapshot snapshot) {
+    outbox.add(snapshot, null);
   }
 
   void ended(MetricsSnapshot snapshot, Message.FinalReport last, ClockReading now) {
     state = State.STOPPED;
     heartbeatAt = now.nanos();
-    outbox.add(snapshot, skew.of(last), now.nanos());
+    outbox.add(snapshot, skew.of(last));
   }
 
   private void answered(Header from, Message.Acknowledgement answer, ClockReading now) {

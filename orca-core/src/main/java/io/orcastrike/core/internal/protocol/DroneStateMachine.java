@@ -286,7 +286,7 @@ public final class DroneStateMachine {
   /** Queues a snapshot for sending. */
   public List<Effect> recorded(MetricsSnapshot snapshot, ClockReading now) {
     if (current != null) {
-      current.recorded(snapshot, now);
+      current.recorded(snapshot);
     }
     return tick(now);
   }

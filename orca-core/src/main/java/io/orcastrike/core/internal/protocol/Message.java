@@ -238,7 +238,7 @@ public sealed interface Message {
   }
 
   /**
-   * Drone to leader: results. Immutable, numbered from 1, repeated until acknowledged.
+   * Drone to leader: results. Immutable, numbered from 1, and repeated if it is lost.
    *
    * @param number of the batch
    * @param oldestHeld the oldest batch that can still be repeated

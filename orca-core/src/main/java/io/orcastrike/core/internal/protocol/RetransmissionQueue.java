@@ -12,18 +12,20 @@ import org.jspecify.annotations.Nullable;
  * A drone's unacknowledged batches. While the queue is full, no snapshot may be taken and the
  * current one grows.
  *
- * <p>Two rules keep drones from adding to the work of a leader that is slow. Only the oldest few
- * batches are on their way at a time. And a batch is repeated only when it is known to be lost: the
- * leader has answered it, or a later message, and still expects it.
+ * <p>Two rules keep drones from adding to the work of a leader that is slow. Only a window of the
+ * oldest batches is on its way at a time. And batches are repeated only when the oldest is known to
+ * be lost: the leader has answered a later message, and still expects it.
  */
 final class RetransmissionQueue {
   private static final int MAX_BATCHES = 32;
 
-  /** How many batches a whole team may have on their way. A leader's mailbox holds that many. */
-  private static final int MAX_SENT_BY_TEAM = 256;
+  /** The sum of a team's windows, which is as many large batches as a leader's mailbox holds. */
+  private static final int TEAM_WINDOW = 256;
 
-  /** How many batches a drone may have on their way, however large its team is. */
-  private static final int MIN_SENT = 2;
+  private static final int MIN_WINDOW = 2;
+
+  /** How many times less often than usual batches are repeated for a leader that is silent. */
+  private static final int SLOWDOWN_WHEN_SILENT = 10;
 
   private final SnapshotSplitter parts;
   private final long repeatNanos;
@@ -35,15 +37,12 @@ final class RetransmissionQueue {
 
   private static final class PendingBatch {
     private final Message.Batch batch;
+    private boolean isSent;
+    private long sentAt;
+    private long messageNumber;
 
-    /** The number of the message that last carried it; 0 until it is sent. */
-    private long message;
-
-    private long sendFrom;
-
-    PendingBatch(Message.Batch batch, long now) {
+    PendingBatch(Message.Batch batch) {
       this.batch = batch;
-      this.sendFrom = now;
     }
   }
 
@@ -70,23 +69,20 @@ final class RetransmissionQueue {
   }
 
   /** Adds a snapshot, as several batches where it is large. */
-  void add(MetricsSnapshot snapshot, Message.@Nullable FinalReport last, long now) {
+  void add(MetricsSnapshot snapshot, Message.@Nullable FinalReport last) {
     List<MetricsSnapshot> divided = parts.of(snapshot);
     for (int i = 0; i < divided.size(); i++) {
-      add(divided.get(i), i == divided.size() - 1, null, now);
+      add(divided.get(i), i == divided.size() - 1, null);
     }
     if (last != null) {
-      add(null, false, last, now);
+      add(null, false, last);
     }
   }
 
   private void add(
-      @Nullable MetricsSnapshot snapshot,
-      boolean closes,
-      Message.@Nullable FinalReport last,
-      long now) {
+      @Nullable MetricsSnapshot snapshot, boolean closes, Message.@Nullable FinalReport last) {
     Message.Batch batch = new Message.Batch(nextNumber++, 0, snapshot, closes, last);
-    held.addLast(new PendingBatch(batch, now));
+    held.addLast(new PendingBatch(batch));
   }
 
   /**
@@ -115,16 +111,37 @@ final class RetransmissionQueue {
    * @param send sends one, and returns the number of its message
    */
   void sendDue(long now, int teamSize, ToLongFunction<Message.Batch> send) {
-    int window = Math.max(MIN_SENT, MAX_SENT_BY_TEAM / teamSize);
-    for (PendingBatch item : held.stream().limit(window).toList()) {
-      if (item.message <= answered && item.sendFrom <= now) {
-        Message.Batch batch = item.batch;
-        item.sendFrom = now + repeatNanos;
-        item.message =
-            send.applyAsLong(
-                new Message.Batch(
-                    batch.number(), oldest(), batch.snapshot(), batch.closes(), batch.last()));
-      }
+    PendingBatch first = held.peekFirst();
+    if (first != null
+        && first.isSent
+        && first.messageNumber <= answered
+        && now - first.sentAt >= repeatNanos) {
+      held.forEach(item -> item.isSent = false); // the leader has discarded those after the gap
+    }
+    send(Math.max(MIN_WINDOW, TEAM_WINDOW / teamSize), now, send);
+  }
+
+  /**
+   * Sends all batches now and then, for a leader that has long been silent. It may still receive
+   * them, and only its answers may be lost.
+   */
+  void sendAll(long now, ToLongFunction<Message.Batch> send) {
+    PendingBatch first = held.peekFirst();
+    if (first != null && now - first.sentAt >= SLOWDOWN_WHEN_SILENT * repeatNanos) {
+      held.forEach(item -> item.isSent = false);
+    }
+    send(held.size(), now, send);
+  }
+
+  private void send(int window, long now, ToLongFunction<Message.Batch> send) {
+    for (PendingBatch item : held.stream().limit(window).filter(each -> !each.isSent).toList()) {
+      Message.Batch batch = item.batch;
+      item.isSent = true;
+      item.sentAt = now;
+      item.messageNumber =
+          send.applyAsLong(
+              new Message.Batch(
+                  batch.number(), oldest(), batch.snapshot(), batch.closes(), batch.last()));
     }
   }
 }

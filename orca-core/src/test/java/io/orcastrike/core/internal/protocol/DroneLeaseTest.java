@@ -234,6 +234,17 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
+  void sendsAllBatchesNowAndThenOnceTheLeaderHasBeenSilentForTheWholeLease() {
+    running();
+    drone.recorded(Slices.of(0, 1, 5), times.now());
+    assertThat(sent(passAlone(29), Message.Batch.class)).isEmpty();
+
+    assertThat(sent(passAlone(25), Message.Batch.class))
+        .extracting(Message.Batch::number)
+        .containsExactly(1L, 1L, 1L);
+  }
+
+  @Test
   void resendsMissingBatchesEverySecondWhileTheLeaderAnswers() {
     running();
     drone.recorded(Slices.of(0, 1, 5), times.now());

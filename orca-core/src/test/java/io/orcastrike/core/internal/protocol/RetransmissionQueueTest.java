@@ -38,7 +38,7 @@ class RetransmissionQueueTest {
 
   private void addSeconds(int count) {
     for (int i = 0; i < count; i++) {
-      outbox.add(Slices.of(i, i + 1, 5), null, 0);
+      outbox.add(Slices.of(i, i + 1, 5), null);
     }
   }
 
@@ -75,11 +75,11 @@ class RetransmissionQueueTest {
   }
 
   @Test
-  void repeatsALostBatchAndThoseThatTheLeaderDiscardedAfterIt() {
+  void repeatsALostBatchAndAllAfterItInOrder() {
     addSeconds(4);
     due(0);
     answer(3, 2);
-    assertThat(due(SECOND)).extracting(Message.Batch::number).containsExactly(2L, 3L);
+    assertThat(due(SECOND)).extracting(Message.Batch::number).containsExactly(2L, 3L, 4L);
   }
 
   @Test
@@ -121,6 +121,23 @@ class RetransmissionQueueTest {
   }
 
   @Test
+  void sendsTheBatchesBeyondItsWindowToASilentLeader() {
+    teamSize = 1_000;
+    addSeconds(5);
+    due(0);
+    List<Long> sent = new ArrayList<>();
+
+    outbox.sendAll(
+        SECOND,
+        batch -> {
+          sent.add(batch.number());
+          return ++lastMessage;
+        });
+
+    assertThat(sent).containsExactly(3L, 4L, 5L);
+  }
+
+  @Test
   void ignoresStaleAcknowledgement() {
     addSeconds(1);
     answer(2, 2);
@@ -131,7 +148,7 @@ class RetransmissionQueueTest {
   @Test
   void splitsOversizedBatchesWithoutLoss() throws CodecException {
     MetricsSnapshot large = Slices.large(1, 250);
-    outbox.add(large, Slices.last(Slices.sums(large)), 0);
+    outbox.add(large, Slices.last(Slices.sums(large)));
     List<Message.Batch> batches = due(0);
     List<MetricsSnapshot> parts = new ArrayList<>();
     for (Message.Batch batch : batches) {
@@ -178,7 +195,7 @@ class RetransmissionQueueTest {
         IntStream.range(0, 1_200)
             .<SeriesStats>mapToObj(i -> new SeriesStats(Slices.key("" + i), Slices.micros(9)))
             .toList();
-    outbox.add(MetricsSnapshotBuilder.builder(Slices.of(0, 1)).series(series).build(), null, 0);
+    outbox.add(MetricsSnapshotBuilder.builder(Slices.of(0, 1)).series(series).build(), null);
     List<Message.Batch> batches = due(0);
     assertThat(batches).hasSizeGreaterThan(4);
     for (Message.Batch batch : batches) {
