@@ -30,10 +30,7 @@ public interface Progress {
   /** Tells whether the load is in its warm-up, which thresholds do not judge. */
   boolean isWarmingUp();
 
-  /**
-   * Tells whether the leader cannot keep up with the drones. All of them then seem {@linkplain
-   * DroneStatus#late late}.
-   */
+  /** Tells whether the figures are old because the leader has not yet read what the drones sent. */
   @Experimental
   boolean isLeaderBehind();
 
@@ -112,7 +109,7 @@ public interface Progress {
     /** Tells whether its heartbeats arrive. */
     boolean working();
 
-    /** Tells whether its data is behind. */
+    /** Tells whether its data is behind, although the leader is not. */
     boolean late();
 
     /** Returns how many iterations are running; 0 once the drone is lost. */
@@ -125,9 +122,10 @@ public interface Progress {
     Optional<Duration> lagP99();
   }
 
-  /** Tells whether the figures are up to date: drones are reporting, and none is behind. */
+  /** Tells whether the figures are up to date: drones are reporting, and nobody is behind. */
   default boolean hasCurrentData() {
-    return drones().stream().anyMatch(DroneStatus::working)
+    return !isLeaderBehind()
+        && drones().stream().anyMatch(DroneStatus::working)
         && drones().stream().noneMatch(DroneStatus::late);
   }
 

@@ -67,7 +67,7 @@ final class IntervalWriter {
 
   private void record(int drone, long number, MetricsSnapshot interval) {
     TeamMember member = team.get(drone);
-    // Distributions keep their encoding, which is most of the work below.
+    // Encode in parallel now; the calls below reuse the cached bytes.
     Workers.forEach(interval.series(), interval.memoryBytes(), each -> each.times().encoded());
     List<MetricsSnapshot> divided = parts.of(figures(interval));
     for (int i = 0; i < divided.size(); i++) {

@@ -89,9 +89,10 @@ public class JournalWriter implements AutoCloseable {
   }
 
   private void writeAppended() {
-    long bytes = unwritten.stream().mapToLong(JournalWriter::memoryBytes).sum();
-    Workers.map(unwritten, bytes, codec::encode).forEach(entry -> write(journal, entry));
+    List<JournalEntry> entries = List.copyOf(unwritten);
     unwritten.clear();
+    long bytes = entries.stream().mapToLong(JournalWriter::memoryBytes).sum();
+    Workers.map(entries, bytes, codec::encode).forEach(entry -> write(journal, entry));
   }
 
   private static long memoryBytes(JournalEntry entry) {
@@ -124,9 +125,10 @@ public class JournalWriter implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    // Closes both files, even if one fails.
     try (JournalFile first = journal;
         JournalFile second = intervals) {
-      writeAppended(); // and closes both, even if one fails
+      writeAppended();
     }
   }
 }

@@ -67,7 +67,6 @@ public final class Leader {
   private final long clockGap;
   private final String process = UUID.randomUUID().toString();
   private final Codec codec = new Codec();
-  private final LeaderLag lag = new LeaderLag();
 
   /** The state machine's effects that have not been performed yet, in order. */
   private final List<Effect> pending = new ArrayList<>();
@@ -179,7 +178,7 @@ public final class Leader {
       test.tearDown(termination.begin(Stage.TEAR_DOWN))
           .ifPresent(text -> reports.warn(Notice.Kind.TEST, text));
     }
-    lag.warning().ifPresent(text -> reports.warn(Notice.Kind.RUN, text));
+    load.flatMap(RunningLoad::lagWarning).ifPresent(text -> reports.warn(Notice.Kind.RUN, text));
     probes.warnings().forEach(text -> reports.warn(Notice.Kind.PROBE, text));
     return reports.build(load);
   }
@@ -365,18 +364,14 @@ public final class Leader {
       progressAt = clock.nanos() + SECOND;
       takeFromProbes(running);
       checkLag(running, inbox);
-      Progress progress = running.progressOfLoad(runId, now(), reports.isEnding());
-      publish(ProgressData.toBuilder(progress).isLeaderBehind(lag.isBehind()).build());
+      publish(running.progressOfLoad(runId, now(), reports.isEnding()));
     }
   }
 
   private void checkLag(RunningLoad running, LeaderInbox inbox) {
-    boolean hasWarned = lag.warning().isPresent();
-    lag.update(
-        Duration.ofNanos(running.elapsed(now())),
-        Duration.ofSeconds(running.results().aggregation().furthest()),
-        inbox.idleNanos());
-    lag.warning().filter(text -> !hasWarned).ifPresent(LOG::warn);
+    boolean hasWarned = running.lagWarning().isPresent();
+    running.updateLag(now(), inbox.idleNanos());
+    running.lagWarning().filter(text -> !hasWarned).ifPresent(LOG::warn);
   }
 
   private void takeFromProbes(RunningLoad running) {

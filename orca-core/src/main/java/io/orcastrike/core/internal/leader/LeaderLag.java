@@ -20,14 +20,15 @@ final class LeaderLag {
 
   private Duration periodStart = Duration.ZERO;
   private long idleBefore;
+  private Duration ageBefore = Duration.ZERO;
   private boolean isBehind;
   private Duration worst = Duration.ZERO;
 
   /**
-   * Takes note of how the leader is doing.
+   * Updates the state, at most once in each period.
    *
    * @param elapsed since the start of the load
-   * @param received up to when the leader has figures of any drone
+   * @param received the latest second that the leader has received from any drone
    * @param idleNanos how long it has waited for messages, in all
    */
   void update(Duration elapsed, Duration received, long idleNanos) {
@@ -36,7 +37,11 @@ final class LeaderLag {
       Duration age = elapsed.minus(received);
       boolean isBusy = idleNanos - idleBefore < MIN_IDLE_SHARE * period.toNanos();
       isBehind = isBusy && age.compareTo(MAX_AGE) > 0;
-      worst = isBehind && age.compareTo(worst) > 0 ? age : worst;
+      // A leader that is catching up, as after an outage, is not too slow.
+      if (isBehind && age.compareTo(ageBefore) > 0 && age.compareTo(worst) > 0) {
+        worst = age;
+      }
+      ageBefore = age;
       periodStart = elapsed;
       idleBefore = idleNanos;
     }
@@ -46,7 +51,7 @@ final class LeaderLag {
     return isBehind;
   }
 
-  /** Returns a warning if the leader has been behind at any time. */
+  /** Returns a warning if the leader has been too slow at any time. */
   Optional<String> warning() {
     return worst.isZero()
         ? Optional.empty()

@@ -139,6 +139,7 @@ public final class RunResults {
       Duration elapsed,
       Duration planned,
       Progress.State state,
+      boolean isLeaderBehind,
       IntPredicate heard,
       List<DroneLoss> losses) {
     List<Progress.DroneStatus> drones = new ArrayList<>();
@@ -150,7 +151,7 @@ public final class RunResults {
           new DroneStatusData(
               names.get(i),
               heard.test(i),
-              !sum.isFinished() && sum.covered() + 3 < elapsed.toSeconds(),
+              !isLeaderBehind && !sum.isFinished() && sum.covered() + 3 < elapsed.toSeconds(),
               sum.isFinished() ? 0 : sum.last().inFlight(),
               DroneHealthData.ifKnown(sum.last().health()),
               LongStream.concat(
@@ -164,6 +165,7 @@ public final class RunResults {
         .planned(planned)
         .hasOnlyUsers(!plan.get().hasArrivals())
         .state(state)
+        .isLeaderBehind(isLeaderBehind)
         .isWarmingUp(
             state == Progress.State.RUNNING && elapsed.toSeconds() < plan.get().measuredFrom())
         .iterationTotals(run.whole().totals(workload -> true, true))

@@ -47,6 +47,7 @@ final class RunningLoad {
   private final RunResults results;
   private final Map<Integer, Message.FinalReport> finalReports = new HashMap<>();
   private final List<DroneLoss> lost = new ArrayList<>();
+  private final LeaderLag lag = new LeaderLag();
   private RunPlan plan;
 
   /** The finished workloads that the plan takes into account. */
@@ -127,6 +128,21 @@ final class RunningLoad {
     return elapsed(now) > plan().durationWithGrace().toNanos() + MAX_OVERDUE;
   }
 
+  /**
+   * Checks whether the leader keeps up.
+   *
+   * @param idleNanos how long it has waited for messages, in all
+   */
+  void updateLag(ClockReading now, long idleNanos) {
+    Duration received = Duration.ofSeconds(results.aggregation().furthest());
+    lag.update(Duration.ofNanos(elapsed(now)), received, idleNanos);
+  }
+
+  /** Returns a warning if the leader has been too slow. */
+  Optional<String> lagWarning() {
+    return lag.warning();
+  }
+
   /** Returns the progress while iterations are running. */
   Progress progressOfLoad(String runId, ClockReading now, boolean isStopped) {
     if (isDue(now) && !isStopped && !isOver()) {
@@ -143,7 +159,13 @@ final class RunningLoad {
   Progress progress(String runId, ClockReading now, Progress.State state) {
     long elapsed = elapsed(now);
     return results.progress(
-        runId, Duration.ofNanos(elapsed), plan().duration(), state, machine::isHeard, lost);
+        runId,
+        Duration.ofNanos(elapsed),
+        plan().duration(),
+        state,
+        lag.isBehind(),
+        machine::isHeard,
+        lost);
   }
 
   /** Writes the remaining partial intervals, once no more data will arrive. */

@@ -30,9 +30,12 @@ class LeaderLagTest {
 
   @Test
   void doesNotBlameTheLeaderForAnOutage() {
+    pass(0.9, 1);
     pass(0.9, 30);
-
     assertThat(lag.isBehind()).isFalse();
+    pass(0, 12); // it catches up
+
+    assertThat(lag.isBehind()).isTrue();
     assertThat(lag.warning()).isEmpty();
   }
 

@@ -137,6 +137,7 @@ public final class SimulatedRun {
         Duration.ofMillis(millis()),
         plan.duration(),
         Progress.State.RUNNING,
+        false,
         drone -> true,
         List.of());
   }

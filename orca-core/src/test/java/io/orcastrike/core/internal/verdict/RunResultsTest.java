@@ -73,6 +73,7 @@ class RunResultsTest {
                 ofSeconds(71),
                 Duration.ofHours(1),
                 Progress.State.RUNNING,
+                false,
                 drone -> drone == 0,
                 List.of());
 
@@ -108,6 +109,7 @@ class RunResultsTest {
                 ofSeconds(1),
                 Duration.ofHours(1),
                 Progress.State.RUNNING,
+                false,
                 drone -> drone == 0,
                 List.of());
 

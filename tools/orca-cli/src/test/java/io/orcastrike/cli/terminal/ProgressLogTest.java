@@ -175,12 +175,11 @@ class ProgressLogTest {
   }
 
   @Test
-  void doesNotBlameTheDronesWhileTheLeaderIsBehind() {
-    Progress.DroneStatus late =
-        new DroneStatusData("d1", true, true, 0, Optional.empty(), OptionalLong.of(0));
+  void saysThatTheLeaderIsBehind() {
+    Progress.DroneStatus drone =
+        new DroneStatusData("d1", true, false, 0, Optional.empty(), OptionalLong.of(0));
 
-    assertThat(line(ProgressData.toBuilder(at(10, List.of(late))).isLeaderBehind(true).build()))
-        .doesNotContain("late_drones")
+    assertThat(line(ProgressData.toBuilder(at(10, List.of(drone))).isLeaderBehind(true).build()))
         .endsWith(" note=\"no current data: the leader is behind\"");
   }
 

@@ -127,15 +127,11 @@ public record ProgressSummary(Progress progress) {
   }
 
   public long working() {
-    return progress.drones().stream().filter(drone -> drone.working() && !isLate(drone)).count();
+    return progress.drones().stream().filter(drone -> drone.working() && !drone.late()).count();
   }
 
   public long late() {
-    return progress.drones().stream().filter(drone -> drone.working() && isLate(drone)).count();
-  }
-
-  private boolean isLate(Progress.DroneStatus drone) {
-    return drone.late() && !progress.isLeaderBehind();
+    return progress.drones().stream().filter(drone -> drone.working() && drone.late()).count();
   }
 
   /** Returns what stands in place of figures that are not current. */
