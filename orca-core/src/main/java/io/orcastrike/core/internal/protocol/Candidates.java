@@ -10,7 +10,6 @@ import io.orcastrike.core.config.DroneInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -27,7 +25,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The drones that answer a leader's roll calls and have not refused its run, whether idle or busy.
+ * The drones that answer a leader's roll calls and that it may ask, whether idle or busy.
  * Silence is counted in roll calls, so that a leader that was paused forgets nobody.
  *
  * <p>The run has one place for each drone that it can use, and only a drone with a place prepares
@@ -41,29 +39,18 @@ final class Candidates {
   /** The first failure may be the drone's fault. After the second, the test is the likely cause. */
   private static final int MAX_FAILURES = 2;
 
-  /**
-   * For how many roll calls a refusal also holds for a new process with the same name, and for how
-   * many a run waits if only drones answer whose limits it exceeds.
-   */
-  private static final int REFUSAL_ROLL_CALLS = 30;
-
   private final String run;
   private final int quorum;
   private final int maxPlaces;
   private final int maxMissed;
+  private final Refusals refusals;
   private final Map<String, Candidate> all = new LinkedHashMap<>();
 
   /** The processes whose last status no invitation has answered yet. */
   private final Set<String> uninvited = new LinkedHashSet<>();
 
-  /** By process, the number of the message with which a drone took its place, or last joined. */
-  private final Map<String, Long> places = new HashMap<>();
-
-  /** By name, the roll call in which a drone refused. A drone that restarts forgets that it did. */
-  private final SequencedMap<String, Long> refusals = new LinkedHashMap<>();
-
-  /** The names of the drones whose limits the plan exceeds. They are never invited again. */
-  private final Set<String> overLimits = new HashSet<>();
+  /** The processes that have a place. */
+  private final Set<String> places = new HashSet<>();
 
   /** The names of the drones that fell silent while they prepared the test. */
   private final List<String> vanished = new ArrayList<>();
@@ -71,15 +58,8 @@ final class Candidates {
   private int failedPreparations;
   private long rollCalls;
 
-  /**
-   * The roll calls that the drones in {@link #overLimits} have answered since any other drone last
-   * did.
-   */
-  private int overLimitsAnswers;
-
-  private boolean hasOverLimitsAnswer;
-
-  private record Candidate(Message.Status status, long firstRollCall, long lastRollCall) {
+  /** What is known of a drone, as of its message with this number. */
+  private record Candidate(Message.Status status, long number, long firstRollCall, long lastRollCall) {
     boolean wasPresentAt(long rollCall) {
       return firstRollCall <= rollCall && rollCall <= lastRollCall;
     }
@@ -90,55 +70,42 @@ final class Candidates {
     this.quorum = role.invitation().min();
     this.maxPlaces = role.invitation().max();
     this.maxMissed = role.timing().lostAfterHeartbeats();
+    this.refusals = new Refusals(role);
   }
 
   /** Notes a drone's answer. A drone that has left the run loses its place. */
   void add(Header from, Message.Status status) {
     String process = from.sender();
     Candidate known = all.get(process);
-    if (known == null && overLimits.contains(status.name())) {
-      hasOverLimitsAnswer = true;
+    refusals.answered(status.name(), rollCalls);
+    if (known == null && all.size() >= DroneRegistry.MAX_DRONES) {
       return;
     }
-    overLimitsAnswers = 0;
-    if (known == null && (all.size() >= DroneRegistry.MAX_DRONES || hasJustRefused(status))) {
-      return;
+    if (known != null && from.number() < known.number()) {
+      return; // overtaken by a later message
     }
-    if (from.number() < places.getOrDefault(process, 0L)) {
-      return; // sent before the drone took its place
+    if (!isOurs(status) && !refusals.mayAsk(status, rollCalls)) {
+      remove(process);
+      return;
     }
     all.put(
         process,
-        new Candidate(status, known == null ? rollCalls : known.firstRollCall(), rollCalls));
+        new Candidate(status, from.number(), known == null ? rollCalls : known.firstRollCall(), rollCalls));
     if (!isOurs(status)) {
       places.remove(process);
       uninvited.add(process);
     }
   }
 
-  private boolean hasJustRefused(Message.Status status) {
-    Long refusal = refusals.get(status.name());
-    return refusal != null && rollCalls - refusal <= REFUSAL_ROLL_CALLS;
+  private void remove(String process) {
+    all.remove(process);
+    uninvited.remove(process);
+    places.remove(process);
   }
 
-  /** Notes that a drone has refused, or repeats its refusal. Call before {@link #refused}. */
-  void heardRefusal(String process, boolean isForLimits) {
-    Candidate known = all.get(process);
-    if (!isForLimits) {
-      overLimitsAnswers = 0;
-      return;
-    }
-    hasOverLimitsAnswer = true;
-    if (known != null
-        && places.containsKey(process)
-        && overLimits.size() < DroneRegistry.MAX_DRONES) {
-      overLimits.add(known.status().name());
-    }
-  }
-
-  /** Tells whether only drones whose limits the plan exceeds have answered for a long time. */
-  boolean exceedsAllLimits() {
-    return !overLimits.isEmpty() && overLimitsAnswers > REFUSAL_ROLL_CALLS;
+  /** Tells whether the drones' limits have left too few others for a quorum for a long time. */
+  boolean exceedsLimits() {
+    return refusals.leaveNoQuorum() && !reachQuorum();
   }
 
   /** Tells whether enough drones have a place, and some of them are still preparing the test. */
@@ -148,24 +115,26 @@ final class Candidates {
 
   /** Gives a drone a place if it has one already or one is free, and tells whether it did. */
   boolean admit(Header from) {
-    return places.containsKey(from.sender())
+    return places.contains(from.sender())
         || (hasFreePlace() && place(from, DroneInfo.State.PREPARING));
   }
 
   /** Notes that a drone has prepared the test, before its next status says so. */
   void joined(Header from) {
-    place(from, DroneInfo.State.READY);
+    if (place(from, DroneInfo.State.READY)) {
+      refusals.joined(Objects.requireNonNull(all.get(from.sender())).status().name());
+    }
   }
 
   private boolean place(Header from, DroneInfo.State state) {
     Candidate known = all.get(from.sender());
-    if (known == null) {
-      return false;
+    if (known == null || (from.number() < known.number() && !isOurs(known.status()))) {
+      return false; // unknown, or it has left since
     }
     Message.Status status =
         StatusBuilder.builder(known.status()).run(run).state(state).elapsedNanos(0).build();
-    all.put(from.sender(), new Candidate(status, known.firstRollCall(), rollCalls));
-    places.put(from.sender(), from.number());
+    all.put(from.sender(), new Candidate(status, Math.max(from.number(), known.number()), known.firstRollCall(), rollCalls));
+    places.add(from.sender());
     return true;
   }
 
@@ -182,21 +151,26 @@ final class Candidates {
     return hasFailedTooOften() && places.size() < quorum;
   }
 
-  /** Removes a drone that will not take part. An idle drone is due an invitation in its stead. */
-  void refused(String process, boolean prepareFailed) {
-    Candidate known = all.remove(process);
-    uninvited.remove(process);
-    if (known == null || places.remove(process) == null) {
-      return;
+  /**
+   * Notes that a drone will not take part, each time that it says so. Only a drone with a place has
+   * seen the test, so only its refusal outlasts its process.
+   */
+  void refused(TeamMember drone, Refusals.Kind kind) {
+    String name = Message.Status.printable(drone.name());
+    boolean hadPlace = places.contains(drone.process());
+    remove(drone.process());
+    if (hadPlace) {
+      refusals.add(name, kind, rollCalls);
+      failedPreparations += kind == Refusals.Kind.PREPARE_FAILED ? 1 : 0;
+      replace(name);
     }
-    refusals.remove(known.status().name());
-    refusals.put(known.status().name(), rollCalls);
-    if (refusals.size() > DroneRegistry.MAX_DRONES) {
-      refusals.pollFirstEntry();
-    }
-    if (prepareFailed) {
-      failedPreparations++;
-    }
+    refusals.answered(name, rollCalls);
+  }
+
+  /** Makes an idle drone due an invitation, but not the refusing drone's next process. */
+  private void replace(String name) {
+    all.values().removeIf(each -> each.status().name().equals(name) && !isOurs(each.status()));
+    uninvited.retainAll(all.keySet());
     all.entrySet().stream()
         .filter(each -> each.getValue().status().state() == DroneInfo.State.IDLE)
         .findFirst()
@@ -207,14 +181,12 @@ final class Candidates {
   long countRollCall() {
     boolean transportWorks = all.values().stream().anyMatch(each -> each.wasPresentAt(rollCalls));
     rollCalls++;
-    overLimitsAnswers += hasOverLimitsAnswer ? 1 : 0;
-    hasOverLimitsAnswer = false;
     all.forEach(
         (process, each) -> {
           // A test that crashes its JVM must not go on to crash every drone.
           if (transportWorks
               && isSilent(each)
-              && places.containsKey(process)
+              && places.contains(process)
               && isPreparing(each.status())) {
             failedPreparations++;
             vanished.add(each.status().name());
@@ -222,7 +194,7 @@ final class Candidates {
         });
     all.values().removeIf(this::isSilent);
     uninvited.retainAll(all.keySet());
-    places.keySet().retainAll(all.keySet());
+    places.retainAll(all.keySet());
 
     return rollCalls;
   }
@@ -266,14 +238,10 @@ final class Candidates {
     if (uninvited.isEmpty() || !hasFreePlace() || !reachQuorum()) {
       return;
     }
-    long missing = rollCalls > 1 ? Math.max(0, quorum - countFree()) : 0; // once all have answered
     Set<String> needed =
         all.entrySet().stream()
-            .filter(
-                each ->
-                    isStartingYoungerRun(each.getValue().status())
-                        && mayAsk(each.getValue().status()))
-            .limit(missing)
+            .filter(each -> isStartingYoungerRun(each.getValue().status()))
+            .limit(countMissing())
             .map(Map.Entry::getKey)
             .collect(toSet());
     for (String process : uninvited) {
@@ -281,7 +249,6 @@ final class Candidates {
 
       if (!isOurs(status)
           && !status.draining()
-          && mayAsk(status)
           && (!isStartingYoungerRun(status) || needed.contains(process))) {
         invite.accept(process, status.nonce());
       }
@@ -289,9 +256,15 @@ final class Candidates {
     uninvited.clear();
   }
 
-  /** A drone that has refused this run will probably do so again, so it is asked only when idle. */
-  private boolean mayAsk(Message.Status status) {
-    return status.state() == DroneInfo.State.IDLE || !refusals.containsKey(status.name());
+  /**
+   * Returns how many drones the run may take from younger runs. It takes none while its quorum
+   * depends on a drone that has refused it, or it would do so at each attempt.
+   */
+  private long countMissing() {
+    boolean allHaveAnswered = rollCalls > 1;
+    long willing =
+        statuses().filter(each -> couldJoin(each) && !refusals.contains(each.name())).count();
+    return allHaveAnswered && willing >= quorum ? Math.max(0, quorum - countFree()) : 0;
   }
 
   private boolean isStartingYoungerRun(Message.Status status) {

@@ -269,13 +269,10 @@ public final class LeaderStateMachine {
     } else if (isForThisRun && envelope.message() instanceof Message.Status status) {
       handleStatus(from, status, now);
     } else if (isForThisRun && envelope.message() instanceof Message.OverLimits over) {
-      candidates.heardRefusal(from.sender(), true);
-      handle(new Envelope(from, over.refusal()), now);
+      handle(new Envelope(from, over.refusal()), Refusals.Kind.OVER_LIMITS, now);
     } else if (isForThisRun) {
-      if (envelope.message() instanceof Message.Refuse) {
-        candidates.heardRefusal(from.sender(), false);
-      }
-      handle(envelope, now);
+      boolean failed = envelope.message() instanceof Message.Refuse refuse && refuse.prepareFailed();
+      handle(envelope, failed ? Refusals.Kind.PREPARE_FAILED : Refusals.Kind.OTHER, now);
     }
     return effects.taken();
   }
@@ -298,7 +295,7 @@ public final class LeaderStateMachine {
       lose(peer, why, now);
       releaseWhenFinished(now);
     } else {
-      noteRefusal(peer, false, now);
+      noteRefusal(peer, Refusals.Kind.OTHER, now);
       failIfQuorumUnreachable(now);
     }
   }
@@ -339,7 +336,12 @@ public final class LeaderStateMachine {
         : Membership.NOT_YET;
   }
 
-  private void handle(Envelope envelope, ClockReading now) {
+  /**
+   * Handles a message of a drone that takes part, or has been asked to.
+   *
+   * @param refusal the kind of refusal, if the drone turns out not to take part
+   */
+  private void handle(Envelope envelope, Refusals.Kind refusal, ClockReading now) {
     Header from = envelope.header();
     if (envelope.message() instanceof Message.Preparing said && said.needsBundle()) {
       sendBundleSoon(now);
@@ -349,9 +351,7 @@ public final class LeaderStateMachine {
       effects.answer(from, null, admit(envelope, null), now);
       return;
     }
-    boolean prepareFailed =
-        envelope.message() instanceof Message.Refuse refuse && refuse.prepareFailed();
-    noteRefusal(peer, prepareFailed, now);
+    noteRefusal(peer, refusal, now);
     // Batches are ordered separately; one that overtakes a heartbeat must not make it stale.
     boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNewMessage(from);
     if (envelope.message() instanceof Message.Batch batch) {
@@ -386,11 +386,11 @@ public final class LeaderStateMachine {
   }
 
   /** Reports each drone's refusal once. The limit keeps a flood from filling the sinks' queues. */
-  private void noteRefusal(RegisteredDrone peer, boolean prepareFailed, ClockReading now) {
+  private void noteRefusal(RegisteredDrone peer, Refusals.Kind kind, ClockReading now) {
     if (peer.refusal == null || peer.lost) {
       return;
     }
-    candidates.refused(peer.process, prepareFailed);
+    candidates.refused(peer.member(), kind);
     invite(now);
     if (reportedRefusals.size() < Team.MAX_DRONES && reportedRefusals.add(peer.process)) {
       effects.add(new Effect.Refused(peer.name, peer.refusal));
@@ -624,7 +624,7 @@ public final class LeaderStateMachine {
     int min = role.invitation().min();
     if (state == State.ANNOUNCING
         && (candidates.isExhausted()
-            || candidates.exceedsAllLimits()
+            || candidates.exceedsLimits()
             || registry.isQuorumUnreachable(role.everyone(), min))) {
       fail(registry.describe(min, now) + describeVanished().map("; "::concat).orElse(""), now);
     }

@@ -110,6 +110,17 @@ class AdmissionTest extends LeaderFixture {
   }
 
   @Test
+  void givesNoPlaceForARequestThatArrivesAfterTheDroneHasLeft() {
+    number = 10;
+    hear("a", status("a", State.FINISHING, ""));
+    number = 0;
+
+    hear("a", status("a", State.PREPARING, Times.RUN));
+
+    assertThat(getsPlace("a")).isFalse();
+  }
+
+  @Test
   void takesOnlyTheDronesThatItLacksFromAYoungerRun() {
     Message.Status preparing = status("b", State.PREPARING, "younger");
     assertThat(hear("b", preparing)).isEmpty();
@@ -139,11 +150,11 @@ class AdmissionTest extends LeaderFixture {
     getsPlace("a");
     hear("a", new Message.Refuse("a", "too fast", false));
     pass(30);
-    assertThat(hear("new a", status("a", State.IDLE, ""))).isEmpty();
+    assertThat(hear("new a", idleFor(5, "a"))).isEmpty();
 
     pass(1);
 
-    assertThat(hear("new a", status("a", State.IDLE, ""))).hasSize(1);
+    assertThat(hear("new a", idleFor(5, "a"))).hasSize(1);
   }
 
   @Test
@@ -152,7 +163,7 @@ class AdmissionTest extends LeaderFixture {
 
     for (int second = 0; second < 50; second++) {
       hear("b", status("b", State.RUNNING, "another"));
-      assertThat(hear("new a", status("a", State.IDLE, ""))).isEmpty();
+      assertThat(hear("new a", idleFor(second, "a"))).isEmpty();
       pass(1);
     }
     assertThat(leader.failure()).as("b may still take the run").isEmpty();
@@ -168,6 +179,46 @@ class AdmissionTest extends LeaderFixture {
       pass(1);
     }
     assertThat(leader.failure()).contains("0 of 1 drones joined; a refused: too fast");
+  }
+
+  @Test
+  void endsIfTheLimitsLeaveTooFewDronesForAQuorum() {
+    leader = leader(2, 2);
+    idle("b");
+    refuseForLimits("a");
+
+    for (int second = 0; second <= 30; second++) {
+      assertThat(leader.failure()).isEmpty();
+      hear("new a", status("a", State.IDLE, ""));
+      passWhileIdle(1, "b");
+    }
+    assertThat(leader.failure()).contains("0 of 2 drones joined; a refused: too fast");
+  }
+
+  @Test
+  void waitsForEnoughOtherDronesEvenIfTheyNeverAnswerTogether() {
+    leader = leader(2, 2);
+    idle("b");
+    refuseForLimits("a");
+
+    for (int second = 0; second < 50; second++) {
+      hear("new a", status("a", State.IDLE, ""));
+      passWhileIdle(1, second / 20 % 2 == 0 ? "b" : "c");
+    }
+    assertThat(leader.failure()).isEmpty();
+  }
+
+  @Test
+  void doesNotAskARestartedDroneThatOvertookItsOwnRefusal() {
+    idle("a");
+    getsPlace("a");
+    hear("new a", status("a", State.IDLE, ""));
+
+    List<Effect> effects =
+        hear("a", new Message.OverLimits(new Message.Refuse("a", "too fast", false)));
+
+    assertThat(sent(effects, Message.Invitation.class)).isEmpty();
+    assertThat(hear("new a", idleFor(5, "a"))).isEmpty();
   }
 
   @Test
@@ -187,14 +238,52 @@ class AdmissionTest extends LeaderFixture {
   }
 
   @Test
-  void takesNoDroneThatHasRefusedItFromAYoungerRun() {
-    idle("a");
-    getsPlace("a");
-    hear("a", new Message.Refuse("a", "test not found", false));
-    pass(31);
+  void asksADroneThatHasRefusedOnlyIfNoOtherRunWantsIt() {
+    refuseAndLetExpire("a");
 
     assertThat(hear("new a", status("a", State.PREPARING, "younger"))).isEmpty();
-    assertThat(hear("new a", status("a", State.IDLE, ""))).hasSize(1);
+    assertThat(hear("new a", idleFor(4, "a"))).as("just restarted").isEmpty();
+    assertThat(hear("new a", idleFor(5, "a"))).hasSize(1);
+  }
+
+  @Test
+  void holdsNoDroneWhileItWaitsForOneThatHasRefused() {
+    leader = leader(2, 2);
+    idle("b");
+    refuseAndLetExpire("a");
+
+    hear("new a", status("a", State.READY, "younger"));
+
+    assertThat(idle("b")).isEmpty();
+  }
+
+  @Test
+  void takesNoDroneFromAYoungerRunUntilTheOneThatRefusedHasJoined() {
+    leader = leader(2, 2);
+    idle("b");
+    refuseAndLetExpire("a");
+    hear("new a", idleFor(5, "a"));
+    Message.Status preparing = status("b", State.PREPARING, "younger");
+    hear("b", preparing);
+    assertThat(getsPlace("new a")).isTrue();
+    assertThat(hear("b", preparing)).isEmpty();
+
+    join("new a");
+
+    assertThat(sent(hear("b", preparing), Message.Invitation.class)).hasSize(1);
+  }
+
+  private void refuseAndLetExpire(String drone) {
+    idle(drone);
+    getsPlace(drone);
+    hear(drone, new Message.Refuse(drone, "test not found", false));
+    pass(31);
+  }
+
+  private static Message.Status idleFor(int seconds, String name) {
+    return StatusBuilder.builder(status(name, State.IDLE, ""))
+        .elapsedNanos(seconds * 1_000_000_000L)
+        .build();
   }
 
   @Test
