@@ -51,6 +51,11 @@ final class Bus {
     tail = 0;
   }
 
+  /** Brings a share of all messages seconds late. */
+  void delaySome(double share) {
+    tail = share;
+  }
+
   /** Tells whether nothing but starts is on its way for seconds. */
   boolean isQuick() {
     return tail == 0;

@@ -33,6 +33,7 @@ final class SimDrone extends Participant {
   private final SplittableRandom random;
   private final DroneStateMachine machine;
   private final boolean refuses;
+  private final boolean restarts;
   private final long tickNanos;
   private final Set<String> channels = new HashSet<>();
   private final Set<String> sentBefore = new HashSet<>();
@@ -43,6 +44,7 @@ final class SimDrone extends Participant {
   private long freeBy = Long.MAX_VALUE;
 
   private boolean hasStuckThread;
+  private boolean needsNewJvm;
   private long preparedAt = Long.MAX_VALUE;
   private SimulatedLoad load;
   private Spec spec;
@@ -74,10 +76,14 @@ final class SimDrone extends Participant {
     this.name = name;
     this.random = random;
     this.refuses = random.nextInt(25) == 0 && !world.crowded;
+    this.restarts = world.pool != null && world.pool.restarts(name);
     this.tickNanos = (20 + random.nextInt(180)) * 1_000_000L;
     this.machine =
         new DroneStateMachine(
             process, name, "", ProtocolTiming.SWARM, world.channels, world.codec, clock.now());
+    if (restarts) {
+      machine.awaitInvitations(clock.now());
+    }
     subscribe();
   }
 
@@ -172,17 +178,18 @@ final class SimDrone extends Participant {
 
   @Override
   void tick() {
-    if (!engaged && !hasStuckThread) {
+    if (needsNewJvm && !machine.owesResults(clock.now())) {
+      perform(machine.exit(clock.now()));
+      world.counts.restarts++;
+      restart(world.pool.restartNanos(name));
+      return;
+    }
+    if (isFree() && !needsNewJvm) {
       machine.cleanedUp();
     }
     if (world.now() >= preparedAt) {
       preparedAt = Long.MAX_VALUE;
-      Duration length = Duration.ofSeconds(spec.seconds());
-      perform(
-          refuses
-              ? refuse()
-              : machine.prepared(
-                  new PreparedTest(World.PLAN, length, length, List.of()), clock.now()));
+      perform(world.pool != null ? answer() : refuses ? refuse() : prepared());
     }
     if (load != null) {
       tickLoad();
@@ -191,6 +198,11 @@ final class SimDrone extends Participant {
     if (alive && clock.nanos() >= freeBy) {
       throw new Violation("a drone is free in time", "%s is held by %s".formatted(process, run));
     }
+  }
+
+  private void restart(long nanos) {
+    alive = false;
+    world.at(world.now() + nanos, () -> world.join(name, clock));
   }
 
   private void tickLoad() {
@@ -260,6 +272,7 @@ final class SimDrone extends Participant {
           }
         }
         case Effect.Release release -> {
+          needsNewJvm |= restarts && engaged;
           engaged = false;
           hasStuckThread = world.trait(run) == World.Trait.IGNORES_INTERRUPTS;
           freeBy = hasStuckThread ? clock.nanos() + 120 * SECOND : Long.MAX_VALUE;
@@ -268,8 +281,7 @@ final class SimDrone extends Participant {
         }
         case Effect.Unfit unused -> {
           world.counts.unfit++;
-          alive = false;
-          world.at(world.now() + 2 * SECOND, () -> world.join(name, clock));
+          restart(2 * SECOND);
         }
         case Effect.Follow unused -> throw new AssertionError("no simulated workload waits");
         case Effect.SaveUnsent keep -> world.counts.kept++;
@@ -298,12 +310,15 @@ final class SimDrone extends Participant {
   }
 
   private void prepare(Effect.Prepare prepare) {
+    world.truth(prepare.run()).check(!engaged, "a drone is in one team at a time", "%s", process);
     run = prepare.run();
     spec = world.spec(run);
     engaged = true;
     preparedAt = world.now() + random.nextLong(random.nextBoolean() ? SECOND / 10 : 2 * SECOND);
     if (world.trait(run).hangs()) {
       preparedAt = Long.MAX_VALUE;
+    } else if (world.pool != null) {
+      preparedAt += world.pool.run(run).prepareNanos();
     }
     freeBy = clock.nanos() + 3_630 * SECOND;
     subscribe();
@@ -355,6 +370,19 @@ final class SimDrone extends Participant {
     }
     load.stop();
     world.truth(run).part(process).bar("its load was stopped");
+  }
+
+  private List<Effect> prepared() {
+    Duration length = Duration.ofSeconds(spec.seconds());
+    return machine.prepared(new PreparedTest(World.PLAN, length, length, List.of()), clock.now());
+  }
+
+  private List<Effect> answer() {
+    return switch (world.pool.run(run).answer(name)) {
+      case JOINS -> prepared();
+      case OVER_LIMITS -> machine.overLimits(Pool.TOO_FAST, clock.now());
+      case REFUSES, REFUSES_ONCE -> machine.refused("test not found", false, clock.now());
+    };
   }
 
   private List<Effect> refuse() {

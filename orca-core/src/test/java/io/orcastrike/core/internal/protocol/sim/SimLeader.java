@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
+import io.orcastrike.core.internal.protocol.ProtocolTimingBuilder;
 import io.orcastrike.core.internal.protocol.TeamMember;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,7 +81,10 @@ final class SimLeader extends Participant {
         .canonical(World.PLAN)
         .everyone(spec.everyone())
         .losses(spec.losses())
-        .timing(ProtocolTiming.SWARM.withQuorumWithin(world.quorumWithin()))
+        .timing(
+            ProtocolTimingBuilder.builder(ProtocolTiming.SWARM)
+                .quorumWithin(world.quorumWithin(spec.run()))
+                .build())
         .channels(world.channels)
         .build();
   }
@@ -132,6 +136,9 @@ final class SimLeader extends Participant {
   void receive(Bus.Arrival arrival) {
     Envelope heard = arrival.envelope();
     noteSign(heard);
+    if (world.pool != null) {
+      world.pool.run(spec.run()).heard(heard);
+    }
     if (reader != null) {
       reader.add(arrival);
       return;
@@ -314,6 +321,9 @@ final class SimLeader extends Participant {
 
   private void send(Effect.Send send) {
     Envelope envelope = send.envelope();
+    if (world.pool != null) {
+      world.pool.run(spec.run()).sent(send.channel(), envelope.message());
+    }
     if (envelope.message() instanceof Message.Acknowledgement answer) {
       String process = send.channel().substring(send.channel().lastIndexOf(':') + 1);
       truth.part(process).acknowledged(answer.nextBatch());

@@ -15,10 +15,19 @@ final class Simulation {
   }
 
   static Tally run(long from, int seeds, Mistake mistake) {
+    return run(from, seeds, mistake, false);
+  }
+
+  /** Runs so many seeds of a {@link Pool}. */
+  static Tally runPool(long from, int seeds) {
+    return run(from, seeds, Mistake.NONE, true);
+  }
+
+  private static Tally run(long from, int seeds, Mistake mistake, boolean isPool) {
     Tally counts = new Tally();
     for (long seed = from; seed < from + seeds; seed++) {
       try {
-        new World(seed, mistake, counts).run();
+        new World(seed, mistake, isPool, counts).run();
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
       }

@@ -14,6 +14,8 @@ class SimulationTest {
   /** With fewer than 170, some situations do not occur. */
   private static final int SEEDS = Math.max(170, RandomCases.times(85));
 
+  private static final int POOLS = RandomCases.times(50);
+
   /** Seeds in which a mistake shows soon enough. */
   private static final int MAX_SEEDS = 500;
 
@@ -34,6 +36,17 @@ class SimulationTest {
     assertThat(counts.paused).isGreaterThan(SEEDS / 10);
     assertThat(counts.faultyStores).isGreaterThan(SEEDS / 10);
     assertThat(counts.unreportedWrites).isGreaterThan(SEEDS / 25);
+  }
+
+  @Test
+  void keepsAPoolFairUnderRefusalsAndRestarts() {
+    Tally counts = Simulation.runPool(0, POOLS);
+
+    assertThat(counts.went).isGreaterThan(POOLS);
+    assertThat(counts.restarts).isGreaterThan(5 * POOLS);
+    assertThat(counts.askedAgain).isGreaterThan(POOLS / 2);
+    assertThat(counts.overLimits).isGreaterThan(POOLS / 5);
+    assertThat(counts.missedExits).isLessThan(counts.runs / 20);
   }
 
   /**

@@ -17,6 +17,10 @@ final class Tally {
   int unfit;
   int faultyStores;
   int unreportedWrites;
+  int restarts;
+  int askedAgain;
+  int overLimits;
+  int missedExits;
 
   @Override
   public String toString() {

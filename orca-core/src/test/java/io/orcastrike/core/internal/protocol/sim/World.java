@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Identity;
+import io.orcastrike.core.internal.protocol.Message.Order;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** Leaders, drones and a bus in virtual time; everything that happens follows from the seed. */
 final class World {
@@ -38,6 +40,9 @@ final class World {
 
   /** Null unless leaders read through their real inbox, and are paused while they do. */
   final Pauses pauses;
+
+  /** Null unless runs compete for drones that refuse them and restart. */
+  final Pool pool;
 
   final SplittableRandom random;
   final Situations situations;
@@ -78,25 +83,31 @@ final class World {
     }
   }
 
-  World(long seed, Mistake mistake, Tally counts) {
+  World(long seed, Mistake mistake, boolean isPool, Tally counts) {
     this.seed = seed;
     this.mistake = mistake;
     this.counts = counts;
     this.random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
     this.calm = Math.floorMod(seed, 4) == 0;
-    this.crowded = mistake == Mistake.NONE && Math.floorMod(seed, 32) == 12;
+    this.crowded = !isPool && mistake == Mistake.NONE && Math.floorMod(seed, 32) == 12;
     boolean readsForReal =
-        mistake == Mistake.NONE || mistake == Mistake.ONE_CLOCK_READING_PER_ROUND;
+        !isPool && (mistake == Mistake.NONE || mistake == Mistake.ONE_CLOCK_READING_PER_ROUND);
     this.pauses = readsForReal && Math.floorMod(seed, 16) == 8 ? new Pauses(this, seed) : null;
-    this.bus = new Bus(this, random.split(), codec, Math.floorMod(seed, 64) == 1, calm);
+    this.bus = new Bus(this, random.split(), codec, Math.floorMod(seed, 64) == 1, calm || isPool);
     this.faults = new Faults(this, random.split());
-    this.situations = new Situations(this, seed);
+    this.situations = new Situations(this, isPool ? 0 : seed);
     int team = 1 + random.nextInt(5);
     for (int i = 0; i < team; i++) {
       SkewedClock clock = clock();
       long at = random.nextInt(4) == 0 ? random.nextLong(20 * SECOND) : random.nextLong(SECOND);
       String name = situations.name(i);
       at(at, () -> join(name, clock));
+    }
+    List<String> names = IntStream.range(0, team).mapToObj(situations::name).toList();
+    this.pool = isPool ? new Pool(this, random.split(), names) : null;
+    if (isPool) {
+      compete();
+      return;
     }
     if (crowded) {
       crowd(team);
@@ -125,11 +136,30 @@ final class World {
       traits.put(run, trait);
       at(i * SECOND + 1, () -> lead(spec));
     }
-    changed(quorumWithin().toNanos());
+    changed(quorumWithin("").toNanos());
   }
 
-  Duration quorumWithin() {
-    return Duration.ofMinutes(crowded ? 25 : 1);
+  private void compete() {
+    if (!calm && random.nextBoolean()) {
+      bus.delaySome(0.03); // long enough for a restarted drone to overtake its own refusal
+    }
+    long at = 1;
+    for (Spec spec : pool.specs()) {
+      specs.put(spec.run(), spec);
+      at(at, () -> lead(spec));
+      changed(at + quorumWithin(spec.run()).toNanos());
+      at += random.nextLong(10 * SECOND);
+    }
+  }
+
+  /** Ends the runs of a pool that could only wait for their timeout. */
+  void cancelWaitingRuns() {
+    leaders.forEach(leader -> leader.order(Order.ABORT));
+    lastChange = now;
+  }
+
+  Duration quorumWithin(String run) {
+    return pool != null ? pool.run(run).quorumWithin() : Duration.ofMinutes(crowded ? 25 : 1);
   }
 
   Trait trait(String run) {
@@ -244,6 +274,9 @@ final class World {
       changed(loadEnds.get(spec.run()));
       faults.went();
       situations.went(leader);
+      if (pool != null) {
+        pool.run(spec.run()).went();
+      }
     }
   }
 
@@ -264,6 +297,9 @@ final class World {
         "every sound run gets its drones",
         "%s",
         failure);
+    if (pool != null) {
+      pool.run(leader.spec.run()).ended(went, failure);
+    }
     counts.complete += complete ? 1 : 0;
     counts.noQuorum += went ? 0 : 1;
     boolean losing = leader.losses() > 0;
