@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.protocol;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,9 +38,6 @@ public final class LeaderStateMachine {
   /** The limit up to which the lead of T0 doubles after each start that was not confirmed. */
   private static final long MAX_GROWN_LEAD = ProtocolTiming.SWARM.startLead().toNanos();
 
-  /** Why the run waits is said at most once in so many roll calls. */
-  private static final int ROLL_CALLS_PER_NOTICE = 4;
-
   /** An outage loses all drones at once. */
   private static final int MAX_NAMED_FAILURES = 5;
 
@@ -49,6 +45,7 @@ public final class LeaderStateMachine {
   private final ProtocolTiming timing;
   private final Candidates candidates;
   private final DroneRegistry registry;
+  private final QuorumWait quorumWait;
   private final LeaderEffects effects;
   private final List<String> failures = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();
@@ -58,13 +55,11 @@ public final class LeaderStateMachine {
   private State state = State.ANNOUNCING;
   private Order order = Order.RUN;
   private String reason = "";
-  private String reportedObstacles = "";
   private String waitingReason = "";
   private boolean prepareTimedOut;
   private boolean loadStarted;
   private long t0;
   private long startLead;
-  private int missedStarts;
   private final TransportMonitor ownHeartbeats = new TransportMonitor();
   private long repeatAt;
   private long heartbeatAt;
@@ -72,19 +67,9 @@ public final class LeaderStateMachine {
   /** The earliest wall time of sending at which an echo counts as a missed heartbeat. */
   private long echoCountsFrom;
 
-  /** Until when a run that has its quorum waits for further drones that are preparing. */
-  private long extrasBy = Long.MAX_VALUE;
-
   private long bundleAt = Long.MAX_VALUE;
   private long bundleSentAt = Long.MIN_VALUE;
 
-  /**
-   * For how long enough drones have been preparing, which does not count as waiting for them. It
-   * allows for two attempts.
-   */
-  private long preparingNanos;
-
-  private final long announcedAt;
   private final long clockGap;
   private long abortedAt;
   private long releaseBy;
@@ -95,11 +80,10 @@ public final class LeaderStateMachine {
     this.timing = role.timing();
     this.candidates = new Candidates(role);
     this.registry = new DroneRegistry(role.canonical(), timing.joinCounts());
+    this.quorumWait = new QuorumWait(role, candidates, registry, now);
     this.effects = new LeaderEffects(role);
     this.startLead = timing.startLead().toNanos();
     this.clockGap = now.wall() - now.nanos();
-    this.announcedAt = now.nanos();
-
     this.repeatAt = now.nanos();
     this.heartbeatAt = now.nanos();
   }
@@ -410,92 +394,36 @@ public final class LeaderStateMachine {
       bundleSentAt = now.nanos();
       effects.add(new Effect.SendBundle());
     }
-    if (quorumTimeLeft(now) <= 0) {
-      failWithoutQuorum(now);
+    if (quorumWait.hasTimedOut(now)) {
+      prepareTimedOut = stillPreparing().isPresent();
+      fail(quorumWait.describe(now), now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.heartbeat().toNanos();
-      if (candidates.isOnlyPreparing()) {
-        preparingNanos =
-            Math.min(preparingNanos + timing.heartbeat().toNanos(), 2 * timing.prepare().toNanos());
-      }
       effects.callRoll(now);
-      if (candidates.countRollCall() % ROLL_CALLS_PER_NOTICE == 0) {
-        explainWait();
-      }
-      waitingReason = describeWait(now);
+      quorumWait.countRollCall().map(Effect.Waiting::new).ifPresent(effects::add);
+      waitingReason = quorumWait.describe(now);
       failIfPrepareHangs(now);
       failIfQuorumUnreachable(now);
     }
   }
 
-  private long quorumTimeLeft(ClockReading now) {
-    return timing.quorumWithin().toNanos() - (now.nanos() - announcedAt - preparingNanos);
-  }
-
-  private void explainWait() {
-    String obstacles = String.join("; ", candidates.obstacles());
-    if (!obstacles.isEmpty() && !obstacles.equals(reportedObstacles)) {
-      effects.add(new Effect.Waiting(obstacles));
-    }
-    reportedObstacles = obstacles;
-  }
-
   /** Ends the run, which would otherwise block drones for as long as it waits for its quorum. */
   private void failIfPrepareHangs(ClockReading now) {
-    Optional<String> stuck = candidates.preparing(timing.prepare());
-    if (stuck.isPresent() && now.nanos() - announcedAt >= timing.prepare().toNanos()) {
+    Optional<String> timeout = quorumWait.prepareTimeout(now);
+    if (timeout.isPresent()) {
       prepareTimedOut = true;
-      fail(
-          "loading and preparing the test took more than %s on %s; the drone's log shows where it was, and on a swarm --prepare-within allows more time"
-              .formatted(Formats.duration(timing.prepare()), stuck.get()),
-          now);
+      fail(timeout.get(), now);
     }
-  }
-
-  private void failWithoutQuorum(ClockReading now) {
-    prepareTimedOut = candidates.preparing(Duration.ZERO).isPresent();
-    fail(describeWait(now), now);
-  }
-
-  private String describeWait(ClockReading now) {
-    int min = role.invitation().min();
-    List<String> parts = new ArrayList<>();
-    parts.add(
-        missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
-    describeVanished().ifPresent(parts::add);
-    parts.addAll(candidates.obstacles());
-    stillPreparing().ifPresent(parts::add);
-    if (registry.isEmpty() && candidates.nobodyAnswers()) {
-      parts.add(
-          "none answered: check that drones are running, have the leader's address and namespace,"
-              + " and trust its key");
-    }
-    return String.join("; ", parts);
   }
 
   /** Says which drones have not finished preparing the test, if any. */
   public Optional<String> stillPreparing() {
-    return candidates.preparing(Duration.ZERO).map("still loading or preparing the test: "::concat);
-  }
-
-  private Optional<String> describeVanished() {
-    return candidates
-        .vanished()
-        .map(names -> names + " stopped responding while preparing the test");
+    return quorumWait.stillPreparing();
   }
 
   private void formTeam(ClockReading now) {
     List<RegisteredDrone> ready = registry.ready(now);
-    if (ready.size() < role.invitation().min()) {
-      return;
-    }
-    extrasBy = Math.min(extrasBy, now.nanos() + timing.joinCounts().toNanos());
-    boolean awaitsExtras =
-        ready.size() < role.invitation().max()
-            && now.nanos() < extrasBy
-            && quorumTimeLeft(now) > timing.joinCounts().toNanos()
-            && candidates.preparing(Duration.ZERO).isPresent();
-    if (!awaitsExtras) {
+    if (ready.size() >= role.invitation().min() && !quorumWait.awaitsExtras(ready.size(), now)) {
       team = new Team(ready.subList(0, Math.min(ready.size(), role.invitation().max())));
       t0 = now.wall() + startLead;
       state = State.STARTING;
@@ -512,7 +440,7 @@ public final class LeaderStateMachine {
     if (isLate(now)) {
       // Leave out silent drones until they are heard from again, and re-form the team.
       team.unconfirmed(t0).forEach(peer -> registry.exclude(peer, now));
-      missedStarts++;
+      quorumWait.countMissedStart();
       // A slow machine would miss the same short lead every time.
       startLead = Math.max(startLead, Math.min(2 * startLead, MAX_GROWN_LEAD));
       team = Team.NONE;
@@ -621,12 +549,8 @@ public final class LeaderStateMachine {
   }
 
   private void failIfQuorumUnreachable(ClockReading now) {
-    int min = role.invitation().min();
-    if (state == State.ANNOUNCING
-        && (candidates.isExhausted()
-            || candidates.exceedsLimits()
-            || registry.isQuorumUnreachable(role.everyone(), min))) {
-      fail(registry.describe(min, now) + describeVanished().map("; "::concat).orElse(""), now);
+    if (state == State.ANNOUNCING) {
+      quorumWait.unreachable(now).ifPresent(why -> fail(why, now));
     }
   }
 

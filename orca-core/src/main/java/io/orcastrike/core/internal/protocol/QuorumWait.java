@@ -1,0 +1,129 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.api.internal.Formats;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A run's wait for its quorum: how long it may last, and what is in the way. Waiting for drones and
+ * preparing the test have separate limits.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class QuorumWait {
+  /** Why the run waits is said at most once in so many roll calls. */
+  private static final int ROLL_CALLS_PER_NOTICE = 4;
+
+  private final LeaderSettings role;
+  private final ProtocolTiming timing;
+  private final Candidates candidates;
+  private final DroneRegistry registry;
+  private final long announcedAt;
+
+  /**
+   * For how long enough drones have been preparing, which does not count as waiting for them. It
+   * allows for two attempts.
+   */
+  private long preparingNanos;
+
+  /** Until when a run that has its quorum waits for further drones that are preparing. */
+  private long extrasBy = Long.MAX_VALUE;
+
+  private int missedStarts;
+  private String reportedObstacles = "";
+
+  QuorumWait(LeaderSettings role, Candidates candidates, DroneRegistry registry, ClockReading now) {
+    this.role = role;
+    this.timing = role.timing();
+    this.candidates = candidates;
+    this.registry = registry;
+    this.announcedAt = now.nanos();
+  }
+
+  /** Counts a roll call, and returns what is in the way if that is news. */
+  Optional<String> countRollCall() {
+    if (candidates.isOnlyPreparing()) {
+      preparingNanos =
+          Math.min(preparingNanos + timing.heartbeat().toNanos(), 2 * timing.prepare().toNanos());
+    }
+    if (candidates.countRollCall() % ROLL_CALLS_PER_NOTICE != 0) {
+      return Optional.empty();
+    }
+    String before = reportedObstacles;
+    reportedObstacles = String.join("; ", candidates.obstacles());
+    return Optional.of(reportedObstacles).filter(text -> !text.isEmpty() && !text.equals(before));
+  }
+
+  /** Counts a team that did not confirm its start in time. */
+  void countMissedStart() {
+    missedStarts++;
+  }
+
+  boolean hasTimedOut(ClockReading now) {
+    return nanosLeft(now) <= 0;
+  }
+
+  private long nanosLeft(ClockReading now) {
+    return timing.quorumWithin().toNanos() - (now.nanos() - announcedAt - preparingNanos);
+  }
+
+  /** Tells whether a run that has its quorum is to wait for more drones. The first call starts that wait. */
+  boolean awaitsExtras(int ready, ClockReading now) {
+    extrasBy = Math.min(extrasBy, now.nanos() + timing.joinCounts().toNanos());
+    return ready < role.invitation().max()
+        && now.nanos() < extrasBy
+        && nanosLeft(now) > timing.joinCounts().toNanos()
+        && stillPreparing().isPresent();
+  }
+
+  /** Says which drones have been preparing the test for too long, if any. */
+  Optional<String> prepareTimeout(ClockReading now) {
+    return candidates
+        .preparing(timing.prepare())
+        .filter(names -> now.nanos() - announcedAt >= timing.prepare().toNanos())
+        .map(
+            names ->
+                "loading and preparing the test took more than %s on %s; the drone's log shows where it was, and on a swarm --prepare-within allows more time"
+                    .formatted(Formats.duration(timing.prepare()), names));
+  }
+
+  /** Says why further waiting is of no use, where that is so. */
+  Optional<String> unreachable(ClockReading now) {
+    int min = role.invitation().min();
+    return candidates.isExhausted()
+            || candidates.exceedsLimits()
+            || registry.isQuorumUnreachable(role.everyone(), min)
+        ? Optional.of(registry.describe(min, now) + vanished().map("; "::concat).orElse(""))
+        : Optional.empty();
+  }
+
+  /** Says why the run has no team. */
+  String describe(ClockReading now) {
+    int min = role.invitation().min();
+    List<String> parts = new ArrayList<>();
+    parts.add(
+        missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
+    vanished().ifPresent(parts::add);
+    parts.addAll(candidates.obstacles());
+    stillPreparing().ifPresent(parts::add);
+    if (registry.isEmpty() && candidates.nobodyAnswers()) {
+      parts.add(
+          "none answered: check that drones are running, have the leader's address and namespace,"
+              + " and trust its key");
+    }
+    return String.join("; ", parts);
+  }
+
+  /** Says which drones have not finished preparing the test, if any. */
+  Optional<String> stillPreparing() {
+    return candidates.preparing(Duration.ZERO).map("still loading or preparing the test: "::concat);
+  }
+
+  private Optional<String> vanished() {
+    return candidates
+        .vanished()
+        .map(names -> names + " stopped responding while preparing the test");
+  }
+}
