@@ -92,7 +92,6 @@ public record ProtocolTiming(
           .confirmBy(Duration.ZERO)
           .goRepeat(Duration.ofMillis(20))
           .late(SWARM.unacknowledged) // as the lease: the whole process may be frozen at T0
-          .quorumWithin(SWARM.prepare.plus(SWARM.quorumWithin)) // so that prepare times out first
           .unanswered(SWARM.unacknowledged)
           .lease(SWARM.unacknowledged)
           .keep(Duration.ofSeconds(1))
@@ -141,17 +140,8 @@ public record ProtocolTiming(
     return scaled.compareTo(second) < 0 ? second : scaled;
   }
 
-  /** Returns a copy with another quorum timeout. */
-  public ProtocolTiming withQuorumWithin(Duration limit) {
-    return with(startLead, limit);
-  }
-
   /** Returns this timing with T0 set at least the given time ahead. */
   public ProtocolTiming withStartLead(Duration min) {
-    return startLead.compareTo(min) < 0 ? with(min, quorumWithin) : this;
-  }
-
-  private ProtocolTiming with(Duration lead, Duration quorum) {
-    return ProtocolTimingBuilder.builder(this).startLead(lead).quorumWithin(quorum).build();
+    return startLead.compareTo(min) < 0 ? ProtocolTimingBuilder.builder(this).startLead(min).build() : this;
   }
 }

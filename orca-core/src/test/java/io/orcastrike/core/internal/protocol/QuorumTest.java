@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.config.DroneInfo.State;
 import io.orcastrike.core.internal.protocol.Message.Membership;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -128,11 +127,11 @@ class QuorumTest extends LeaderFixture {
 
   @Test
   void endsRunThatPreparesForMoreThanTwoMinutes() {
-    ProtocolTiming patient = Times.SWARM.withQuorumWithin(Duration.ofHours(1));
-    leader =
-        new LeaderStateMachine(
-            LeaderSettingsBuilder.builder(role(Times.LEADER, 1, 1, 0)).timing(patient).build(),
-            times.now());
+    LeaderSettings local =
+        LeaderSettingsBuilder.builder(role(Times.LEADER, 1, 1, 0)).timing(ProtocolTiming.IN_PROCESS).build();
+    leader = new LeaderStateMachine(local, times.now());
+    idle("a");
+    hear("a", new Message.Preparing(false));
     Message.Status stuck =
         StatusBuilder.builder(status("a", State.PREPARING, RUN))
             .elapsedNanos(Long.MAX_VALUE)
