@@ -51,10 +51,11 @@ final class Pool {
         restartNanos.put(name, random.nextLong(SECOND, 8 * SECOND));
       }
     }
+    int broken = names.size() > 1 && random.nextInt(4) == 0 ? 1 : 0;
     int count = 2 + random.nextInt(5);
     for (int i = 0; i < count; i++) {
       String id = String.format(Locale.ROOT, "run-%03d", i);
-      runs.put(id, new Run(id, i == count - 1)); // the youngest is the easiest to starve
+      runs.put(id, new Run(id, i == count - 1, broken));
     }
   }
 
@@ -104,17 +105,25 @@ final class Pool {
     private int firstOverLimits;
     private boolean isOver;
 
-    private Run(String id, boolean allJoin) {
-      int min = 1 + random.nextInt(names.size());
+    /**
+     * Makes a run.
+     *
+     * @param isYoungest whether it is the easiest to starve; it is then sound, and slow to prepare
+     * @param broken how many drones refuse every run
+     */
+    private Run(String id, boolean isYoungest, int broken) {
+      int min = 1 + random.nextInt(names.size() - (isYoungest ? broken : 0));
       this.spec =
           new Spec(id, min, min + random.nextInt(2), 0, 1, 3 + random.nextInt(8), LossPolicy.STOP);
-      this.prepareNanos = random.nextLong(SECOND, (random.nextBoolean() ? 3 : 50) * SECOND);
+      int maxPrepare = isYoungest ? 100 : random.nextBoolean() ? 3 : 50;
+      this.prepareNanos = random.nextLong(SECOND, maxPrepare * SECOND);
       boolean isMixed = random.nextBoolean();
       Answer usual = anyAnswer();
       for (String name : names) {
         Answer answer = isMixed && random.nextBoolean() ? Answer.JOINS : usual;
-        answers.put(name, allJoin ? Answer.JOINS : random.nextInt(8) == 0 ? anyAnswer() : answer);
+        answers.put(name, isYoungest ? Answer.JOINS : random.nextInt(8) == 0 ? anyAnswer() : answer);
       }
+      names.subList(0, broken).forEach(name -> answers.put(name, Answer.REFUSES));
       this.isSound = count(Answer.JOINS) >= min;
       this.exceedsLimits =
           count(Answer.JOINS) + count(Answer.OVER_LIMITS) == names.size() && !isSound;

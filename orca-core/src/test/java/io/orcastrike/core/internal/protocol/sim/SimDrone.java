@@ -272,6 +272,9 @@ final class SimDrone extends Participant {
           }
         }
         case Effect.Release release -> {
+          if (load != null && release.reason().endsWith("has waited longer")) {
+            throw new Violation("a drone is in one team at a time", process + " deserts " + run);
+          }
           needsNewJvm |= restarts && engaged;
           engaged = false;
           hasStuckThread = world.trait(run) == World.Trait.IGNORES_INTERRUPTS;
