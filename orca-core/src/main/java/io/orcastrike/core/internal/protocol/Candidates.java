@@ -25,8 +25,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The drones that answer a leader's roll calls and that it may ask, whether idle or busy.
- * Silence is counted in roll calls, so that a leader that was paused forgets nobody.
+ * The drones that answer a leader's roll calls and that it may ask, whether idle or busy. Silence
+ * is counted in roll calls, so that a leader that was paused forgets nobody.
  *
  * <p>The run has one place for each drone that it can use, and only a drone with a place prepares
  * the test. A free place goes to the first drone that asks, until the preparation has failed twice.
@@ -59,7 +59,8 @@ final class Candidates {
   private long rollCalls;
 
   /** What is known of a drone, as of its message with this number. */
-  private record Candidate(Message.Status status, long number, long firstRollCall, long lastRollCall) {
+  private record Candidate(
+      Message.Status status, long number, long firstRollCall, long lastRollCall) {
     boolean wasPresentAt(long rollCall) {
       return firstRollCall <= rollCall && rollCall <= lastRollCall;
     }
@@ -90,7 +91,8 @@ final class Candidates {
     }
     all.put(
         process,
-        new Candidate(status, from.number(), known == null ? rollCalls : known.firstRollCall(), rollCalls));
+        new Candidate(
+            status, from.number(), known == null ? rollCalls : known.firstRollCall(), rollCalls));
     if (!isOurs(status)) {
       places.remove(process);
       uninvited.add(process);
@@ -133,7 +135,10 @@ final class Candidates {
     }
     Message.Status status =
         StatusBuilder.builder(known.status()).run(run).state(state).elapsedNanos(0).build();
-    all.put(from.sender(), new Candidate(status, Math.max(from.number(), known.number()), known.firstRollCall(), rollCalls));
+    all.put(
+        from.sender(),
+        new Candidate(
+            status, Math.max(from.number(), known.number()), known.firstRollCall(), rollCalls));
     places.add(from.sender());
     return true;
   }

@@ -255,7 +255,8 @@ public final class LeaderStateMachine {
     } else if (isForThisRun && envelope.message() instanceof Message.OverLimits over) {
       handle(new Envelope(from, over.refusal()), Refusals.Kind.OVER_LIMITS, now);
     } else if (isForThisRun) {
-      boolean failed = envelope.message() instanceof Message.Refuse refuse && refuse.prepareFailed();
+      boolean failed =
+          envelope.message() instanceof Message.Refuse refuse && refuse.prepareFailed();
       handle(envelope, failed ? Refusals.Kind.PREPARE_FAILED : Refusals.Kind.OTHER, now);
     }
     return effects.taken();

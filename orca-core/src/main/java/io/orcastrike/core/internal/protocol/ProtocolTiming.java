@@ -142,6 +142,8 @@ public record ProtocolTiming(
 
   /** Returns this timing with T0 set at least the given time ahead. */
   public ProtocolTiming withStartLead(Duration min) {
-    return startLead.compareTo(min) < 0 ? ProtocolTimingBuilder.builder(this).startLead(min).build() : this;
+    return startLead.compareTo(min) < 0
+        ? ProtocolTimingBuilder.builder(this).startLead(min).build()
+        : this;
   }
 }

@@ -69,7 +69,10 @@ final class QuorumWait {
     return timing.quorumWithin().toNanos() - (now.nanos() - announcedAt - preparingNanos);
   }
 
-  /** Tells whether a run that has its quorum is to wait for more drones. The first call starts that wait. */
+  /**
+   * Tells whether a run that has its quorum is to wait for more drones. The first call starts that
+   * wait.
+   */
   boolean awaitsExtras(int ready, ClockReading now) {
     extrasBy = Math.min(extrasBy, now.nanos() + timing.joinCounts().toNanos());
     return ready < role.invitation().max()

@@ -128,7 +128,9 @@ class QuorumTest extends LeaderFixture {
   @Test
   void endsRunThatPreparesForMoreThanTwoMinutes() {
     LeaderSettings local =
-        LeaderSettingsBuilder.builder(role(Times.LEADER, 1, 1, 0)).timing(ProtocolTiming.IN_PROCESS).build();
+        LeaderSettingsBuilder.builder(role(Times.LEADER, 1, 1, 0))
+            .timing(ProtocolTiming.IN_PROCESS)
+            .build();
     leader = new LeaderStateMachine(local, times.now());
     idle("a");
     hear("a", new Message.Preparing(false));

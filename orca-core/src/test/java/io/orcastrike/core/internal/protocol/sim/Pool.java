@@ -95,7 +95,9 @@ final class Pool {
     private final Set<String> overLimits = new HashSet<>();
     private final Map<String, Integer> refusedAt = new HashMap<>();
 
-    /** The roll calls that drones over their limits have answered, since too few others are left. */
+    /**
+     * The roll calls that drones over their limits have answered, since too few others are left.
+     */
     private final Set<Integer> hopeless = new HashSet<>();
 
     /** The processes whose last message, a refusal or a farewell, has arrived. */
@@ -121,7 +123,8 @@ final class Pool {
       Answer usual = anyAnswer();
       for (String name : names) {
         Answer answer = isMixed && random.nextBoolean() ? Answer.JOINS : usual;
-        answers.put(name, isYoungest ? Answer.JOINS : random.nextInt(8) == 0 ? anyAnswer() : answer);
+        answers.put(
+            name, isYoungest ? Answer.JOINS : random.nextInt(8) == 0 ? anyAnswer() : answer);
       }
       names.subList(0, broken).forEach(name -> answers.put(name, Answer.REFUSES));
       this.isSound = count(Answer.JOINS) >= min;
@@ -201,7 +204,8 @@ final class Pool {
     }
 
     private void invited(SimDrone drone, Message.Invitation invitation) {
-      check(!overLimits.contains(drone.name), "a refusal for limits holds for the name", drone.name);
+      check(
+          !overLimits.contains(drone.name), "a refusal for limits holds for the name", drone.name);
       Integer refusal = refusedAt.get(drone.name);
       if (refusal != null) {
         world.counts.askedAgain++;
