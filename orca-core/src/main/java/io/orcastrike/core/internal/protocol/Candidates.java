@@ -105,9 +105,9 @@ final class Candidates {
     places.remove(process);
   }
 
-  /** Tells whether the drones' limits have left too few others for a quorum for a long time. */
-  boolean exceedsLimits() {
-    return refusals.leaveNoQuorum() && !reachQuorum();
+  /** Tells whether only drones whose limits the plan exceeds have answered for a long time. */
+  boolean exceedsAllLimits() {
+    return refusals.exceedsAllLimits();
   }
 
   /** Tells whether enough drones have a place, and some of them are still preparing the test. */
@@ -213,8 +213,16 @@ final class Candidates {
     return rollCalls > 1 && all.isEmpty();
   }
 
+  /**
+   * Tells whether drones are to load the test: if they could make a quorum, or to find out whether
+   * the plan exceeds the limits of all of them.
+   */
+  boolean areWanted() {
+    return reachQuorum() || refusals.mayExceedAllLimits();
+  }
+
   /** Tells whether there are enough drones for a quorum, counting those that are busy. */
-  boolean reachQuorum() {
+  private boolean reachQuorum() {
     return all.size() >= quorum
         && usableAtRecentRollCalls().anyMatch(drones -> drones.size() >= quorum);
   }
@@ -240,7 +248,7 @@ final class Candidates {
    * needed.
    */
   void invite(BiConsumer<String, Long> invite) {
-    if (uninvited.isEmpty() || !hasFreePlace() || !reachQuorum()) {
+    if (uninvited.isEmpty() || !hasFreePlace() || !areWanted()) {
       return;
     }
     Set<String> needed =

@@ -312,7 +312,7 @@ public final class LeaderStateMachine {
     if (state != State.ANNOUNCING && state != State.STARTING) {
       return peer != null && team.contains(peer) ? Membership.WELCOME : Membership.NOT_NEEDED;
     }
-    if (state == State.ANNOUNCING && !candidates.reachQuorum()) {
+    if (state == State.ANNOUNCING && !candidates.areWanted()) {
       return Membership.NOT_YET;
     }
     boolean asksForPlace = envelope.message() instanceof Message.Preparing;

@@ -96,7 +96,7 @@ final class QuorumWait {
   Optional<String> unreachable(ClockReading now) {
     int min = role.invitation().min();
     return candidates.isExhausted()
-            || candidates.exceedsLimits()
+            || candidates.exceedsAllLimits()
             || registry.isQuorumUnreachable(role.everyone(), min)
         ? Optional.of(registry.describe(min, now) + vanished().map("; "::concat).orElse(""))
         : Optional.empty();

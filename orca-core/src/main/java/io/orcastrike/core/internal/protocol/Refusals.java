@@ -21,12 +21,10 @@ final class Refusals {
   }
 
   /**
-   * For how many roll calls a refusal holds, and for how many a run waits if the drones' limits
-   * leave it no quorum.
+   * For how many roll calls a refusal holds, and for how many a run waits if it exceeds the limits
+   * of every drone.
    */
   private static final int ROLL_CALLS = 30;
-
-  private final int quorum;
 
   /** After so long, every waiting run has had the chance to take an idle drone. */
   private final long idleNanos;
@@ -37,16 +35,14 @@ final class Refusals {
   /** The roll call in which each of the other drones last refused, unless it has joined since. */
   private final SequencedMap<String, Long> expiring = new LinkedHashMap<>();
 
-  /** The drones within their limits that have answered, since they last made up a quorum. */
-  private final Set<String> others = new HashSet<>();
+  private boolean hasAnyJoined;
 
-  /** How many roll calls drones over their limits have answered in that time. */
+  /** How many roll calls drones over their limits have answered since any other drone last did. */
   private int overLimitsAnswers;
 
   private long lastOverLimitsAnswer = -1;
 
   Refusals(LeaderSettings role) {
-    this.quorum = role.invitation().min();
     this.idleNanos = role.timing().joinCounts().toNanos();
   }
 
@@ -64,6 +60,7 @@ final class Refusals {
   /** Forgets a refusal that has proved to be temporary. */
   void joined(String name) {
     expiring.remove(name);
+    hasAnyJoined = true;
   }
 
   boolean contains(String name) {
@@ -87,14 +84,18 @@ final class Refusals {
     if (overLimits.contains(name)) {
       overLimitsAnswers += rollCall > lastOverLimitsAnswer ? 1 : 0;
       lastOverLimitsAnswer = rollCall;
-    } else if (others.add(name) && others.size() >= quorum) {
-      others.clear();
+    } else {
       overLimitsAnswers = 0;
     }
   }
 
-  /** Tells whether the drones' limits have left too few others for a quorum for a long time. */
-  boolean leaveNoQuorum() {
+  /** Tells whether the plan exceeds some drone's limits, and no drone has accepted it yet. */
+  boolean mayExceedAllLimits() {
+    return !overLimits.isEmpty() && !hasAnyJoined;
+  }
+
+  /** Tells whether only drones whose limits the plan exceeds have answered for a long time. */
+  boolean exceedsAllLimits() {
     return overLimitsAnswers > ROLL_CALLS;
   }
 }

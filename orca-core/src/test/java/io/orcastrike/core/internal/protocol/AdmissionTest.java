@@ -182,28 +182,35 @@ class AdmissionTest extends LeaderFixture {
   }
 
   @Test
-  void endsIfTheLimitsLeaveTooFewDronesForAQuorum() {
+  void asksTheRemainingDronesEvenWithoutAQuorumAndEndsIfTheyRefuseToo() {
     leader = leader(2, 2);
     idle("b");
     refuseForLimits("a");
+    passWhileIdle(20, "b");
+    refuseForLimits("b");
 
     for (int second = 0; second <= 30; second++) {
       assertThat(leader.failure()).isEmpty();
-      hear("new a", status("a", State.IDLE, ""));
-      passWhileIdle(1, "b");
+      hear("new b", status("b", State.IDLE, ""));
+      pass(1);
     }
-    assertThat(leader.failure()).contains("0 of 2 drones joined; a refused: too fast");
+    assertThat(leader.failure().orElseThrow()).contains("a refused: too fast", "b refused: too");
   }
 
   @Test
-  void waitsForEnoughOtherDronesEvenIfTheyNeverAnswerTogether() {
+  void waitsForMoreDronesWithoutHoldingTheOneThatAcceptsThePlan() {
     leader = leader(2, 2);
     idle("b");
     refuseForLimits("a");
+    assertThat(getsPlace("b")).isTrue();
 
+    assertThat(sent(join("b"), Message.Acknowledgement.class))
+        .map(Message.Acknowledgement::view)
+        .containsExactly(Membership.NOT_YET);
     for (int second = 0; second < 50; second++) {
       hear("new a", status("a", State.IDLE, ""));
-      passWhileIdle(1, second / 20 % 2 == 0 ? "b" : "c");
+      assertThat(idle("b")).as("invitations").isEmpty();
+      pass(1);
     }
     assertThat(leader.failure()).isEmpty();
   }

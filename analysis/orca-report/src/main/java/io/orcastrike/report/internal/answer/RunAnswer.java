@@ -243,8 +243,8 @@ public final class RunAnswer {
       case USAGE, NOT_PREPARED -> steps.checkTest();
       case NO_QUORUM ->
           NextSteps.say(
-              "start enough drones on the same server, or wait longer for busy ones with"
-                  + " --quorum-within");
+              "start enough drones that accept this test, on the same server; if they are only"
+                  + " busy, wait longer with --quorum-within");
       case INTERRUPTED, TERMINATED -> steps.runAgain("run the test to its end");
       case INTERNAL_ERROR -> NextSteps.say("report this as a bug in Orca, with the run's log");
       case UNKNOWN -> NextSteps.say("open the result with the version of Orca that wrote it");

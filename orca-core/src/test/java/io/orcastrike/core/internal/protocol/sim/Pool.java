@@ -95,9 +95,7 @@ final class Pool {
     private final Set<String> overLimits = new HashSet<>();
     private final Map<String, Integer> refusedAt = new HashMap<>();
 
-    /**
-     * The roll calls that drones over their limits have answered, since too few others are left.
-     */
+    /** The roll calls that were answered after every drone had refused for its limits. */
     private final Set<Integer> hopeless = new HashSet<>();
 
     /** The processes whose last message, a refusal or a farewell, has arrived. */
@@ -128,8 +126,7 @@ final class Pool {
       }
       names.subList(0, broken).forEach(name -> answers.put(name, Answer.REFUSES));
       this.isSound = count(Answer.JOINS) >= min;
-      this.exceedsLimits =
-          count(Answer.JOINS) + count(Answer.OVER_LIMITS) == names.size() && !isSound;
+      this.exceedsLimits = count(Answer.OVER_LIMITS) == names.size();
     }
 
     private Answer anyAnswer() {
@@ -183,7 +180,7 @@ final class Pool {
         case Message.Join unused -> refusedAt.remove(drone.name);
         default -> {}
       }
-      if (overLimits.contains(drone.name) && names.size() - overLimits.size() < spec.min()) {
+      if (overLimits.contains(drone.name) && overLimits.size() == names.size()) {
         hopeless.add(rollCalls);
       }
     }
@@ -192,11 +189,10 @@ final class Pool {
     void sent(String channel, Message message) {
       if (message instanceof Message.RollCall) {
         rollCalls++;
-        // A late message from a drone's last process makes that drone count twice for a while.
-        int slack = (world.bus.isQuick() ? 1 : 4) * SILENT_ROLL_CALLS;
+        // The roll calls in which the wait begins and ends are only partly in it.
         check(
-            hopeless.size() <= REFUSAL_ROLL_CALLS + slack,
-            "a run ends if the drones' limits leave it no quorum",
+            hopeless.size() <= REFUSAL_ROLL_CALLS + 2,
+            "a run ends if it exceeds the limits of every drone",
             overLimits);
       } else if (message instanceof Message.Invitation invitation) {
         invited(world.drone(channel.substring(channel.lastIndexOf(':') + 1)), invitation);
