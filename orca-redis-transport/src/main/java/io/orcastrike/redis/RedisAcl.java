@@ -34,7 +34,6 @@ public final class RedisAcl {
   private static final String BEAT = "run:*:beat";
   private static final String TO_LEADER = "run:*:leader";
   private static final String TO_DRONE = "run:*:drone:*";
-  private static final String BUNDLE = "run:*:bundle";
   private static final String RECEIVE = "+hello +ping +subscribe +unsubscribe";
 
   /** A side of the protocol. */
@@ -63,13 +62,13 @@ public final class RedisAcl {
   private static List<String> received(Role role) {
     return switch (role) {
       case LEADER -> List.of(TO_LEADER, BEAT);
-      case DRONE -> List.of(ANNOUNCE, BEAT, TO_DRONE, BUNDLE);
+      case DRONE -> List.of(ANNOUNCE, BEAT, TO_DRONE);
     };
   }
 
   private static List<String> published(Role role) {
     return switch (role) {
-      case LEADER -> List.of(ANNOUNCE, BEAT, TO_DRONE, BUNDLE);
+      case LEADER -> List.of(ANNOUNCE, BEAT, TO_DRONE);
       case DRONE -> List.of(TO_LEADER);
     };
   }

@@ -87,16 +87,6 @@ class RedisAclTest {
   }
 
   @Test
-  void allowsLeaderToSendTest() throws Exception {
-    try (RedisTransport leader = connect("leader");
-        RedisTransport drone = connect("drone");
-        Transport.Subscription bundle = drone.subscribe(OURS.bundle("r1"))) {
-      leader.publish(OURS.bundle("r1"), new byte[] {2});
-      assertThat(bundle.next(PATIENCE)).hasValue(new byte[] {2});
-    }
-  }
-
-  @Test
   void deniesOtherNamespaces() throws Exception {
     for (String user : List.of("leader", "drone")) {
       try (RedisTransport transport = connect(user)) {
@@ -104,7 +94,7 @@ class RedisAclTest {
             List.of(
                 THEIRS.announce(),
                 THEIRS.leader("r1"),
-                THEIRS.bundle("r1"),
+                THEIRS.drone("p1"),
                 "orca:{shop}",
                 "other",
                 "orca:*")) {
@@ -129,7 +119,6 @@ class RedisAclTest {
               OURS.announce(),
               OURS.heartbeat("r1"),
               OURS.drone("p1"),
-              OURS.bundle("r1"),
               "orca:{shop}:run:r1:other")) {
         assertThat(Messages.failure(drone, channel)).hasMessageContaining("denied this user");
       }
@@ -139,7 +128,6 @@ class RedisAclTest {
       assertNotAllowed(() -> drone.subscribe(OURS.leader("r1")));
       assertNotAllowed(() -> leader.subscribe(OURS.announce()));
       assertNotAllowed(() -> leader.subscribe(OURS.drone("p1")));
-      assertNotAllowed(() -> leader.subscribe(OURS.bundle("r1")));
     }
   }
 

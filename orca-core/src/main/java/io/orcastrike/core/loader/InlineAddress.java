@@ -1,7 +1,6 @@
 package io.orcastrike.core.loader;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.core.internal.bundle.Sha256;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,11 +35,6 @@ public record InlineAddress(String name, long size, String digest) {
         ? Optional.of(
             new InlineAddress(matcher.group(1), Long.parseLong(matcher.group(2)), matcher.group(3)))
         : Optional.empty();
-  }
-
-  /** Tells whether the content matches this size and digest. */
-  public boolean isOf(byte[] content) {
-    return content.length == size && Sha256.hex(content).equals(digest);
   }
 
   private static String text(String name, long size, String digest) {

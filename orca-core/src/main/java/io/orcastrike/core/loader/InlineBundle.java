@@ -24,7 +24,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A test that the leader sends to the drones in one message. It is a jar with the test's classes,
+ * A test that the leader sends to the drones. It is a jar with the test's classes,
  * data and nested library jars, or the coordinates of libraries that do not fit. On a given JDK,
  * the same content produces the same bytes.
  *
@@ -32,7 +32,7 @@ import java.util.zip.ZipOutputStream;
  */
 @Experimental
 public final class InlineBundle {
-  /** The largest bundle, in bytes: one message, with room for a signature. */
+  /** The largest bundle, in bytes. */
   public static final int MAX_BYTES = Transport.MAX_BYTES - 1_024;
 
   static final String LIBRARIES = "META-INF/orca/libraries/";

@@ -34,7 +34,7 @@ public final class InlineBundleLoader implements TestLoader {
   @Experimental
   public interface Source {
     /**
-     * Waits a bounded time for the bytes. Returns empty on timeout.
+     * Waits a bounded time for the bytes. Returns empty if they did not arrive intact.
      *
      * @throws IOException if they cannot be received
      * @throws InterruptedException if the thread is interrupted meanwhile
@@ -85,9 +85,9 @@ public final class InlineBundleLoader implements TestLoader {
 
   private static TestNotFoundException notSent(InlineAddress address) {
     return TestNotFoundException.of(
-        "timed out waiting for the leader to send test %s".formatted(address.name()),
+        "test %s did not arrive intact".formatted(address.name()),
         address,
-        "the leader has stopped or the connection is slow",
+        "the leader did not send it, or it was changed on the way",
         "retry, or publish the test with mvn deploy");
   }
 

@@ -111,11 +111,14 @@ class SetUpRowsTest {
   }
 
   @Test
-  void sendsRowsAgainToDronesThatGotOthers() throws Exception {
+  void replacesADroneThatGotOtherRows() throws Exception {
     ClassPathLoader loader = new ClassPathLoader(Accounts::new);
-    Transport forging = new Forging(new InProcessTransport(), new AtomicInteger());
-    try (TestSwarm swarm = TestSwarm.of(3, loader, loader.name(), () -> forging)) {
-      assertUsedOnce(swarm.test().secrets(SetUpRowsTest::secret).start().await());
+    Forging forging = new Forging(new InProcessTransport(), new AtomicInteger());
+    try (TestSwarm swarm = TestSwarm.of(4, loader, loader.name(), () -> forging)) {
+      RunReport report = swarm.test().drones(3).secrets(SetUpRowsTest::secret).start().await();
+
+      assertUsedOnce(report);
+      assertThat(forging.sent()).hasPositiveValue();
     }
   }
 
@@ -129,14 +132,12 @@ class SetUpRowsTest {
   private record Forging(Transport real, AtomicInteger sent) implements Transport {
     @Override
     public void publish(String channel, byte[] message) throws IOException {
-      boolean forges = channel.endsWith(":bundle") && sent.incrementAndGet() == 1;
-      real.publish(
-          channel,
-          forges
-              ? new String(message, StandardCharsets.UTF_8)
-                  .replace("first", "wrong")
-                  .getBytes(StandardCharsets.UTF_8)
-              : message);
+      String text = new String(message, StandardCharsets.ISO_8859_1);
+      String altered = text.replace("Zmlyc3", "d3Jvbm"); // "firs" and "wron" in base64
+      if (!altered.equals(text) && sent.incrementAndGet() == 1) {
+        text = altered;
+      }
+      real.publish(channel, text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Override

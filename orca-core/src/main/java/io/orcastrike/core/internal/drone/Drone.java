@@ -224,12 +224,9 @@ public final class Drone implements Runnable, AutoCloseable {
       machine.cleanedUp();
     }
     Preparation preparation = preparing;
-    if (preparation != null) {
-      machine.needsBundle(preparation.needsBundle(), now());
-      if (preparation.isDone()) {
-        preparing = null;
-        finishPreparing(preparation);
-      }
+    if (preparation != null && preparation.isDone()) {
+      preparing = null;
+      finishPreparing(preparation);
     }
     DroneRun current = run;
     if (current != null) {
@@ -266,6 +263,7 @@ public final class Drone implements Runnable, AutoCloseable {
       switch (effect) {
         case Effect.Send send -> send(send.channel(), send.envelope());
         case Effect.Prepare prepare -> prepare(prepare.run(), prepare.invitation());
+        case Effect.Downloaded downloaded -> deliver(downloaded);
         case Effect.Begin begin -> begin(begin);
         case Effect.Stop stop -> onRun(DroneRun::stop);
         case Effect.Abort abort -> onRun(current -> current.abort(abort.failure()));
@@ -313,6 +311,13 @@ public final class Drone implements Runnable, AutoCloseable {
     LOG.info("drone {} is preparing {} for run {}", settings.name(), invitation.test(), run);
     preparing = new Preparation(settings, run, invitation);
     latest = preparing;
+  }
+
+  private void deliver(Effect.Downloaded downloaded) {
+    Preparation preparation = preparing;
+    if (preparation != null) {
+      preparation.deliver(downloaded.attachments());
+    }
   }
 
   /** Subscribes to these runs and unsubscribes from all others. */

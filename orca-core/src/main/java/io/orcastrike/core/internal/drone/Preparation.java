@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Parameters;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.Sha256;
@@ -10,7 +9,6 @@ import io.orcastrike.core.internal.drone.Preparation.RefusedException.Kind;
 import io.orcastrike.core.internal.engine.RequestLog;
 import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.metrics.Shortage;
-import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.loader.InlineAddress;
 import io.orcastrike.core.loader.InlineBundleLoader;
@@ -18,18 +16,17 @@ import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
-import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,8 +41,6 @@ import org.slf4j.LoggerFactory;
 public final class Preparation {
   private static final Logger LOG = LoggerFactory.getLogger(Preparation.class);
   private static final Duration MAX_WAITING = Duration.ofSeconds(10);
-  private static final Duration MAX_WAITING_FOR_BUNDLE = Duration.ofSeconds(30);
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int MAX_FRAMES = 15;
 
   private final DroneSettings settings;
@@ -53,10 +48,11 @@ public final class Preparation {
   private final Message.Invitation invitation;
   private final FutureTask<DroneTestContext> task = new FutureTask<>(this::prepare);
   private final Thread thread;
+  private final Map<String, byte[]> attachments = new ConcurrentHashMap<>();
+  private final CountDownLatch downloaded = new CountDownLatch(1);
 
   private Stage stage = Stage.WORKING;
   private boolean givenUp;
-  private volatile boolean needsBundle;
   private volatile boolean hasOpenedTest;
   private volatile boolean ranOutOfMemory;
   private volatile @Nullable Cleanup cleanup;
@@ -152,11 +148,9 @@ public final class Preparation {
   }
 
   private DroneTestContext prepare() throws Exception {
-    Map<String, byte[]> received = new HashMap<>();
-    Supplier<SetUpRows> rows = rows(received);
-    LoadedBundle loaded = load(received);
+    LoadedBundle loaded = load();
     try {
-      DroneTestContext test = prepare(loaded, rows.get());
+      DroneTestContext test = prepare(loaded, rows());
       if (finishWork() == Stage.CLEANING) {
         cleanUp(test);
         throw new CancellationException("preparation cancelled");
@@ -168,35 +162,27 @@ public final class Preparation {
     }
   }
 
-  /**
-   * Comes before loading the test, so that all drones ask at once and one message serves them. They
-   * are parsed only once the test is known to be allowed.
-   */
-  private Supplier<SetUpRows> rows(Map<String, byte[]> received)
-      throws IOException, InterruptedException, RefusedException {
+  /** Comes after loading, so that rows are parsed only once the test is known to be allowed. */
+  private SetUpRows rows() throws InterruptedException, RefusedException {
     String digest = invitation.rowsDigest();
     if (digest.isEmpty()) {
-      return () -> SetUpRows.NONE;
+      return SetUpRows.NONE;
     }
     if (settings.localRows().isPresent()) {
-      return settings.localRows().get(); // drones in the leader's process share one copy
+      return settings.localRows().get().get(); // drones in the leader's process share one copy
     }
-    Optional<byte[]> content = await(digest, received);
+    Optional<byte[]> content = await(digest);
     if (content.isEmpty()) {
-      throw new RefusedException(
-          "the rows from setUp did not arrive within " + Formats.duration(MAX_WAITING_FOR_BUNDLE),
-          Kind.OTHER);
+      throw new RefusedException("the rows from setUp do not match their SHA-256", Kind.OTHER);
     }
-    return () -> SetUpRows.decode(invitation.rowCounts(), content.get());
+    return SetUpRows.decode(invitation.rowCounts(), content.get());
   }
 
-  private LoadedBundle load(Map<String, byte[]> received) throws TestNotFoundException {
+  private LoadedBundle load() throws TestNotFoundException {
     boolean isInline = InlineAddress.parse(invitation.test()).isPresent();
     TestLoader loader =
         isInline && settings.inline().isPresent()
-            ? new InlineBundleLoader(
-                address -> await(address.digest(), received).filter(address::isOf),
-                settings.inline().get())
+            ? new InlineBundleLoader(address -> await(address.digest()), settings.inline().get())
             : settings.loader();
     try (TestBundle found = loader.find(invitation.test())) {
       BundleLock.check(found, invitation.lock(), "the leader's");
@@ -215,39 +201,22 @@ public final class Preparation {
     return ranOutOfMemory;
   }
 
-  /** Tells whether it waits for the leader to send the test or its rows. */
-  boolean needsBundle() {
-    return needsBundle;
+  /** Takes the attachments of the invitation, by digest. */
+  void deliver(Map<String, byte[]> all) {
+    attachments.putAll(all);
+    downloaded.countDown();
   }
 
   /**
-   * Waits for the bundle or the rows. The leader sends both on request.
-   *
-   * @param received by digest; keeps a bundle that arrives before the rows
+   * Waits for an attachment, and returns it if it matches its digest. If the download stalls, the
+   * drone leaves the run, which interrupts the wait.
    */
-  private Optional<byte[]> await(String digest, Map<String, byte[]> received)
-      throws IOException, InterruptedException {
-    if (received.containsKey(digest)) {
-      return Optional.of(received.remove(digest));
+  private Optional<byte[]> await(String digest) throws InterruptedException {
+    if (invitation.attachments().contains(digest)) {
+      downloaded.await();
     }
-    Optional<InlineAddress> test = InlineAddress.parse(invitation.test());
-    String channel = new Channels(settings.namespace()).bundle(run);
-    long until = settings.clock().nanos() + MAX_WAITING_FOR_BUNDLE.toNanos();
-    try (Transport.Subscription inbox = settings.transport().subscribe(channel)) {
-      needsBundle = true;
-      while (settings.clock().nanos() < until) {
-        Optional<byte[]> message = inbox.next(POLL_INTERVAL);
-        if (message.map(Sha256::hex).equals(Optional.of(digest))) {
-          return message;
-        }
-        if (message.isPresent() && test.isPresent() && test.get().isOf(message.get())) {
-          received.put(test.get().digest(), message.get());
-        }
-      }
-    } finally {
-      needsBundle = false;
-    }
-    return Optional.empty();
+    return Optional.ofNullable(attachments.remove(digest))
+        .filter(content -> Sha256.hex(content).equals(digest));
   }
 
   private DroneTestContext prepare(LoadedBundle loaded, SetUpRows rows) throws Exception {

@@ -58,6 +58,7 @@ public final class DroneMessageReader {
       }
       case Message.Status unused -> {} // bounded by its constructor
       case Message.Preparing unused -> {}
+      case Message.Fetch unused -> {} // counts only if it names a part of an attachment
       case Message.Refuse refuse -> {
         return clipped(refuse);
       }

@@ -29,7 +29,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -226,12 +228,22 @@ public final class Leader {
         .run(runId)
         .process(process)
         .invitation(invitation)
+        .attachments(isLocal ? Map.of() : attachments(invitation)) // local drones have them
         .canonical(test.plan().canonical())
         .everyone(everyone)
         .losses(test.settings().losses())
         .timing(timing.withStartLead(test.plan().startLead()))
         .channels(channels)
         .build();
+  }
+
+  private Map<String, byte[]> attachments(Message.Invitation invitation) {
+    Map<String, byte[]> byDigest = new HashMap<>();
+    bundle.ifPresent(sent -> byDigest.put(sent.address().digest(), sent.content()));
+    if (!test.rows().isEmpty()) {
+      byDigest.put(invitation.rowsDigest(), test.rows().content());
+    }
+    return byDigest;
   }
 
   /** Collects the effects of messages, endings and time, and performs them. */
@@ -291,7 +303,6 @@ public final class Leader {
         case Effect.Go go -> begin(machine, go);
         case Effect.Merge merge -> load.ifPresent(running -> running.merge(merge));
         case Effect.Lost lost -> load.ifPresent(running -> running.lose(lost));
-        case Effect.SendBundle unused -> sendBundle();
         case Effect.Send unused -> {}
         case Effect.Over unused -> {}
         case Effect.OfDrone unused -> {}
@@ -312,14 +323,6 @@ public final class Leader {
       } else {
         outbox.send(effect);
       }
-    }
-  }
-
-  private void sendBundle() {
-    String channel = channels.bundle(runId);
-    bundle.ifPresent(sent -> outbox.publish(channel, sent.content()));
-    if (!test.rows().isEmpty()) {
-      outbox.publish(channel, test.rows().content());
     }
   }
 

@@ -68,7 +68,7 @@ final class LeaderOutbox {
     }
   }
 
-  void publish(String channel, byte[] message) {
+  private void publish(String channel, byte[] message) {
     try {
       transport.publish(channel, message);
       failure = null;

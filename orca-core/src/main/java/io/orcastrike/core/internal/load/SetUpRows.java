@@ -28,8 +28,8 @@ public final class SetUpRows {
   /** The rows of a plan without such feeders. */
   public static final SetUpRows NONE = blank(Map.of());
 
-  /** One message, with room for a signature. */
-  private static final int MAX_BYTES = Transport.MAX_BYTES - 1_024;
+  /** Every drone holds all rows in memory. */
+  private static final int MAX_BYTES = Transport.MAX_BYTES;
 
   private final Map<String, List<Row>> byFeeder;
   private final byte[] content;
@@ -163,8 +163,8 @@ public final class SetUpRows {
   }
 
   /**
-   * Returns the message that carries the rows. It can be large, so it is not copied, and must not
-   * be changed.
+   * Returns the rows as they travel. The array can be large, so it is not copied, and must not be
+   * changed.
    */
   public byte[] content() {
     return content;

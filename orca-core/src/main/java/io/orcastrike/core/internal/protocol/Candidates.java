@@ -121,6 +121,13 @@ final class Candidates {
         || (hasFreePlace() && place(from, DroneInfo.State.PREPARING));
   }
 
+  /** Returns a drone's name, if it has a place. */
+  Optional<String> nameInPlace(String process) {
+    return Optional.ofNullable(all.get(process))
+        .filter(known -> places.contains(process))
+        .map(known -> known.status().name());
+  }
+
   /** Notes that a drone has prepared the test, before its next status says so. */
   void joined(Header from) {
     if (place(from, DroneInfo.State.READY)) {

@@ -31,11 +31,6 @@ public final class Channels {
     return prefix + "run:" + run + ":" + TO_LEADER;
   }
 
-  /** Leader to drones that wait for the test itself, or for the rows from its {@code setUp}. */
-  public String bundle(String run) {
-    return prefix + "run:" + run + ":bundle";
-  }
-
   /** Any leader to one drone. The name has the form of a run's channel, as ACL rules expect. */
   public String drone(String process) {
     return prefix + "run:any:drone:" + process;

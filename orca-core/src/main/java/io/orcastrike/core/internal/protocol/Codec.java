@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class Codec {
-  /** The maximum message size in bytes. Bundles may be larger, but do not use this codec. */
+  /** The maximum message size in bytes. */
   public static final int MAX_BYTES = 256 * 1024;
 
   /** The memory limit for a message's distributions. A few encoded bytes can unpack to 442 KB. */
@@ -64,6 +64,8 @@ public final class Codec {
     @JsonSubTypes.Type(value = Message.LeaderHeartbeat.class, name = "beat"),
     @JsonSubTypes.Type(value = Message.Join.class, name = "join"),
     @JsonSubTypes.Type(value = Message.Preparing.class, name = "preparing"),
+    @JsonSubTypes.Type(value = Message.Fetch.class, name = "fetch"),
+    @JsonSubTypes.Type(value = Message.Piece.class, name = "piece"),
     @JsonSubTypes.Type(value = Message.Refuse.class, name = "refuse"),
     @JsonSubTypes.Type(value = Message.OverLimits.class, name = "over-limits"),
     @JsonSubTypes.Type(value = Message.Confirm.class, name = "confirm"),

@@ -41,6 +41,7 @@ final class DroneSession {
   private final Channels channels;
   private final List<Effect> effects;
   private final RetransmissionQueue outbox;
+  private final Download download;
   private final ClockOffset offset = new ClockOffset();
   private StartSkew skew = new StartSkew(0, 0);
   private State state = State.PREPARING;
@@ -61,6 +62,13 @@ final class DroneSession {
   private long heartbeatAt;
   private long answeredAt;
   private long acknowledgedAt;
+
+  /** When the download began, or last made progress. */
+  private long progressAt;
+
+  /** The number of the message that last asked for a piece. */
+  private long fetchNumber;
+
   private long leaseUntil = Long.MIN_VALUE;
   private long clockGap;
   private long leaveAt;
@@ -70,7 +78,6 @@ final class DroneSession {
   private boolean lapsed;
   private boolean declined;
   private boolean overdue;
-  private boolean needsBundle;
 
   DroneSession(
       Header invited,
@@ -93,6 +100,7 @@ final class DroneSession {
     this.channels = channels;
     this.effects = effects;
     this.outbox = new RetransmissionQueue(codec, timing.heartbeat());
+    this.download = new Download(invitation.attachments());
     this.repeatAt = now.nanos();
     this.answeredAt = now.nanos();
     this.leaveAt = now.nanos() + timing.hold().toNanos();
@@ -118,6 +126,11 @@ final class DroneSession {
   /** Tells whether the leader has given the drone a place, and so the preparation has begun. */
   boolean isAdmitted() {
     return admitted;
+  }
+
+  /** Tells whether the preparation still waits for the test or its rows. */
+  boolean isDownloading() {
+    return state == State.PREPARING && admitted && !download.isDone();
   }
 
   /** Tells whether the drone left because it had been held for too long. */
@@ -167,6 +180,7 @@ final class DroneSession {
     checkClocks(now);
     switch (envelope.message()) {
       case Message.Acknowledgement answer -> answered(from, answer, now);
+      case Message.Piece piece when isDownloading() -> take(from, piece, now);
       case Message.Start start when isNewer(from) -> start(start, now);
       case Message.LeaderHeartbeat heartbeat when isNewer(from) -> heartbeat(heartbeat, now);
       default -> {} // stale, or not meant for drones
@@ -186,9 +200,15 @@ final class DroneSession {
       case PREPARING -> {
         if (now.nanos() >= repeatAt) {
           repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          send(new Message.Preparing(needsBundle), now);
+          send(new Message.Preparing(), now);
         }
         leaveWhenUnanswered(now);
+        if (isDownloading() && now.nanos() - progressAt >= timing.unanswered().toNanos()) {
+          leave(
+              "the download of the test or its rows made no progress for "
+                  + Formats.duration(timing.unanswered()),
+              now);
+        }
       }
       case JOINED -> {
         if (now.nanos() >= repeatAt) {
@@ -239,12 +259,21 @@ final class DroneSession {
     }
   }
 
-  /** Notes whether the leader is to send the test; it is told at once. */
-  void needsBundle(boolean needed, ClockReading now) {
-    if (needed != needsBundle) {
-      needsBundle = needed;
-      repeatAt = now.nanos();
+  private void take(Header from, Message.Piece piece, ClockReading now) {
+    if (download.add(from, piece)) {
+      progressAt = now.nanos();
+      if (download.isDone()) {
+        effects.add(new Effect.Downloaded(download.close()));
+      } else {
+        fetch(now);
+      }
     }
+  }
+
+  private void fetch(ClockReading now) {
+    Envelope request = wrap(download.next(), now);
+    fetchNumber = request.header().number();
+    effects.add(new Effect.Send(channels.leader(run), request));
   }
 
   /** Notes the workloads that have finished; the leader is told at once. */
@@ -368,7 +397,13 @@ final class DroneSession {
       case WELCOME -> {
         if (state == State.PREPARING && !admitted) {
           admitted = true;
+          progressAt = now.nanos();
           effects.add(new Effect.Prepare(run, invitation));
+        }
+        // A piece counts as lost once a later message is answered. A timer would add copies to a
+        // connection that is only slow.
+        if (isDownloading() && answer.echoedNumber() > fetchNumber) {
+          fetch(now);
         }
         renewLease(from, now);
       }
@@ -506,6 +541,7 @@ final class DroneSession {
     if (state != State.OVER) {
       state = State.OVER;
       overAt = now.nanos();
+      download.close();
       effects.add(new Effect.Release(why));
     }
   }

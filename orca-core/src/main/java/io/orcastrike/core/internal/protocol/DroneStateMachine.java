@@ -243,13 +243,6 @@ public final class DroneStateMachine {
     return tick(now);
   }
 
-  /** Says whether the leader is to send the test that is being prepared. */
-  public void needsBundle(boolean needed, ClockReading now) {
-    if (current != null) {
-      current.needsBundle(needed, now);
-    }
-  }
-
   /** Says which of the workloads that others wait for have finished on this drone. */
   public void finished(List<String> workloads, ClockReading now) {
     if (current != null) {
@@ -432,7 +425,8 @@ public final class DroneStateMachine {
 
   private List<Effect> taken(ClockReading now) {
     settle(now);
-    if (state != currentState()) {
+    // The time for preparing counts from the end of the download.
+    if (state != currentState() || (current != null && current.isDownloading())) {
       state = currentState();
       stateSince = now.nanos();
     }

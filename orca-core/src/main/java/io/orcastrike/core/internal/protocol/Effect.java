@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
 import java.util.List;
+import java.util.Map;
 
 /** An action that a state machine requests. Journal writes are synced before anything is sent. */
 public sealed interface Effect {
@@ -32,14 +33,14 @@ public sealed interface Effect {
   /** Leader: a drone of the team is lost. */
   record Lost(Loss loss, String reason) implements OfLeader {}
 
-  /** Leader: send the test itself and its rows to the drones that wait for them. */
-  record SendBundle() implements OfLeader {}
-
   /** Leader: nothing more is to be done. */
   record Over() implements OfLeader {}
 
   /** Drone: load the test and prepare it; then say prepared or refused. */
   record Prepare(String run, Message.Invitation invitation) implements OfDrone {}
+
+  /** Drone: hand the preparation its attachments, by the digests that they must still match. */
+  record Downloaded(Map<String, byte[]> attachments) implements OfDrone {}
 
   /**
    * Drone: begin at T0.

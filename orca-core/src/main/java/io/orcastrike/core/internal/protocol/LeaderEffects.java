@@ -45,7 +45,12 @@ final class LeaderEffects {
   }
 
   void invite(String process, long nonce, ClockReading now) {
-    sendTo(process, InvitationBuilder.builder(role.invitation()).nonce(nonce).build(), now);
+    Message.Invitation invitation =
+        InvitationBuilder.builder(role.invitation())
+            .attachments(List.copyOf(role.attachments().keySet()))
+            .nonce(nonce)
+            .build();
+    sendTo(process, invitation, now);
   }
 
   void sendToTeam(Message message, ClockReading now) {
@@ -60,7 +65,7 @@ final class LeaderEffects {
     unconfirmed.stream().limit(MAX_RESENDS).forEach(peer -> sendTo(peer.process, start, now));
   }
 
-  private void sendTo(String process, Message message, ClockReading now) {
+  void sendTo(String process, Message message, ClockReading now) {
     send(role.channels().drone(process), message, now);
   }
 

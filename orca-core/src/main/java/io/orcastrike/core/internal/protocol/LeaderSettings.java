@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.protocol;
 import io.orcastrike.core.config.LossPolicy;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The leader's settings for a run.
@@ -12,6 +13,7 @@ import java.util.List;
  * @param run its id
  * @param process the leader's process id
  * @param invitation what drones are invited to
+ * @param attachments what drones fetch, by SHA-256; the arrays must not be changed
  * @param canonical the plan, line by line
  * @param everyone how many drones exist, so that the run is given up once too many have refused; 0:
  *     unknown
@@ -22,13 +24,15 @@ public record LeaderSettings(
     String run,
     String process,
     Message.Invitation invitation,
+    Map<String, byte[]> attachments,
     List<String> canonical,
     int everyone,
     LossPolicy losses,
     ProtocolTiming timing,
     Channels channels) {
-  /** Copies the plan. */
+  /** Copies the collections. */
   public LeaderSettings {
+    attachments = Map.copyOf(attachments);
     canonical = List.copyOf(canonical);
   }
 }

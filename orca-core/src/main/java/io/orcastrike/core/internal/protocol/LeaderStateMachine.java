@@ -32,9 +32,6 @@ public final class LeaderStateMachine {
     OVER
   }
 
-  /** The delay before resending a bundle, which can take seconds to arrive. */
-  private static final long BUNDLE_RESEND_NANOS = 5_000_000_000L;
-
   /** The limit up to which the lead of T0 doubles after each start that was not confirmed. */
   private static final long MAX_GROWN_LEAD = ProtocolTiming.SWARM.startLead().toNanos();
 
@@ -47,6 +44,7 @@ public final class LeaderStateMachine {
   private final DroneRegistry registry;
   private final QuorumWait quorumWait;
   private final LeaderEffects effects;
+  private final Attachments attachments;
   private final List<String> failures = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();
   private final Set<String> reportedRefusals = new HashSet<>();
@@ -67,9 +65,6 @@ public final class LeaderStateMachine {
   /** The earliest wall time of sending at which an echo counts as a missed heartbeat. */
   private long echoCountsFrom;
 
-  private long bundleAt = Long.MAX_VALUE;
-  private long bundleSentAt = Long.MIN_VALUE;
-
   private final long clockGap;
   private long abortedAt;
   private long releaseBy;
@@ -80,8 +75,9 @@ public final class LeaderStateMachine {
     this.timing = role.timing();
     this.candidates = new Candidates(role);
     this.registry = new DroneRegistry(role.canonical(), timing.joinCounts());
-    this.quorumWait = new QuorumWait(role, candidates, registry, now);
     this.effects = new LeaderEffects(role);
+    this.attachments = new Attachments(role, candidates, effects);
+    this.quorumWait = new QuorumWait(role, candidates, registry, attachments, now);
     this.startLead = timing.startLead().toNanos();
     this.clockGap = now.wall() - now.nanos();
     this.repeatAt = now.nanos();
@@ -252,6 +248,10 @@ public final class LeaderStateMachine {
       handleOwnHeartbeat(from, now);
     } else if (isForThisRun && envelope.message() instanceof Message.Status status) {
       handleStatus(from, status, now);
+    } else if (isForThisRun && envelope.message() instanceof Message.Fetch fetch) {
+      if (state == State.ANNOUNCING && attachments.serve(from, fetch, now)) {
+        quorumWait.noteDownloadProgress();
+      }
     } else if (isForThisRun && envelope.message() instanceof Message.OverLimits over) {
       handle(new Envelope(from, over.refusal()), Refusals.Kind.OVER_LIMITS, now);
     } else if (isForThisRun) {
@@ -328,9 +328,6 @@ public final class LeaderStateMachine {
    */
   private void handle(Envelope envelope, Refusals.Kind refusal, ClockReading now) {
     Header from = envelope.header();
-    if (envelope.message() instanceof Message.Preparing said && said.needsBundle()) {
-      sendBundleSoon(now);
-    }
     RegisteredDrone peer = registry.handle(envelope, state == State.ANNOUNCING, now);
     if (peer == null) {
       effects.answer(from, null, admit(envelope, null), now);
@@ -382,25 +379,14 @@ public final class LeaderStateMachine {
     }
   }
 
-  /** Schedules one send for all drones that ask at about the same time, and throttles repeats. */
-  private void sendBundleSoon(ClockReading now) {
-    long soonest = now.nanos() + timing.repeat().toNanos();
-    long again = bundleSentAt == Long.MIN_VALUE ? soonest : bundleSentAt + BUNDLE_RESEND_NANOS;
-    bundleAt = Math.min(bundleAt, Math.max(soonest, again));
-  }
-
   private void announce(ClockReading now) {
-    if (now.nanos() >= bundleAt) {
-      bundleAt = Long.MAX_VALUE;
-      bundleSentAt = now.nanos();
-      effects.add(new Effect.SendBundle());
-    }
     if (quorumWait.hasTimedOut(now)) {
       prepareTimedOut = stillPreparing().isPresent();
       fail(quorumWait.describe(now), now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.heartbeat().toNanos();
       effects.callRoll(now);
+      attachments.countRollCall();
       quorumWait.countRollCall().map(Effect.Waiting::new).ifPresent(effects::add);
       waitingReason = quorumWait.describe(now);
       failIfPrepareHangs(now);

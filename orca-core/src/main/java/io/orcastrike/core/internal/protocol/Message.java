@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.LockedFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,9 @@ public sealed interface Message {
    * Leader to one drone: the run can start, and has this test.
    *
    * @param rowCounts how many rows {@code setUp} made, by feeder
-   * @param rowsDigest the SHA-256 of the message with those rows; empty if there are none
+   * @param rowsDigest the SHA-256 of those rows; empty if there are none
+   * @param attachments the SHA-256 of each thing that the drone is to {@link Fetch}: the test, if
+   *     it is inline, and the rows
    * @param nonce of the status that it answers, from which the drone knows its age
    */
   @RecordBuilder
@@ -94,6 +97,7 @@ public sealed interface Message {
       Map<String, String> values,
       Map<String, Integer> rowCounts,
       String rowsDigest,
+      List<String> attachments,
       EncodedOverrides overrides,
       int min,
       int max,
@@ -105,6 +109,7 @@ public sealed interface Message {
       parameters = Map.copyOf(parameters);
       values = Map.copyOf(values);
       rowCounts = Map.copyOf(rowCounts);
+      attachments = List.copyOf(attachments);
     }
   }
 
@@ -188,11 +193,23 @@ public sealed interface Message {
   /**
    * Drone to leader: asks for a place in the run. Once welcome, it loads and prepares the test, and
    * repeats this message meanwhile.
-   *
-   * @param needsBundle whether it waits for the leader to send the test or the rows from its {@code
-   *     setUp}
    */
-  record Preparing(boolean needsBundle) implements Message {}
+  record Preparing() implements Message {}
+
+  /**
+   * Drone to leader, once it has a place: asks for a piece of an attachment.
+   *
+   * @param receipt when the last piece that it got was sent, which shows that it has read that one
+   */
+  record Fetch(String digest, int offset, long receipt) implements Message {}
+
+  /**
+   * Leader to one drone: the answer to a {@link Fetch}.
+   *
+   * @param total the size of the whole attachment, in bytes
+   * @param content a view of the attachment, which must not be changed
+   */
+  record Piece(String digest, int total, int offset, ByteBuffer content) implements Message {}
 
   /**
    * Drone to leader: will not take part, or cannot go on because its process is ending.

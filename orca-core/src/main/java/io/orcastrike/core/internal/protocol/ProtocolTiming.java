@@ -18,13 +18,14 @@ import java.util.function.UnaryOperator;
  * @param late how long after T0 a drone that learns of GO still begins
  * @param joinCounts how long a JOIN or an invitation stays valid
  * @param quorumWithin how long to wait for a quorum, without the time in which it prepares the test
- * @param prepare how long a leader lets a drone load and prepare the test; also how long its
- *     threads may go on after the drone has left, since a surplus drone leaves in the middle of
- *     that
+ * @param prepare how long a leader lets a drone load and prepare the test after its download; also
+ *     how long its threads may go on after the drone has left, since a surplus drone leaves in the
+ *     middle of that
  * @param hold how long a drone waits for a run to start; long, since the run may wait for drones
  *     that are busy
  * @param overrun how long after the latest end of its plan a drone leaves a run
- * @param unanswered how long a drone without load waits for a response before leaving the run
+ * @param unanswered how long a drone without load waits for a response, or for the next piece of a
+ *     download, before leaving the run
  * @param lease how long after the leader sent its last answer a drone may start iterations
  * @param unacknowledged how long a drone continues its load without an acknowledgement; also how
  *     long to wait for an aborted drone to end

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A run's wait for its quorum: how long it may last, and what is in the way. Waiting for drones and
@@ -20,13 +21,17 @@ final class QuorumWait {
   private final ProtocolTiming timing;
   private final Candidates candidates;
   private final DroneRegistry registry;
+  private final Attachments attachments;
   private final long announcedAt;
 
   /**
    * For how long enough drones have been preparing, which does not count as waiting for them. It
-   * allows for two attempts.
+   * allows for two attempts after the downloads.
    */
   private long preparingNanos;
+
+  /** How much of that time had passed when a download last made progress. */
+  private long downloadingNanos;
 
   /** Until when a run that has its quorum waits for further drones that are preparing. */
   private long extrasBy = Long.MAX_VALUE;
@@ -34,26 +39,36 @@ final class QuorumWait {
   private int missedStarts;
   private String reportedObstacles = "";
 
-  QuorumWait(LeaderSettings role, Candidates candidates, DroneRegistry registry, ClockReading now) {
+  QuorumWait(LeaderSettings role, Candidates candidates, DroneRegistry registry, Attachments attachments, ClockReading now) {
     this.role = role;
     this.timing = role.timing();
     this.candidates = candidates;
     this.registry = registry;
+    this.attachments = attachments;
     this.announcedAt = now.nanos();
   }
 
   /** Counts a roll call, and returns what is in the way if that is news. */
   Optional<String> countRollCall() {
     if (candidates.isOnlyPreparing()) {
-      preparingNanos =
-          Math.min(preparingNanos + timing.heartbeat().toNanos(), 2 * timing.prepare().toNanos());
+      long twoAttempts = downloadingNanos + 2 * timing.prepare().toNanos();
+      preparingNanos = Math.min(preparingNanos + timing.heartbeat().toNanos(), twoAttempts);
     }
     if (candidates.countRollCall() % ROLL_CALLS_PER_NOTICE != 0) {
       return Optional.empty();
     }
     String before = reportedObstacles;
-    reportedObstacles = String.join("; ", candidates.obstacles());
+    reportedObstacles = String.join("; ", obstacles());
     return Optional.of(reportedObstacles).filter(text -> !text.isEmpty() && !text.equals(before));
+  }
+
+  private List<String> obstacles() {
+    return Stream.concat(candidates.obstacles().stream(), attachments.obstacle().stream()).toList();
+  }
+
+  /** Renews the time for preparing, for as long as drones wait for a run. */
+  void noteDownloadProgress() {
+    downloadingNanos = Math.min(preparingNanos, timing.hold().toNanos());
   }
 
   /** Counts a team that did not confirm its start in time. */
@@ -109,7 +124,7 @@ final class QuorumWait {
     parts.add(
         missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
     vanished().ifPresent(parts::add);
-    parts.addAll(candidates.obstacles());
+    parts.addAll(obstacles());
     stillPreparing().ifPresent(parts::add);
     if (registry.isEmpty() && candidates.nobodyAnswers()) {
       parts.add(

@@ -82,6 +82,7 @@ public record RunSettings(
         values,
         rows.counts(),
         digest,
+        List.of(),
         EncodedOverrides.of(overrides),
         min,
         max,

@@ -9,7 +9,6 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.load.PlanOverrides;
-import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.EncodedOverrides;
 import io.orcastrike.core.internal.protocol.InvitationBuilder;
 import io.orcastrike.core.internal.protocol.Message;
@@ -18,6 +17,8 @@ import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,25 +43,30 @@ class PreparationTest {
           throw new TestNotFoundException("not allowed");
         };
 
-    assertThatThrownBy(() -> prepare(refusing)).hasMessage("not allowed");
-    assertThatThrownBy(() -> prepare(allowing)).hasMessageContaining("the rows from setUp, line 1");
+    assertThatThrownBy(() -> prepare(refusing, INVALID_ROWS)).hasMessage("not allowed");
+    assertThatThrownBy(() -> prepare(allowing, INVALID_ROWS)).hasMessageContaining("the rows from setUp, line 1");
   }
 
-  private void prepare(TestLoader loader) throws Exception {
+  @Test
+  void rejectsRowsThatDoNotMatchTheirDigest() {
+    assertThatThrownBy(() -> prepare(allowing, "{}".getBytes(UTF_8)))
+        .hasMessage("the rows from setUp do not match their SHA-256");
+  }
+
+  private void prepare(TestLoader loader, byte[] delivered) throws Exception {
+    String digest = Sha256.hex(INVALID_ROWS);
     Message.Invitation invitation =
         InvitationBuilder.builder()
             .test(allowing.name())
-            .rowsDigest(Sha256.hex(INVALID_ROWS))
+            .rowsDigest(digest)
+            .attachments(List.of(digest))
             .overrides(EncodedOverrides.of(new PlanOverrides(7, 1, Optional.empty())))
             .min(1)
             .max(1)
             .build();
     try (InProcessTransport transport = new InProcessTransport()) {
       Preparation preparation = new Preparation(settings(transport, loader), "run", invitation);
-      while (!preparation.needsBundle() && !preparation.isDone()) {
-        Thread.yield(); // the preparation limits its own wait
-      }
-      transport.publish(new Channels("tests").bundle("run"), INVALID_ROWS);
+      preparation.deliver(Map.of(digest, delivered));
       preparation.result();
     }
   }

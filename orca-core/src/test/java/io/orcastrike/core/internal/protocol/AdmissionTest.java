@@ -343,7 +343,7 @@ class AdmissionTest extends LeaderFixture {
   }
 
   private boolean getsPlace(String drone) {
-    return answerTo(drone, new Message.Preparing(false)).view() == Membership.WELCOME;
+    return answerTo(drone, new Message.Preparing()).view() == Membership.WELCOME;
   }
 
   private void passWhileIdle(int seconds, String drone) {

@@ -31,18 +31,6 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void sendsBundleOnceForAllWaitingDronesAndThrottlesResends() {
-    hear("a", new Message.Preparing(true));
-    hear("b", new Message.Preparing(true));
-    assertThat(only(pass(1), Effect.SendBundle.class)).hasSize(1);
-    hear("c", new Message.Preparing(true));
-    assertThat(only(pass(3), Effect.SendBundle.class)).isEmpty();
-    assertThat(only(pass(3), Effect.SendBundle.class)).hasSize(1);
-    hear("c", new Message.Preparing(false));
-    assertThat(only(pass(20), Effect.SendBundle.class)).isEmpty();
-  }
-
-  @Test
   void repliesOnDroneChannel() {
     idle("a", "b");
     List<Effect> effects = join("a");

@@ -14,6 +14,7 @@ import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.TargetMetric;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,7 @@ final class Messages {
             .values(Map.of("url", "http://localhost"))
             .rowCounts(Map.of("shoppers", 100_000))
             .rowsDigest("cd".repeat(32))
+            .attachments(List.of("cd".repeat(32)))
             .overrides(
                 new EncodedOverrides(
                     Long.MIN_VALUE,
@@ -119,7 +121,9 @@ final class Messages {
         new Message.Join(HOSTILE, List.of("0123", "4567"), List.of("rate")),
         new Message.RollCall("1.2"),
         new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
-        new Message.Preparing(true),
+        new Message.Preparing(),
+        new Message.Fetch("cd".repeat(32), 7, Long.MAX_VALUE),
+        new Message.Piece("cd".repeat(32), 9, 7, ByteBuffer.wrap(new byte[] {0, -1})),
         new Message.Refuse("north", HOSTILE, true),
         new Message.OverLimits(new Message.Refuse("north", HOSTILE, false)),
         new Message.Confirm(Long.MIN_VALUE),

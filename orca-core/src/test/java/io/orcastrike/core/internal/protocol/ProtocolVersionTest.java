@@ -34,7 +34,8 @@ class ProtocolVersionTest {
           entry(19, "b67eb493b65e7c04"),
           entry(20, "aec70d5285bfa235"),
           entry(21, "e4f2b666d96451d3"),
-          entry(22, "4db6b27efd8fd207"));
+          entry(22, "4db6b27efd8fd207"),
+          entry(23, "ceb5f2b288ec7e00"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

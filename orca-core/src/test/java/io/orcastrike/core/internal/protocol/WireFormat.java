@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.spec.EdECPrivateKeySpec;
@@ -76,7 +77,6 @@ final class WireFormat {
         channels.announce(),
         channels.heartbeat("r"),
         channels.leader("r"),
-        channels.bundle("r"),
         channels.drone("d"));
   }
 
@@ -110,7 +110,7 @@ final class WireFormat {
     return type.isPrimitive()
         || Collection.class.isAssignableFrom(type)
         || type.getPackageName().equals("java.lang")
-        || List.of(Map.class, Duration.class, Distribution.class).contains(type);
+        || List.of(Map.class, Duration.class, Distribution.class, ByteBuffer.class).contains(type);
   }
 
   private String field(RecordComponent field) {

@@ -286,6 +286,7 @@ final class SimDrone extends Participant {
           world.counts.unfit++;
           restart(2 * SECOND);
         }
+        case Effect.Downloaded unused -> throw new AssertionError("no simulated run has rows");
         case Effect.Follow unused -> throw new AssertionError("no simulated workload waits");
         case Effect.SaveUnsent keep -> world.counts.kept++;
         case Effect.OfLeader unused -> {}
