@@ -41,8 +41,9 @@ public final class CodecWarmUp {
             .build(),
         new Message.Join("", List.of(""), List.of("")),
         new Message.Acknowledgement(Message.Membership.WELCOME, "", 0, 0, 0),
-        new Message.Start(List.of(new TeamMember("", "")), 0),
+        new Message.TeamFormed(List.of(new TeamMember("", "")), 0),
+        new Message.Start(0, 1, 0),
         new Message.Confirm(0),
-        new Message.LeaderHeartbeat(Message.Order.RUN, "", 0L, List.of(), Map.of()));
+        new Message.LeaderHeartbeat(Message.Order.RUN, "", 0L, Map.of()));
   }
 }

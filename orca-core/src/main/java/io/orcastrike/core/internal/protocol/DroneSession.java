@@ -181,6 +181,7 @@ final class DroneSession {
     switch (envelope.message()) {
       case Message.Acknowledgement answer -> answered(from, answer, now);
       case Message.Piece piece when isDownloading() -> take(from, piece, now);
+      case Message.Lost unused -> putOut(now);
       case Message.Start start when isNewer(from) -> start(start, now);
       case Message.LeaderHeartbeat heartbeat when isNewer(from) -> heartbeat(heartbeat, now);
       default -> {} // stale, or not meant for drones
@@ -407,10 +408,7 @@ final class DroneSession {
         }
         renewLease(from, now);
       }
-      case PUT_OUT -> {
-        lapse("the leader declared it lost");
-        decline("the leader declared the drone lost", now);
-      }
+      case PUT_OUT -> putOut(now);
       case NOT_NEEDED -> decline("the team is complete", now);
       case REFUSED -> decline("the leader refused the drone", now);
       case NOT_YET -> {
@@ -419,6 +417,11 @@ final class DroneSession {
         }
       }
     }
+  }
+
+  private void putOut(ClockReading now) {
+    lapse("the leader declared it lost");
+    decline("the leader declared the drone lost", now);
   }
 
   private void decline(String why, ClockReading now) {
@@ -447,9 +450,7 @@ final class DroneSession {
 
   private void start(Message.Start start, ClockReading now) {
     boolean waiting = state == State.JOINED || state == State.ARMED;
-    int listed =
-        start.team().stream().map(TeamMember::process).toList().indexOf(envelopes.process());
-    if (!waiting || listed < 0 || !offset.isKnown()) {
+    if (!waiting || !offset.isKnown()) {
       return; // without the leader's clock nobody can tell when T0 is
     }
     if (start.t0() <= now.wall() + offset.nanos()) {
@@ -458,8 +459,8 @@ final class DroneSession {
       repeatAt = now.nanos();
     } else {
       state = State.ARMED;
-      place = listed;
-      teamSize = start.team().size();
+      place = start.place();
+      teamSize = start.teamSize();
       t0 = start.t0();
       confirm(now);
     }
@@ -497,12 +498,8 @@ final class DroneSession {
     }
   }
 
-  /** Starts the workloads that may now follow another, unless the drone is listed as lost. */
+  /** Starts the workloads that may now follow another. */
   private void follow(Message.LeaderHeartbeat heartbeat) {
-    if (heartbeat.losses().stream().anyMatch(loss -> loss.drone() == place)) {
-      lapse("the leader declared it lost");
-      return;
-    }
     for (String workload : finished) {
       Long instant = heartbeat.finished().get(workload);
       if (instant != null && followed.add(workload)) {

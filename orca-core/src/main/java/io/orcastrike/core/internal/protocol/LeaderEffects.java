@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time.
  */
 final class LeaderEffects {
-  /** A start lists the whole team, so a copy for each of 1,000 drones would stall the leader. */
-  private static final int MAX_RESENDS = 100;
-
   private final LeaderSettings role;
   private final String version = OrcaVersion.ofHost().orElse("");
   private final EnvelopeFactory envelopes;
@@ -55,14 +52,6 @@ final class LeaderEffects {
 
   void sendToTeam(Message message, ClockReading now) {
     send(role.channels().heartbeat(role.run()), message, now);
-  }
-
-  /**
-   * Sends a start again to the first drones that have not confirmed it. If time runs out before the
-   * others have had their turn, the team is formed again.
-   */
-  void resend(Message.Start start, List<RegisteredDrone> unconfirmed, ClockReading now) {
-    unconfirmed.stream().limit(MAX_RESENDS).forEach(peer -> sendTo(peer.process, start, now));
   }
 
   void sendTo(String process, Message message, ClockReading now) {

@@ -35,6 +35,13 @@ public final class LeaderStateMachine {
   /** The limit up to which the lead of T0 doubles after each start that was not confirmed. */
   private static final long MAX_GROWN_LEAD = ProtocolTiming.SWARM.startLead().toNanos();
 
+  /**
+   * How many drones get their start again at a time, so that signing does not keep the leader from
+   * reading confirmations. If time runs out before all have had their turn, the team is formed
+   * again.
+   */
+  private static final int MAX_RESENDS = 100;
+
   /** An outage loses all drones at once. */
   private static final int MAX_NAMED_FAILURES = 5;
 
@@ -92,10 +99,10 @@ public final class LeaderStateMachine {
 
   private void replay(Envelope entry, ClockReading now) {
     switch (entry.message()) {
-      case Message.Start start -> {
+      case Message.TeamFormed formed -> {
         team =
-            new Team(start.team().stream().map(member -> registry.restore(member, now)).toList());
-        t0 = start.t0();
+            new Team(formed.team().stream().map(member -> registry.restore(member, now)).toList());
+        t0 = formed.t0();
       }
       case Message.LeaderHeartbeat heartbeat -> {
         if (heartbeat.go() != null && !loadStarted) {
@@ -105,15 +112,14 @@ public final class LeaderStateMachine {
         order = heartbeat.order();
         reason = heartbeat.reason();
         finished.putAll(heartbeat.finished());
-        for (int i = losses.size(); i < heartbeat.losses().size(); i++) {
-          Loss loss = heartbeat.losses().get(i);
-          losses.add(loss);
-          RegisteredDrone peer = team.at(loss.drone());
-          peer.lost = true;
-          effects.add(new Effect.Lost(loss, "lost before the leader stopped"));
-          if (!role.losses().canContinue(losses.size(), team.size())) {
-            failures.add("drone %s was lost before the leader stopped".formatted(peer.name));
-          }
+      }
+      case Message.Lost(Loss loss) -> {
+        losses.add(loss);
+        RegisteredDrone peer = team.at(loss.drone());
+        peer.lost = true;
+        effects.add(new Effect.Lost(loss, "lost before the leader stopped"));
+        if (!role.losses().canContinue(losses.size(), team.size())) {
+          failures.add("drone %s was lost before the leader stopped".formatted(peer.name));
         }
       }
       case Message.Batch batch -> takeBatch(entry, batch, false);
@@ -415,7 +421,15 @@ public final class LeaderStateMachine {
       t0 = now.wall() + startLead;
       state = State.STARTING;
       repeatAt = now.nanos() + timing.repeat().toNanos();
-      effects.decide(new Message.Start(team.members(), t0), now);
+      effects.log(new Message.TeamFormed(team.members(), t0), now);
+      sendStart(team.size(), now);
+    }
+  }
+
+  /** Sends the start to the first drones that have not confirmed it. */
+  private void sendStart(int max, ClockReading now) {
+    for (RegisteredDrone peer : team.unconfirmed(t0).stream().limit(max).toList()) {
+      effects.sendTo(peer.process, new Message.Start(team.placeOf(peer), team.size(), t0), now);
     }
   }
 
@@ -435,7 +449,7 @@ public final class LeaderStateMachine {
       announce(now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.repeat().toNanos();
-      effects.resend(new Message.Start(team.members(), t0), team.unconfirmed(t0), now);
+      sendStart(MAX_RESENDS, now);
     }
   }
 
@@ -456,16 +470,22 @@ public final class LeaderStateMachine {
       boolean started = now.wall() >= t0;
       heartbeatAt = now.nanos() + (started ? timing.heartbeat() : timing.goRepeat()).toNanos();
       effects.sendToTeam(heartbeat(), now);
+      losses.forEach(loss -> sendLoss(loss, now));
     }
   }
 
+  /** Stops a lost drone before its lease ends, in case it can still receive. */
+  private void sendLoss(Loss loss, ClockReading now) {
+    effects.sendTo(team.at(loss.drone()).process, new Message.Lost(loss), now);
+  }
+
   private Message.LeaderHeartbeat heartbeat() {
-    return new Message.LeaderHeartbeat(order, reason, loadStarted ? t0 : null, losses, finished);
+    return new Message.LeaderHeartbeat(order, reason, loadStarted ? t0 : null, finished);
   }
 
   /**
    * Measures a drone's silence in echoed leader heartbeats, not seconds, so that a transport outage
-   * does not mark drones as lost. Heartbeats in quick succession, as after several losses, count as
+   * does not mark drones as lost. Heartbeats in quick succession, as after several orders, count as
    * one.
    */
   private void handleOwnHeartbeat(Header from, ClockReading now) {
@@ -520,13 +540,10 @@ public final class LeaderStateMachine {
     Loss loss = new Loss(team.placeOf(peer), elapsed(now));
     losses.add(loss);
     effects.add(new Effect.Lost(loss, why));
-    if (role.losses().canContinue(losses.size(), team.size())) {
-      effects.decide(heartbeat(), now);
-    } else {
+    effects.log(new Message.Lost(loss), now);
+    sendLoss(loss, now);
+    if (!role.losses().canContinue(losses.size(), team.size())) {
       failures.add("drone %s was lost: %s".formatted(peer.name, why));
-      if (order.compareTo(Order.ABORT) >= 0) {
-        effects.decide(heartbeat(), now);
-      }
       command(Order.ABORT, failures.getLast(), now);
     }
   }

@@ -132,19 +132,28 @@ public sealed interface Message {
     PUT_OUT
   }
 
-  /** Leader to team: get ready for T0. This does not start the load. */
-  record Start(List<TeamMember> team, long t0) implements Message {
+  /** Leader to its journal: the drones of the team, in the order of their places. */
+  record TeamFormed(List<TeamMember> team, long t0) implements Message {
     /** Copies the team. */
-    public Start {
+    public TeamFormed {
       team = List.copyOf(team);
     }
   }
 
   /**
+   * Leader to one drone: get ready for T0. This does not start the load.
+   *
+   * @param place its index in the team
+   */
+  record Start(int place, int teamSize, long t0) implements Message {}
+
+  /** Leader to its journal, and with each heartbeat to the drone that it has lost. */
+  record Lost(Loss loss) implements Message {}
+
+  /**
    * Leader to team, periodically: the current order.
    *
    * @param go the confirmed T0, or null if there is none yet
-   * @param losses all losses so far, in order
    * @param finished for each workload that has finished on all drones, from when others may follow
    *     it, in nanoseconds from T0
    */
@@ -152,12 +161,10 @@ public sealed interface Message {
       Order order,
       String reason,
       @JsonSetter(nulls = Nulls.SET) @Nullable Long go,
-      List<Loss> losses,
       Map<String, Long> finished)
       implements Message {
-    /** Copies the collections. */
+    /** Copies the map. */
     public LeaderHeartbeat {
-      losses = List.copyOf(losses);
       finished = Map.copyOf(finished);
     }
   }

@@ -264,6 +264,9 @@ class LeaderJournalTest {
           } else if (message instanceof Message.Invitation invitation) {
             // The journal holds the settings from which it is made, without the nonce.
             assertThat(safe).contains(InvitationBuilder.builder(invitation).nonce(0).build());
+          } else if (message instanceof Message.Start start) {
+            assertThat(safe)
+                .anyMatch(it -> it instanceof Message.TeamFormed team && team.t0() == start.t0());
           } else if (!(message instanceof Message.RollCall)) {
             assertThat(safe).contains(message);
           }

@@ -39,7 +39,7 @@ class AdmissionTest extends LeaderFixture {
     assertThat(sent(join("b"), Message.Start.class)).isEmpty();
     pass(1);
 
-    assertThat(sent(join("a"), Message.Start.class).getFirst().team()).hasSize(2);
+    assertThat(sent(join("a"), Message.Start.class)).hasSize(2);
   }
 
   @Test
@@ -317,7 +317,7 @@ class AdmissionTest extends LeaderFixture {
     }
 
     assertThat(sent(join("a"), Message.Start.class)).isEmpty();
-    assertThat(sent(join("b"), Message.Start.class).getFirst().team()).hasSize(2);
+    assertThat(sent(join("b"), Message.Start.class)).hasSize(2);
   }
 
   @Test

@@ -66,18 +66,6 @@ class CodecTest {
     assertThat(seen).containsExactlyInAnyOrder(JournalEntry.class.getPermittedSubclasses());
   }
 
-  /** All drones of the largest team are lost one by one. */
-  @Test
-  void fitsLargestBeatInOneMessage() throws CodecException {
-    List<Loss> losses =
-        IntStream.range(0, 1_000).mapToObj(i -> new Loss(i, Long.MAX_VALUE - i)).toList();
-    Message.LeaderHeartbeat heartbeat =
-        new Message.LeaderHeartbeat(Order.RUN, "", Long.MAX_VALUE, losses, Map.of());
-    byte[] bytes = codec.encode(new Envelope(HEADER, heartbeat));
-    assertThat(bytes.length).isLessThan(Codec.MAX_BYTES - 1_024);
-    assertThat(codec.decode(bytes).message()).isEqualTo(heartbeat);
-  }
-
   @Test
   void roundTripsDistributionsExactly() throws CodecException {
     MetricsSnapshot snapshot = Slices.large(1, 5);

@@ -120,8 +120,7 @@ public abstract class DroneFixture {
   }
 
   static Message.Start start(long t0) {
-    return new Message.Start(
-        List.of(new TeamMember("other", "name"), new TeamMember(DRONE, "name")), t0);
+    return new Message.Start(1, 2, t0);
   }
 
   long running() {
@@ -130,12 +129,12 @@ public abstract class DroneFixture {
     return t0;
   }
 
-  public List<Effect> go(long t0, Loss... losses) {
-    return hear(new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(losses), Map.of()));
+  public List<Effect> go(long t0) {
+    return hear(new Message.LeaderHeartbeat(Order.RUN, "", t0, Map.of()));
   }
 
   List<Effect> order(Order order, long t0) {
-    return hear(new Message.LeaderHeartbeat(order, "because", t0, List.of(), Map.of()));
+    return hear(new Message.LeaderHeartbeat(order, "because", t0, Map.of()));
   }
 
   static List<String> aborts(List<Effect> effects) {

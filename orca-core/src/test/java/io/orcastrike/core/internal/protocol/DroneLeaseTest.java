@@ -69,7 +69,7 @@ class DroneLeaseTest extends DroneFixture {
     long ahead = 400 * SECOND;
     answeredWith(times.now().wall() + ahead, times.now().wall());
     hear(start(times.in(403_000)));
-    hear(new Message.LeaderHeartbeat(Order.RUN, "", times.in(403_000), List.of(), Map.of()));
+    hear(new Message.LeaderHeartbeat(Order.RUN, "", times.in(403_000), Map.of()));
     times.pass(10_000);
     assertThat(until(answeredWith(times.in(-4_000) + ahead, times.in(-4_000))))
         .isEqualTo(times.now().nanos() + 26 * SECOND - 10 * DRIFT_PER_SECOND);
@@ -173,9 +173,9 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void expiresWhenListedAsLost() {
-    long t0 = running();
-    assertThat(aborts(go(t0, new Loss(1, 40 * SECOND))))
+  void expiresWhenLost() {
+    running();
+    assertThat(aborts(hear(new Message.Lost(new Loss(1, 40 * SECOND)))))
         .containsExactly("the leader declared it lost");
   }
 

@@ -6,21 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import org.junit.jupiter.api.Test;
 
-/** What a drone does when the leader lists losses. */
+/** What a drone does when the leader has declared it lost. */
 class DroneLossesTest extends DroneFixture {
-  private static final long SECOND = 1_000_000_000L;
-  private static final Loss FIRST = new Loss(0, 40 * SECOND);
-
-  private final long t0 = running();
-
   @Test
-  void carriesOnUnchangedWhenAnotherDroneIsLost() {
-    assertThat(go(t0, FIRST)).isEmpty();
+  void doesNotBeginOnceLost() {
+    long t0 = armed();
+    hear(new Message.Lost(new Loss(1, 0)));
+
+    assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
   }
 
   @Test
-  void expiresLeaseImmediatelyWhenListedAsLost() {
-    assertThat(aborts(go(t0, FIRST, new Loss(1, 90 * SECOND))))
+  void expiresLeaseImmediatelyWhenLost() {
+    running();
+    assertThat(aborts(hear(new Message.Lost(new Loss(1, 0)))))
         .containsExactly("the leader declared it lost");
     assertThat(only(answered(Membership.WELCOME, 1), Effect.Lease.class)).isEmpty();
   }

@@ -36,8 +36,7 @@ class DroneStateMachineTest extends DroneFixture {
     long t0 = times.in(3_000);
     List<Effect> effects =
         hear(
-            new Message.Start(
-                List.of(new TeamMember("other", "name"), new TeamMember(DRONE, "name")), t0));
+            new Message.Start(1, 2, t0));
     assertThat(sent(effects, Message.Confirm.class)).containsExactly(new Message.Confirm(t0));
     assertThat(only(pass(4), Effect.Begin.class)).isEmpty();
   }
@@ -85,7 +84,7 @@ class DroneStateMachineTest extends DroneFixture {
     drone.receive(new Envelope(header, answer), times.now());
     assertThat(drone.offsetNanos()).isEqualTo(5_000_000_000L);
     long t0 = times.in(8_000);
-    hear(new Message.Start(List.of(new TeamMember(DRONE, "name")), t0));
+    hear(new Message.Start(0, 1, t0));
     Effect.Begin begin = only(go(t0), Effect.Begin.class).getFirst();
     assertThat(begin.t0()).isEqualTo(times.now().nanos() + 3_000_000_000L);
   }
@@ -128,20 +127,10 @@ class DroneStateMachineTest extends DroneFixture {
     joined();
     pass(1);
     assertThat(tick()).isEmpty();
-    assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name")), times.in(-1))))
+    assertThat(hear(new Message.Start(0, 1, times.in(-1))))
         .isEmpty();
     assertThat(sent(tick(), Message.Join.class)).hasSize(1);
     assertThat(only(go(times.in(-1)), Effect.Begin.class)).isEmpty();
-  }
-
-  @Test
-  void ignoresStartForOtherProcesses() {
-    joined();
-    assertThat(
-            hear(
-                new Message.Start(
-                    List.of(new TeamMember("drone-process-2", "name")), times.in(3_000))))
-        .isEmpty();
   }
 
   @Test
@@ -149,7 +138,7 @@ class DroneStateMachineTest extends DroneFixture {
     joined();
     leader = "another-leader";
     number += 100;
-    assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name")), times.in(3_000))))
+    assertThat(hear(new Message.Start(0, 1, times.in(3_000))))
         .isEmpty();
   }
 
@@ -157,7 +146,7 @@ class DroneStateMachineTest extends DroneFixture {
   void ignoresMessagesOfOtherRuns() {
     joined();
     run = "another run";
-    assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name")), times.in(3_000))))
+    assertThat(hear(new Message.Start(0, 1, times.in(3_000))))
         .isEmpty();
     assertThat(order(Order.ABORT, times.in(3_000))).isEmpty();
   }
@@ -169,12 +158,12 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(
             hear(
                 number,
-                new Message.LeaderHeartbeat(Order.ABORT, "a double", t0, List.of(), Map.of())))
+                new Message.LeaderHeartbeat(Order.ABORT, "a double", t0, Map.of())))
         .isEmpty();
     assertThat(
             hear(
                 number - 1,
-                new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, List.of(), Map.of())))
+                new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, Map.of())))
         .isEmpty();
     assertThat(only(order(Order.ABORT, t0), Effect.Abort.class)).hasSize(1);
   }
@@ -348,7 +337,7 @@ class DroneStateMachineTest extends DroneFixture {
     long t0 = running();
     tick();
     Message announcement =
-        new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(), Map.of("seed", 7L));
+        new Message.LeaderHeartbeat(Order.RUN, "", t0, Map.of("seed", 7L));
 
     drone.finished(List.of("seed"), times.now());
 

@@ -136,8 +136,12 @@ class LeaderLossTest extends LeaderFixture {
     List<Effect> effects = pass(16, "a");
     Effect.Lost lost = only(effects, Effect.Lost.class).getFirst();
     assertThat(lost.loss().drone()).isEqualTo(1);
-    assertThat(logged(effects, Message.LeaderHeartbeat.class).getLast().losses()).hasSize(1);
-    assertThat(sent(effects, Message.LeaderHeartbeat.class).getLast().losses()).hasSize(1);
+    assertThat(logged(effects, Message.Lost.class)).containsExactly(new Message.Lost(lost.loss()));
+    assertThat(sent(effects, Message.Lost.class)).contains(new Message.Lost(lost.loss()));
+    assertThat(only(pass(2, "a"), Effect.Send.class))
+        .filteredOn(send -> send.envelope().message() instanceof Message.Lost)
+        .extracting(Effect.Send::channel)
+        .containsExactly(Times.CHANNELS.drone("b"), Times.CHANNELS.drone("b"));
     assertThat(sent(effects, Message.LeaderHeartbeat.class).getLast().order()).isEqualTo(Order.RUN);
     assertThat(leader.failure()).isEmpty();
     hear("a", lastBatch(1, 1));
@@ -296,9 +300,7 @@ class LeaderLossTest extends LeaderFixture {
     running();
     done(leader.order(Order.ABORT, "by hand", times.now()));
 
-    assertThat(logged(join("b"), Message.LeaderHeartbeat.class))
-        .singleElement()
-        .satisfies(heartbeat -> assertThat(heartbeat.losses()).hasSize(1));
+    assertThat(logged(join("b"), Message.Lost.class)).hasSize(1);
   }
 
   @Test

@@ -75,7 +75,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void formsTeamWhenQuorumIsReached() {
     assertThat(sent(join("b"), Message.Start.class)).isEmpty();
-    Message.Start start = sent(join("a"), Message.Start.class).getFirst();
+    Message.TeamFormed start = logged(join("a"), Message.TeamFormed.class).getFirst();
     assertThat(start.team()).extracting(TeamMember::process).containsExactly("a", "b");
     assertThat(start.t0()).isEqualTo(times.in(3_000));
   }
@@ -142,7 +142,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void journalsStartBeforeSending() {
     join("a");
-    assertThat(logged(join("b"), Message.Start.class)).hasSize(1);
+    assertThat(logged(join("b"), Message.TeamFormed.class)).hasSize(1);
   }
 
   @Test
@@ -180,7 +180,7 @@ class LeaderStateMachineTest extends LeaderFixture {
     tick();
     List<Effect> effects = new ArrayList<>(join("c"));
     effects.addAll(hear("a", new Message.Confirm(t0)));
-    Message.Start anew = sent(effects, Message.Start.class).getFirst();
+    Message.TeamFormed anew = logged(effects, Message.TeamFormed.class).getFirst();
     assertThat(anew.team()).extracting(TeamMember::process).containsExactly("a", "c");
     assertThat(anew.t0()).isGreaterThan(t0);
   }

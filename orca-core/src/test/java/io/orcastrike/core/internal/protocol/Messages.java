@@ -113,11 +113,13 @@ final class Messages {
             .build(),
         new Message.Acknowledgement(Membership.REFUSED, HOSTILE, 1, 2, 3),
         new Message.Acknowledgement(Membership.WELCOME, "", 1, -2, 1),
-        new Message.Start(
+        new Message.Start(999, 1_000, Long.MAX_VALUE),
+        new Message.Lost(new Loss(999, 2)),
+        new Message.TeamFormed(
             List.of(new TeamMember("a", "name"), new TeamMember("b", "name")), Long.MAX_VALUE),
         new Message.LeaderHeartbeat(
-            Order.ABORT, HOSTILE, 5L, List.of(new Loss(1, 2), new Loss(999, 2)), Map.of()),
-        new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), Map.of()),
+            Order.ABORT, HOSTILE, 5L, Map.of()),
+        new Message.LeaderHeartbeat(Order.RUN, "", null, Map.of()),
         new Message.Join(HOSTILE, List.of("0123", "4567"), List.of("rate")),
         new Message.RollCall("1.2"),
         new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),

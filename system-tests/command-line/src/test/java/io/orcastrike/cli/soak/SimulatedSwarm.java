@@ -61,7 +61,11 @@ final class SimulatedSwarm implements Transport {
     leader = received.header();
     switch (received.message()) {
       case Message.RollCall unused -> join();
-      case Message.Start start -> allSend(drone -> new Message.Confirm(start.t0()));
+      case Message.Start start -> {
+        if (start.place() == 0) {
+          allSend(drone -> new Message.Confirm(start.t0()));
+        }
+      }
       case Message.LeaderHeartbeat heartbeat -> {
         echoes.add(bytes);
         t0 = heartbeat.go();

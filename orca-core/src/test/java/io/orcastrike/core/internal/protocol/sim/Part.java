@@ -5,7 +5,6 @@ import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
-import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
@@ -47,6 +46,7 @@ final class Part {
           leaseUntil = Math.max(leaseUntil, arrival.sentAt() + LEASE);
       case Message.Acknowledgement answer when answer.view() == Membership.PUT_OUT ->
           bar("it was put out");
+      case Message.Lost unused -> bar("it was told that it is lost");
       case Message.LeaderHeartbeat heartbeat when hasBegun() -> heard(heartbeat);
       default -> {}
     }
@@ -55,11 +55,6 @@ final class Part {
   private void heard(Message.LeaderHeartbeat heartbeat) {
     if (heartbeat.order() != Order.RUN) {
       bar("it was told to " + heartbeat.order());
-    }
-    for (Loss loss : heartbeat.losses()) {
-      if (process.equals(truth.process(loss.drone()))) {
-        bar("it was listed as lost");
-      }
     }
   }
 

@@ -212,9 +212,10 @@ final class SimLeader extends Participant {
     for (Effect effect : effects) {
       switch (effect) {
         case Effect.Log log -> {
-          boolean decision =
-              log.envelope().message() instanceof Message.LeaderHeartbeat heartbeat
-                  && !heartbeat.losses().isEmpty();
+          if (log.envelope().message() instanceof Message.TeamFormed) {
+            world.formed();
+          }
+          boolean decision = log.envelope().message() instanceof Message.Lost;
           if (!decision || world.mistake != Mistake.DECISIONS_NOT_JOURNALLED) {
             journal.write(log.envelope());
           }
@@ -327,10 +328,9 @@ final class SimLeader extends Participant {
     if (envelope.message() instanceof Message.Acknowledgement answer) {
       String process = send.channel().substring(send.channel().lastIndexOf(':') + 1);
       truth.part(process).acknowledged(answer.nextBatch());
-    } else if (envelope.message() instanceof Message.Start && send.channel().equals(heartbeats)) {
-      world.formed();
-    } else if (envelope.message() instanceof Message.LeaderHeartbeat heartbeat) {
-      truth.said(heartbeat);
+    } else if (envelope.message() instanceof Message.Lost lost) {
+      truth.said(lost.loss());
+    } else if (envelope.message() instanceof Message.LeaderHeartbeat) {
       if (world.mistake == Mistake.LOSS_IN_SECONDS) {
         Envelope own = envelope;
         world.at(world.now() + 1, () -> hearOwn(own));

@@ -5,9 +5,11 @@ import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.TeamMember;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** What is true of a run, as nobody in it can know; throws once an invariant does not hold. */
 final class Truth {
@@ -17,7 +19,7 @@ final class Truth {
   private final Map<String, Part> parts = new HashMap<>();
   private final Map<Long, String> starters = new HashMap<>();
   private List<TeamMember> team = List.of();
-  private List<Loss> losses = List.of();
+  private final Set<Loss> losses = new HashSet<>();
   private long t0;
 
   Truth(World world, Spec spec) {
@@ -89,20 +91,8 @@ final class Truth {
   }
 
   /** What was decided was told to drones: its journal must hold it. */
-  void said(Message.LeaderHeartbeat heartbeat) {
-    losses = grown("losses", losses, heartbeat.losses());
-  }
-
-  private <T> List<T> grown(String what, List<T> before, List<T> now) {
-    int both = Math.min(now.size(), before.size());
-    check(
-        now.subList(0, both).equals(before.subList(0, both)),
-        "a decision survives the leader",
-        "%s %s, then %s",
-        what,
-        before,
-        now);
-    return now.size() > both ? now : before;
+  void said(Loss loss) {
+    losses.add(loss);
   }
 
   /** Returns nanoseconds from T0 by the clock of whoever tells the wall time. */
@@ -114,7 +104,7 @@ final class Truth {
   void recovered(boolean knowsGo, List<Loss> known) {
     check(knowsGo || team.isEmpty(), "a decision survives the leader", "the team went");
     check(
-        known.size() >= losses.size(),
+        known.containsAll(losses),
         "a decision survives the leader",
         "losses %s, then %s",
         losses,
