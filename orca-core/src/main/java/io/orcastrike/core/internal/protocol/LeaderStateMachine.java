@@ -37,10 +37,9 @@ public final class LeaderStateMachine {
 
   /**
    * How many drones get their start again at a time, so that signing does not keep the leader from
-   * reading confirmations. If time runs out before all have had their turn, the team is formed
-   * again.
+   * reading confirmations. T0 is set one repeat later for each such part of the team.
    */
-  private static final int MAX_RESENDS = 100;
+  private static final int STARTS_PER_REPEAT = 100;
 
   /** An outage loses all drones at once. */
   private static final int MAX_NAMED_FAILURES = 5;
@@ -418,7 +417,7 @@ public final class LeaderStateMachine {
     List<RegisteredDrone> ready = registry.ready(now);
     if (ready.size() >= role.invitation().min() && !quorumWait.awaitsExtras(ready.size(), now)) {
       team = new Team(ready.subList(0, Math.min(ready.size(), role.invitation().max())));
-      t0 = now.wall() + startLead;
+      t0 = now.wall() + startLead + team.size() / STARTS_PER_REPEAT * timing.repeat().toNanos();
       state = State.STARTING;
       repeatAt = now.nanos() + timing.repeat().toNanos();
       effects.log(new Message.TeamFormed(team.members(), t0), now);
@@ -449,7 +448,7 @@ public final class LeaderStateMachine {
       announce(now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.repeat().toNanos();
-      sendStart(MAX_RESENDS, now);
+      sendStart(STARTS_PER_REPEAT, now);
     }
   }
 

@@ -48,7 +48,7 @@ class LargeTeamTest extends LeaderFixture {
     List<String> drones = IntStream.range(0, size).mapToObj(Integer::toString).toList();
     List<Effect> effects = new ArrayList<>(tick());
     drones.forEach(drone -> effects.addAll(join(drone)));
-    long t0 = times.in(3_000);
+    long t0 = logged(effects, Message.TeamFormed.class).getFirst().t0();
     drones.forEach(drone -> effects.addAll(hear(drone, new Message.Confirm(t0))));
     effects.addAll(pass(25, drones.subList(0, size / 2).toArray(String[]::new)));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);

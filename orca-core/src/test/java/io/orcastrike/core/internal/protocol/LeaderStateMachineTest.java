@@ -122,6 +122,7 @@ class LeaderStateMachineTest extends LeaderFixture {
     leader = leader(150, 150);
     List<String> drones = IntStream.range(100, 250).mapToObj(Integer::toString).toList();
     long t0 = started(drones.toArray(String[]::new));
+    assertThat(t0).isEqualTo(times.in(3_250));
     for (List<String> part : List.of(drones.subList(0, 100), drones.subList(100, 150))) {
       times.pass(250);
       assertThat(only(tick(), Effect.Send.class))
