@@ -24,9 +24,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A test that the leader sends to the drones. It is a jar with the test's classes,
- * data and nested library jars, or the coordinates of libraries that do not fit. On a given JDK,
- * the same content produces the same bytes.
+ * A test that the leader sends to the drones. It is a jar with the test's classes, data and nested
+ * library jars, or the coordinates of libraries that do not fit. On a given JDK, the same content
+ * produces the same bytes.
  *
  * <p>Immutable.
  */

@@ -14,7 +14,7 @@ import java.util.List;
 @Experimental
 @FunctionalInterface
 public interface LibraryResolver {
-  /** Fetches nothing, so that only tests that fit in one message can run. */
+  /** Fetches nothing, so that only tests that the leader sends whole can run. */
   LibraryResolver NONE =
       coordinates -> {
         throw TestNotFoundException.of(

@@ -44,7 +44,8 @@ class PreparationTest {
         };
 
     assertThatThrownBy(() -> prepare(refusing, INVALID_ROWS)).hasMessage("not allowed");
-    assertThatThrownBy(() -> prepare(allowing, INVALID_ROWS)).hasMessageContaining("the rows from setUp, line 1");
+    assertThatThrownBy(() -> prepare(allowing, INVALID_ROWS))
+        .hasMessageContaining("the rows from setUp, line 1");
   }
 
   @Test

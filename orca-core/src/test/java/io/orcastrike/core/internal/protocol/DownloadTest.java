@@ -50,7 +50,8 @@ class DownloadTest extends LeaderFixture {
     LeaderSettings role =
         LeaderSettingsBuilder.builder(role(LEADER, 1, places, 0)).attachments(attachments).build();
     leader = new LeaderStateMachine(role, times.now());
-    drone = new DroneStateMachine("d", "north", "", Times.SWARM, CHANNELS, new Codec(), times.now());
+    drone =
+        new DroneStateMachine("d", "north", "", Times.SWARM, CHANNELS, new Codec(), times.now());
     onTheWay.clear();
     performed.clear();
   }
@@ -193,7 +194,9 @@ class DownloadTest extends LeaderFixture {
   private void runUntil(BooleanSupplier condition, int maxSeconds) {
     long end = millis + 1_000L * maxSeconds;
     while (!condition.getAsBoolean()) {
-      assertThat(millis).as("the time; the leader's failure is %s", leader.failure()).isLessThan(end);
+      assertThat(millis)
+          .as("the time; the leader's failure is %s", leader.failure())
+          .isLessThan(end);
       millis += STEP_MILLIS;
       times.pass(STEP_MILLIS);
       drone.cleanedUp();

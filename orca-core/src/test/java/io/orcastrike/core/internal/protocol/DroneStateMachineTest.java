@@ -34,9 +34,7 @@ class DroneStateMachineTest extends DroneFixture {
   void armsWithoutStartingOnStartMessage() {
     joined();
     long t0 = times.in(3_000);
-    List<Effect> effects =
-        hear(
-            new Message.Start(1, 2, t0));
+    List<Effect> effects = hear(new Message.Start(1, 2, t0));
     assertThat(sent(effects, Message.Confirm.class)).containsExactly(new Message.Confirm(t0));
     assertThat(only(pass(4), Effect.Begin.class)).isEmpty();
   }
@@ -127,8 +125,7 @@ class DroneStateMachineTest extends DroneFixture {
     joined();
     pass(1);
     assertThat(tick()).isEmpty();
-    assertThat(hear(new Message.Start(0, 1, times.in(-1))))
-        .isEmpty();
+    assertThat(hear(new Message.Start(0, 1, times.in(-1)))).isEmpty();
     assertThat(sent(tick(), Message.Join.class)).hasSize(1);
     assertThat(only(go(times.in(-1)), Effect.Begin.class)).isEmpty();
   }
@@ -138,16 +135,14 @@ class DroneStateMachineTest extends DroneFixture {
     joined();
     leader = "another-leader";
     number += 100;
-    assertThat(hear(new Message.Start(0, 1, times.in(3_000))))
-        .isEmpty();
+    assertThat(hear(new Message.Start(0, 1, times.in(3_000)))).isEmpty();
   }
 
   @Test
   void ignoresMessagesOfOtherRuns() {
     joined();
     run = "another run";
-    assertThat(hear(new Message.Start(0, 1, times.in(3_000))))
-        .isEmpty();
+    assertThat(hear(new Message.Start(0, 1, times.in(3_000)))).isEmpty();
     assertThat(order(Order.ABORT, times.in(3_000))).isEmpty();
   }
 
@@ -155,15 +150,10 @@ class DroneStateMachineTest extends DroneFixture {
   void ignoresStaleCommands() {
     long t0 = running();
     assertThat(only(order(Order.STOP, t0), Effect.Stop.class)).hasSize(1);
-    assertThat(
-            hear(
-                number,
-                new Message.LeaderHeartbeat(Order.ABORT, "a double", t0, Map.of())))
+    assertThat(hear(number, new Message.LeaderHeartbeat(Order.ABORT, "a double", t0, Map.of())))
         .isEmpty();
     assertThat(
-            hear(
-                number - 1,
-                new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, Map.of())))
+            hear(number - 1, new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, Map.of())))
         .isEmpty();
     assertThat(only(order(Order.ABORT, t0), Effect.Abort.class)).hasSize(1);
   }
@@ -336,8 +326,7 @@ class DroneStateMachineTest extends DroneFixture {
   void followsAFinishedWorkloadOnceTheLeaderAnnouncesIt() {
     long t0 = running();
     tick();
-    Message announcement =
-        new Message.LeaderHeartbeat(Order.RUN, "", t0, Map.of("seed", 7L));
+    Message announcement = new Message.LeaderHeartbeat(Order.RUN, "", t0, Map.of("seed", 7L));
 
     drone.finished(List.of("seed"), times.now());
 

@@ -117,8 +117,7 @@ final class Messages {
         new Message.Lost(new Loss(999, 2)),
         new Message.TeamFormed(
             List.of(new TeamMember("a", "name"), new TeamMember("b", "name")), Long.MAX_VALUE),
-        new Message.LeaderHeartbeat(
-            Order.ABORT, HOSTILE, 5L, Map.of()),
+        new Message.LeaderHeartbeat(Order.ABORT, HOSTILE, 5L, Map.of()),
         new Message.LeaderHeartbeat(Order.RUN, "", null, Map.of()),
         new Message.Join(HOSTILE, List.of("0123", "4567"), List.of("rate")),
         new Message.RollCall("1.2"),

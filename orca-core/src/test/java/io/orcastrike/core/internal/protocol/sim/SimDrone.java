@@ -158,8 +158,7 @@ final class SimDrone extends Participant {
         if (!(heard.message() instanceof Message.Start start)) {
           yield List.of(doubled);
         }
-        Message go =
-            new Message.LeaderHeartbeat(Message.Order.RUN, "", start.t0(), Map.of());
+        Message go = new Message.LeaderHeartbeat(Message.Order.RUN, "", start.t0(), Map.of());
         Envelope odd = numbered(heard, 2 * header.number() + 1, header.sentAt());
         yield List.of(doubled, new Envelope(odd.header(), go));
       }
