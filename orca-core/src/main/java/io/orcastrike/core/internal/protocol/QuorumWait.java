@@ -39,7 +39,12 @@ final class QuorumWait {
   private int missedStarts;
   private String reportedObstacles = "";
 
-  QuorumWait(LeaderSettings role, Candidates candidates, DroneRegistry registry, Attachments attachments, ClockReading now) {
+  QuorumWait(
+      LeaderSettings role,
+      Candidates candidates,
+      DroneRegistry registry,
+      Attachments attachments,
+      ClockReading now) {
     this.role = role;
     this.timing = role.timing();
     this.candidates = candidates;

@@ -133,7 +133,7 @@ class QuorumTest extends LeaderFixture {
             .build();
     leader = new LeaderStateMachine(local, times.now());
     idle("a");
-    hear("a", new Message.Preparing(false));
+    hear("a", new Message.Preparing());
     Message.Status stuck =
         StatusBuilder.builder(status("a", State.PREPARING, RUN))
             .elapsedNanos(Long.MAX_VALUE)
