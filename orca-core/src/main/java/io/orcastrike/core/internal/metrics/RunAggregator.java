@@ -42,6 +42,7 @@ public final class RunAggregator {
   private final TeamNameLimit names;
   private final Listener listener;
   private int covered;
+  private int furthest;
 
   /** The end of the latest snapshot that began in a covered second. */
   private int coveredSnapshotsEnd;
@@ -102,6 +103,7 @@ public final class RunAggregator {
 
   private MetricsSnapshot addToTotals(int drone, MetricsSnapshot received, boolean closes) {
     drones.get(drone).add(received, closes);
+    furthest = Math.max(furthest, drones.get(drone).covered());
     MetricsSnapshot added = names.limited(drone, received).of(drone);
     whole.addDeferred(added);
     added.slowest().stream().filter(each -> !each.trace().isEmpty()).forEach(slowTraced::add);
@@ -161,19 +163,16 @@ public final class RunAggregator {
    * end, returns the furthest.
    */
   private int reached() {
-    int furthest = furthest();
-    int slowest =
-        drones.stream()
-            .filter(drone -> !drone.isFinished())
-            .mapToInt(DroneAggregator::covered)
-            .min()
-            .orElse(furthest);
+    int slowest = furthest;
+    for (DroneAggregator drone : drones) {
+      slowest = drone.isFinished() ? slowest : Math.min(slowest, drone.covered());
+    }
     return Math.max(slowest, furthest - MAX_BEHIND);
   }
 
   /** Returns the second up to which any drone's data has arrived. */
   public int furthest() {
-    return drones.stream().mapToInt(DroneAggregator::covered).max().orElse(0);
+    return furthest;
   }
 
   /** Returns the second up to which every drone's data has arrived. */
