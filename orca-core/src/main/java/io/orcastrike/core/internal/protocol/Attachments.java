@@ -2,18 +2,20 @@ package io.orcastrike.core.internal.protocol;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * The leader's side of a {@link Download}: hands out the inline test and the rows in pieces.
  *
- * <p>A request is small and a piece is large, so a drone gets its next piece at once only if it has
- * the receipt of the previous one. The transport thus holds about one piece for each drone. Without
- * a receipt, as at the beginning or after a loss, a drone gets one piece in each roll call.
+ * <p>Only a few pieces are on their way at a time, so that they neither fill the transport nor hold
+ * up other messages. Further requests wait in their order. A piece is on its way until the drone
+ * sends its receipt, or asks again in a later roll call because it was lost.
  *
  * <p>Used by one thread at a time.
  */
@@ -21,8 +23,11 @@ final class Attachments {
   /** Fits into {@link Codec#MAX_BYTES} in base64. */
   static final int PIECE_BYTES = 128 * 1024;
 
-  /** For all drones in one roll call, since a hostile drone can pose as many. */
-  static final int MAX_WITHOUT_RECEIPT = 100;
+  /** How many pieces may be on their way, to all drones together. */
+  static final int WINDOW = 16;
+
+  /** After so many roll calls, a piece that got no response makes room for another. */
+  private static final int MAX_ROLL_CALLS = 10;
 
   /** A drone that has asked for one piece so many times is named as a reason for the wait. */
   private static final int STALLED_ATTEMPTS = 10;
@@ -30,13 +35,24 @@ final class Attachments {
   private final Map<String, byte[]> byDigest;
   private final Candidates candidates;
   private final LeaderEffects effects;
-  private final Map<String, Sent> latest = new HashMap<>();
-  private final Set<String> servedWithoutReceipt = new HashSet<>();
-  private final Set<String> stalled = new TreeSet<>();
+  private final Map<String, Transfer> transfers = new HashMap<>();
+  private final SequencedMap<String, Message.Fetch> waiting = new LinkedHashMap<>();
 
-  /** The last piece that a drone was sent, and the number of the message that asked for it. */
-  private record Sent(long request, long receipt, int attempts) {
-    static final Sent NOTHING = new Sent(0, 0, 0);
+  /** By process, the roll call in which a piece was sent that is still on its way. */
+  private final Map<String, Long> onTheWay = new HashMap<>();
+
+  private final Set<String> stalled = new TreeSet<>();
+  private long rollCalls;
+
+  private static final class Transfer {
+    /** The number of the drone's latest request. */
+    private long request;
+
+    /** The receipt of the latest piece. */
+    private long receipt;
+
+    /** How often a piece has been sent since the last receipt. */
+    private int attempts;
   }
 
   Attachments(LeaderSettings role, Candidates candidates, LeaderEffects effects) {
@@ -45,40 +61,66 @@ final class Attachments {
     this.effects = effects;
   }
 
-  /** Answers a drone that has a place, and tells whether its download has made progress. */
+  /** Takes the request of a drone that has a place, and tells whether it shows progress. */
   boolean serve(Header from, Message.Fetch fetch, ClockReading now) {
     String process = from.sender();
     Optional<String> name = candidates.nameInPlace(process);
-    byte[] all = byDigest.get(fetch.digest());
-    Sent last = latest.getOrDefault(process, Sent.NOTHING);
-    if (name.isEmpty()
-        || all == null
-        || fetch.offset() < 0
-        || fetch.offset() > all.length
-        || from.number() <= last.request()) {
+    if (name.isEmpty()) {
       return false;
     }
-    boolean hasReceipt = last.attempts() > 0 && fetch.receipt() == last.receipt();
-    if (hasReceipt
-        || (servedWithoutReceipt.size() < MAX_WITHOUT_RECEIPT
-            && servedWithoutReceipt.add(process))) {
-      int attempts = hasReceipt ? 1 : last.attempts() + 1;
-      if (attempts == STALLED_ATTEMPTS && stalled.size() < DroneRegistry.MAX_NAMED) {
-        stalled.add(name.get());
+    Transfer transfer = transfers.computeIfAbsent(process, first -> new Transfer());
+    if (from.number() <= transfer.request) {
+      return false;
+    }
+    transfer.request = from.number();
+    boolean hasReceipt = transfer.attempts > 0 && fetch.receipt() == transfer.receipt;
+    if (hasReceipt) {
+      transfer.attempts = 0;
+      stalled.remove(name.get());
+    } else if (transfer.attempts >= STALLED_ATTEMPTS && stalled.size() < DroneRegistry.MAX_NAMED) {
+      stalled.add(name.get());
+    }
+    if (hasReceipt || onTheWay.getOrDefault(process, -1L) < rollCalls) {
+      onTheWay.remove(process);
+      if (namesAPiece(fetch)) {
+        waiting.put(process, fetch);
       }
-      latest.put(process, new Sent(from.number(), now.wall(), attempts));
-      int length = Math.min(PIECE_BYTES, all.length - fetch.offset());
-      ByteBuffer content = ByteBuffer.wrap(all).slice(fetch.offset(), length);
-      effects.sendTo(
-          process, new Message.Piece(fetch.digest(), all.length, fetch.offset(), content), now);
+      sendWaiting(now);
     }
     return hasReceipt;
   }
 
+  private boolean namesAPiece(Message.Fetch fetch) {
+    byte[] all = byDigest.get(fetch.digest());
+    return all != null && fetch.offset() >= 0 && fetch.offset() <= all.length;
+  }
+
   /** Counts a roll call, and forgets the drones that have lost their place. */
-  void countRollCall() {
-    servedWithoutReceipt.clear();
-    latest.keySet().removeIf(process -> candidates.nameInPlace(process).isEmpty());
+  void countRollCall(ClockReading now) {
+    rollCalls++;
+    transfers.keySet().removeIf(process -> candidates.nameInPlace(process).isEmpty());
+    waiting.keySet().retainAll(transfers.keySet());
+    onTheWay.values().removeIf(sentIn -> rollCalls - sentIn > MAX_ROLL_CALLS);
+    sendWaiting(now);
+  }
+
+  private void sendWaiting(ClockReading now) {
+    while (onTheWay.size() < WINDOW && !waiting.isEmpty()) {
+      Map.Entry<String, Message.Fetch> first = waiting.pollFirstEntry();
+      send(first.getKey(), first.getValue(), now);
+    }
+  }
+
+  private void send(String process, Message.Fetch fetch, ClockReading now) {
+    Transfer transfer = Objects.requireNonNull(transfers.get(process));
+    transfer.receipt = now.wall();
+    transfer.attempts++;
+    byte[] all = Objects.requireNonNull(byDigest.get(fetch.digest()));
+    int length = Math.min(PIECE_BYTES, all.length - fetch.offset());
+    onTheWay.put(process, rollCalls);
+    ByteBuffer content = ByteBuffer.wrap(all).slice(fetch.offset(), length);
+    effects.sendTo(
+        process, new Message.Piece(fetch.digest(), all.length, fetch.offset(), content), now);
   }
 
   /** Names the drones whose download has stalled, if any. */

@@ -179,7 +179,7 @@ final class Candidates {
     refusals.answered(name, rollCalls);
   }
 
-  /** Makes an idle drone due an invitation, but not the refusing drone's next process. */
+  /** Invites an idle drone in its place. Other processes of that name are its restarts. */
   private void replace(String name) {
     all.values().removeIf(each -> each.status().name().equals(name) && !isOurs(each.status()));
     uninvited.retainAll(all.keySet());
@@ -277,8 +277,8 @@ final class Candidates {
   }
 
   /**
-   * Returns how many drones the run may take from younger runs. It takes none while its quorum
-   * depends on a drone that has refused it, or it would do so at each attempt.
+   * Returns how many drones the run may take from younger runs. If its quorum needs a drone that
+   * has refused, it takes none; otherwise each retry would disturb those runs.
    */
   private long countMissing() {
     boolean allHaveAnswered = rollCalls > 1;

@@ -27,9 +27,9 @@ final class Download {
     return missing.isEmpty();
   }
 
-  /** Returns the request for the next piece. Call only until it is done. */
+  /** Returns the request for the next piece, or only the last receipt once it is done. */
   Message.Fetch next() {
-    return new Message.Fetch(missing.getFirst(), partial.size(), receipt);
+    return new Message.Fetch(isDone() ? "" : missing.getFirst(), partial.size(), receipt);
   }
 
   /** Adds a piece if it is the next one, and tells whether it was. */

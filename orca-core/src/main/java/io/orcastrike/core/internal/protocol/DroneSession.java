@@ -263,18 +263,15 @@ final class DroneSession {
   private void take(Header from, Message.Piece piece, ClockReading now) {
     if (download.add(from, piece)) {
       progressAt = now.nanos();
+      fetch(now);
       if (download.isDone()) {
         effects.add(new Effect.Downloaded(download.close()));
-      } else {
-        fetch(now);
       }
     }
   }
 
   private void fetch(ClockReading now) {
-    Envelope request = wrap(download.next(), now);
-    fetchNumber = request.header().number();
-    effects.add(new Effect.Send(channels.leader(run), request));
+    fetchNumber = send(download.next(), now);
   }
 
   /** Notes the workloads that have finished; the leader is told at once. */

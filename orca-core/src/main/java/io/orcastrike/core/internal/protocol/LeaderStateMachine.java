@@ -385,17 +385,19 @@ public final class LeaderStateMachine {
   }
 
   private void announce(ClockReading now) {
-    if (quorumWait.hasTimedOut(now)) {
-      prepareTimedOut = stillPreparing().isPresent();
-      fail(quorumWait.describe(now), now);
-    } else if (now.nanos() >= repeatAt) {
+    if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.heartbeat().toNanos();
+      // Counted first, so that a slow roll call during a download does not count as waiting.
+      quorumWait.countRollCall(now).map(Effect.Waiting::new).ifPresent(effects::add);
+      attachments.countRollCall(now);
       effects.callRoll(now);
-      attachments.countRollCall();
-      quorumWait.countRollCall().map(Effect.Waiting::new).ifPresent(effects::add);
       waitingReason = quorumWait.describe(now);
       failIfPrepareHangs(now);
       failIfQuorumUnreachable(now);
+    }
+    if (state == State.ANNOUNCING && quorumWait.hasTimedOut(now)) {
+      prepareTimedOut = stillPreparing().isPresent();
+      fail(quorumWait.describe(now), now);
     }
   }
 
@@ -469,7 +471,10 @@ public final class LeaderStateMachine {
       boolean started = now.wall() >= t0;
       heartbeatAt = now.nanos() + (started ? timing.heartbeat() : timing.goRepeat()).toNanos();
       effects.sendToTeam(heartbeat(), now);
-      losses.forEach(loss -> sendLoss(loss, now));
+      long leaseBegan = elapsed(now) - timing.lease().toNanos();
+      losses.stream()
+          .filter(loss -> loss.instant() > leaseBegan)
+          .forEach(loss -> sendLoss(loss, now));
     }
   }
 

@@ -103,8 +103,16 @@ public sealed interface Message {
       int max,
       long nonce)
       implements Message {
-    /** Copies the collections. */
+    /** An inline test, and the rows. */
+    private static final int MAX_ATTACHMENTS = 2;
+
+    /** Copies the collections, and limits what a drone must download. */
     public Invitation {
+      if (attachments.size() > MAX_ATTACHMENTS) {
+        throw new IllegalArgumentException(
+            "attachments must be at most %s, were %s"
+                .formatted(MAX_ATTACHMENTS, attachments.size()));
+      }
       lock = List.copyOf(lock);
       parameters = Map.copyOf(parameters);
       values = Map.copyOf(values);
@@ -145,9 +153,17 @@ public sealed interface Message {
    *
    * @param place its index in the team
    */
-  record Start(int place, int teamSize, long t0) implements Message {}
+  record Start(int place, int teamSize, long t0) implements Message {
+    /** Checks the place. */
+    public Start {
+      if (place < 0 || place >= teamSize) {
+        throw new IllegalArgumentException(
+            "place must be between 0 and %s, was %s".formatted(teamSize - 1, place));
+      }
+    }
+  }
 
-  /** Leader to its journal, and with each heartbeat to the drone that it has lost. */
+  /** Leader to its journal, and to the drone that it has lost, until that drone's lease ends. */
   record Lost(Loss loss) implements Message {}
 
   /**
@@ -206,7 +222,8 @@ public sealed interface Message {
   /**
    * Drone to leader, once it has a place: asks for a piece of an attachment.
    *
-   * @param receipt when the last piece that it got was sent, which shows that it has read that one
+   * @param digest empty if it needs no more pieces
+   * @param receipt when the last piece that it received was sent, as proof that it has read it
    */
   record Fetch(String digest, int offset, long receipt) implements Message {}
 

@@ -36,6 +36,7 @@ final class QuorumWait {
   /** Until when a run that has its quorum waits for further drones that are preparing. */
   private long extrasBy = Long.MAX_VALUE;
 
+  private long rollCallAt;
   private int missedStarts;
   private String reportedObstacles = "";
 
@@ -51,14 +52,16 @@ final class QuorumWait {
     this.registry = registry;
     this.attachments = attachments;
     this.announcedAt = now.nanos();
+    this.rollCallAt = now.nanos();
   }
 
   /** Counts a roll call, and returns what is in the way if that is news. */
-  Optional<String> countRollCall() {
+  Optional<String> countRollCall(ClockReading now) {
     if (candidates.isOnlyPreparing()) {
       long twoAttempts = downloadingNanos + 2 * timing.prepare().toNanos();
-      preparingNanos = Math.min(preparingNanos + timing.heartbeat().toNanos(), twoAttempts);
+      preparingNanos = Math.min(preparingNanos + now.nanos() - rollCallAt, twoAttempts);
     }
+    rollCallAt = now.nanos();
     if (candidates.countRollCall() % ROLL_CALLS_PER_NOTICE != 0) {
       return Optional.empty();
     }
@@ -71,7 +74,7 @@ final class QuorumWait {
     return Stream.concat(candidates.obstacles().stream(), attachments.obstacle().stream()).toList();
   }
 
-  /** Renews the time for preparing, for as long as drones wait for a run. */
+  /** Restarts the time allowed for preparing. Downloads can extend it by at most {@code hold}. */
   void noteDownloadProgress() {
     downloadingNanos = Math.min(preparingNanos, timing.hold().toNanos());
   }

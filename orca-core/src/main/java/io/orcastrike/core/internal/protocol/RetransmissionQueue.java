@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Two rules keep drones from adding to the work of a leader that is slow. Only a window of the
  * oldest batches is on its way at a time. And batches are repeated only when the oldest is known to
- * be lost: the leader has answered a later message, and still expects it.
+ * be lost: the leader has answered a later message, and still expects it. Neither rule applies to a
+ * leader that has long been silent; see {@link #sendAll}.
  */
 final class RetransmissionQueue {
   private static final int MAX_BATCHES = 32;
@@ -24,8 +25,8 @@ final class RetransmissionQueue {
 
   private static final int MIN_WINDOW = 2;
 
-  /** How many times less often than usual batches are repeated for a leader that is silent. */
-  private static final int SLOWDOWN_WHEN_SILENT = 10;
+  /** For a silent leader, batches are repeated once in so many heartbeats. */
+  private static final int HEARTBEATS_WHEN_SILENT = 30;
 
   private final SnapshotSplitter parts;
   private final long repeatNanos;
@@ -127,7 +128,7 @@ final class RetransmissionQueue {
    */
   void sendAll(long now, ToLongFunction<Message.Batch> send) {
     PendingBatch first = held.peekFirst();
-    if (first != null && now - first.sentAt >= SLOWDOWN_WHEN_SILENT * repeatNanos) {
+    if (first != null && now - first.sentAt >= HEARTBEATS_WHEN_SILENT * repeatNanos) {
       held.forEach(item -> item.isSent = false);
     }
     send(held.size(), now, send);

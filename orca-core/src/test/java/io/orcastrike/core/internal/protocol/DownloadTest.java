@@ -171,7 +171,37 @@ class DownloadTest extends LeaderFixture {
       hear(process, status(process, DroneInfo.State.IDLE, ""));
     }
 
-    assertThat(sent(effects, Message.Piece.class)).hasSize(Attachments.MAX_WITHOUT_RECEIPT);
+    assertThat(sent(effects, Message.Piece.class)).hasSize(Attachments.WINDOW);
+  }
+
+  @Test
+  void servesWaitingDronesInTheirOrderAsReceiptsArrive() {
+    begin(ATTACHMENTS, 20);
+    for (int drone = 0; drone < 20; drone++) {
+      admit("d" + drone);
+      assertThat(hear("d" + drone, new Message.Fetch("rows", 0, 0)))
+          .hasSize(drone < Attachments.WINDOW ? 1 : 0);
+    }
+    long receipt = times.now().wall();
+
+    List<Effect> effects = new ArrayList<>(hear("d0", new Message.Fetch("test", 0, receipt)));
+    effects.addAll(hear("d1", new Message.Fetch("", 0, receipt)));
+
+    assertThat(only(effects, Effect.Send.class))
+        .extracting(Effect.Send::channel)
+        .containsExactly(CHANNELS.drone("d16"), CHANNELS.drone("d17"));
+  }
+
+  @Test
+  void doesNotCountSlowRollCallsAsWaitingForDrones() {
+    admit("a");
+    for (int i = 0; i < 40; i++) {
+      hear("a", status("a", DroneInfo.State.PREPARING, RUN));
+      times.pass(5_000);
+      tick();
+    }
+
+    assertThat(leader.failure()).isEmpty();
   }
 
   @Test

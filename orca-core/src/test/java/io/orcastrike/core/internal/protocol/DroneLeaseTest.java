@@ -239,9 +239,9 @@ class DroneLeaseTest extends DroneFixture {
     drone.recorded(Slices.of(0, 1, 5), times.now());
     assertThat(sent(passAlone(29), Message.Batch.class)).isEmpty();
 
-    assertThat(sent(passAlone(25), Message.Batch.class))
+    assertThat(sent(passAlone(45), Message.Batch.class))
         .extracting(Message.Batch::number)
-        .containsExactly(1L, 1L, 1L);
+        .containsExactly(1L, 1L);
   }
 
   @Test
