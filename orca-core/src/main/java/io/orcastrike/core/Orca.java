@@ -6,10 +6,10 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.ParameterNames;
-import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.config.SwarmInfo;
 import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.leader.DroneQuery;
@@ -127,14 +127,14 @@ public final class Orca {
   }
 
   /**
-   * Lists the drones of a swarm by name, at most 10,000. It asks as a leader does, and waits two
-   * seconds for answers. A drone that trusts only certain keys answers only if the swarm's
-   * transport signs with one of them.
+   * Lists the drones of a swarm, and the runs that hold them or wait for them. It asks as a leader
+   * does, and waits two seconds for answers. A drone that trusts only certain keys answers only if
+   * the swarm's transport signs with one of them.
    *
    * @throws IOException if the transport fails
    */
   @Experimental
-  public static List<DroneInfo> drones(Swarm swarm) throws IOException, InterruptedException {
+  public static SwarmInfo drones(Swarm swarm) throws IOException, InterruptedException {
     MinimumVersion.JACKSON.require();
     return new DroneQuery(swarm, Clock.system()).ask();
   }

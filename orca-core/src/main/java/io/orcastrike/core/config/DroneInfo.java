@@ -11,8 +11,7 @@ import java.util.Optional;
  * <p>Immutable.
  *
  * @param version of Orca; empty if it is not known
- * @param run the id of the run that holds the drone
- * @param test of that run: its Maven coordinates, its path, or the name of its class
+ * @param run the id of the {@linkplain SwarmInfo#runs run} that holds the drone
  * @param since when the drone entered this state, by the caller's clock; empty if it is {@link
  *     State#INCOMPATIBLE}
  * @param draining whether it takes no further run, because it is being shut down
@@ -23,7 +22,6 @@ public record DroneInfo(
     Optional<String> version,
     State state,
     Optional<String> run,
-    Optional<String> test,
     Optional<Instant> since,
     boolean draining) {
 

@@ -17,6 +17,8 @@ import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.config.SwarmInfo;
+import io.orcastrike.core.config.SwarmInfo.SwarmRun;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Envelope;
@@ -218,17 +220,22 @@ class SharedSwarmTest {
   @Tag("machine") // a list waits for answers on the real clock
   void waitingLeaderAndOperatorSeeWhoHasTheDrones() throws Exception {
     start(drone("a"));
-    Run first = lead().parameter("length", "4m").start();
+    Run first = lead().parameter("length", "4m").tag("team", "shop").start();
     loading.await();
     Waiting waiting = new Waiting();
     Run second = lead().sink(waiting).start();
 
     assertThat(waiting.reasons.take())
         .isEqualTo("1 drone is busy with run %s, for about 4 more minutes", first.id());
-    assertThat(Orca.drones(swarm))
-        .extracting(DroneInfo::name, DroneInfo::state, DroneInfo::run, DroneInfo::test)
-        .containsExactly(
-            tuple("a", State.RUNNING, Optional.of(first.id()), Optional.of(loader.name())));
+    SwarmInfo info = Orca.drones(swarm);
+    assertThat(info.drones())
+        .extracting(DroneInfo::name, DroneInfo::state, DroneInfo::run)
+        .containsExactly(tuple("a", State.RUNNING, Optional.of(first.id())));
+    assertThat(info.runs())
+        .extracting(SwarmRun::id, SwarmRun::test, SwarmRun::tags, run -> run.waited().isPresent())
+        .containsExactlyInAnyOrder(
+            tuple(first.id(), loader.name(), Map.of("team", "shop"), false),
+            tuple(second.id(), loader.name(), Map.of(), true));
 
     first.abort("cancelled");
     first.await();
@@ -242,9 +249,9 @@ class SharedSwarmTest {
     Swarm wary = Swarm.on(new VerifyingTransport(transport, List.of(keys.getPublic())));
     start(Orca.drone(loader, wary).name("wary"));
 
-    assertThat(Orca.drones(Swarm.on(transport))).isEmpty();
+    assertThat(Orca.drones(Swarm.on(transport)).drones()).isEmpty();
     Swarm signing = Swarm.on(new SigningTransport(transport, keys.getPrivate()));
-    assertThat(Orca.drones(signing))
+    assertThat(Orca.drones(signing).drones())
         .extracting(DroneInfo::name, DroneInfo::state, DroneInfo::run)
         .containsExactly(tuple("wary", State.IDLE, Optional.empty()));
   }
@@ -255,14 +262,14 @@ class SharedSwarmTest {
     Channels channels = new Channels(swarm.namespace());
     Codec codec = new Codec();
     try (Transport.Subscription old = transport.subscribe(channels.announce())) {
-      FutureTask<List<DroneInfo>> listed = new FutureTask<>(() -> Orca.drones(swarm));
+      FutureTask<SwarmInfo> listed = new FutureTask<>(() -> Orca.drones(swarm));
       Thread.ofVirtual().start(listed);
       Header call = codec.decode(old.next(Duration.ofMinutes(1)).orElseThrow()).header();
       Header header = new Header(call.version(), call.run(), call.leader(), "old", 1, 0);
       Message refusal = new Message.Refuse("old\u001b", "another version", false);
       transport.publish(channels.leader(call.run()), codec.encode(new Envelope(header, refusal)));
 
-      assertThat(listed.get())
+      assertThat(listed.get().drones())
           .extracting(DroneInfo::name, DroneInfo::state)
           .containsExactly(tuple("old?", State.INCOMPATIBLE));
     }

@@ -2,6 +2,8 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.config.SwarmInfo;
+import io.orcastrike.core.config.SwarmInfo.SwarmRun;
 import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Codec;
@@ -10,7 +12,7 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
-import io.orcastrike.core.loader.InlineAddress;
+import io.orcastrike.core.internal.protocol.RunSummary;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -18,9 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,26 +37,28 @@ public final class DroneQuery {
   private static final int ROLL_CALLS = 2;
 
   private static final int MAX_DRONES = 10_000;
+  private static final int MAX_RUNS = 10_000;
 
   private final Swarm swarm;
   private final Clock clock;
   private final Codec codec = new Codec();
   private final String id = UUID.randomUUID().toString();
   private final Map<String, DroneInfo> drones = new HashMap<>();
+  private final Map<String, SwarmRun> runs = new TreeMap<>();
 
   public DroneQuery(Swarm swarm, Clock clock) {
     this.swarm = swarm;
     this.clock = clock;
   }
 
-  /** Returns the drones that answer, by name. */
-  public List<DroneInfo> ask() throws IOException, InterruptedException {
+  /** Returns what the drones answer. */
+  public SwarmInfo ask() throws IOException, InterruptedException {
     Channels channels = new Channels(swarm.namespace());
     String version = OrcaVersion.ofHost().orElse("");
     try (Transport.Subscription answers = swarm.transport().subscribe(channels.leader(id))) {
       for (int number = 1; number <= ROLL_CALLS; number++) {
         Header header = new Header(Header.VERSION, id, id, id, number, clock.wallNanos());
-        byte[] rollCall = codec.encode(new Envelope(header, new Message.RollCall(version)));
+        byte[] rollCall = codec.encode(new Envelope(header, new Message.RollCall(version, null)));
         swarm.transport().publish(channels.announce(), rollCall);
         long end = clock.nanos() + ProtocolTiming.SWARM.heartbeat().toNanos();
         for (long now = clock.nanos(); now < end; now = clock.nanos()) {
@@ -62,7 +66,9 @@ public final class DroneQuery {
         }
       }
     }
-    return drones.values().stream().sorted(Comparator.comparing(DroneInfo::name)).toList();
+    return new SwarmInfo(
+        drones.values().stream().sorted(Comparator.comparing(DroneInfo::name)).toList(),
+        runs.values().stream().toList());
   }
 
   private void read(byte[] bytes) {
@@ -73,11 +79,24 @@ public final class DroneQuery {
         switch (answer.message()) {
           case Message.Status status -> drones.put(sender, info(status));
           case Message.Refuse refusal -> drones.put(sender, incompatible(refusal.name()));
+          case Message.Runs known -> add(known);
           default -> {} // no answer to a roll call
         }
       }
     } catch (CodecException e) {
       LOG.debug("ignoring a malformed answer to a roll call", e);
+    }
+  }
+
+  /** A later answer replaces an earlier one. */
+  private void add(Message.Runs known) {
+    Optional.ofNullable(known.holder()).ifPresent(run -> add(run, Optional.empty()));
+    known.waiting().forEach(run -> add(run, Optional.of(Duration.ofNanos(run.waitedNanos()))));
+  }
+
+  private void add(RunSummary run, Optional<Duration> waited) {
+    if (runs.size() < MAX_RUNS || runs.containsKey(run.id())) {
+      runs.put(run.id(), new SwarmRun(run.id(), run.test(), run.tags(), run.quorum(), waited));
     }
   }
 
@@ -88,7 +107,6 @@ public final class DroneQuery {
         given(status.version()),
         status.state(),
         given(status.run()),
-        given(InlineAddress.parse(status.test()).map(InlineAddress::name).orElse(status.test())),
         Optional.of(since),
         status.draining());
   }
@@ -99,7 +117,6 @@ public final class DroneQuery {
         Message.Status.printable(name),
         Optional.empty(),
         DroneInfo.State.INCOMPATIBLE,
-        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         false);

@@ -58,6 +58,7 @@ public final class Codec {
   @JsonSubTypes({
     @JsonSubTypes.Type(value = Message.RollCall.class, name = "roll-call"),
     @JsonSubTypes.Type(value = Message.Status.class, name = "status"),
+    @JsonSubTypes.Type(value = Message.Runs.class, name = "runs"),
     @JsonSubTypes.Type(value = Message.Invitation.class, name = "invitation"),
     @JsonSubTypes.Type(value = Message.Acknowledgement.class, name = "answer"),
     @JsonSubTypes.Type(value = Message.TeamFormed.class, name = "team-formed"),

@@ -110,10 +110,6 @@ final class DroneSession {
     return run;
   }
 
-  String test() {
-    return invitation.test();
-  }
-
   /** Returns how long its load is still planned to last; 0 if it has none. */
   long remainingNanos(ClockReading now) {
     return state == State.RUNNING ? prepared.duration().toNanos() - (now.nanos() - startedAt) : 0;

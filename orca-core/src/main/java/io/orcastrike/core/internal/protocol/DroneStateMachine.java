@@ -38,6 +38,7 @@ public final class DroneStateMachine {
   private final ProtocolTiming timing;
   private final Channels channels;
   private final Codec codec;
+  private final AnnouncedRuns announced;
   private final List<Effect> effects = new ArrayList<>();
 
   /** Runs not to be joined again, the oldest forgotten first; with the reason, where refused. */
@@ -89,6 +90,7 @@ public final class DroneStateMachine {
     this.timing = timing;
     this.channels = channels;
     this.codec = codec;
+    this.announced = new AnnouncedRuns(timing);
   }
 
   /** Tells whether a snapshot may be taken. If not, the current one keeps growing. */
@@ -124,7 +126,7 @@ public final class DroneStateMachine {
   public List<Effect> receive(Envelope envelope, ClockReading now) {
     Header from = envelope.header();
     switch (envelope.message()) {
-      case Message.RollCall unused -> answerRollCall(from, now);
+      case Message.RollCall call -> answerRollCall(from, call, now);
       case Message.Invitation invitation -> invited(new Invited(from, invitation), now);
       default -> {
         DroneSession session = find(from.run());
@@ -203,11 +205,7 @@ public final class DroneStateMachine {
     DroneSession last = current != null ? current : past;
     if (last != null && !last.isSpent() && !isSpent(last.run())) {
       Message gone =
-          StatusBuilder.builder(status(now))
-              .state(DroneInfo.State.FINISHING)
-              .run("")
-              .test("")
-              .build();
+          StatusBuilder.builder(status(now)).state(DroneInfo.State.FINISHING).run("").build();
       effects.add(
           new Effect.Send(
               channels.leader(last.run()), envelopes.wrap(gone, last.run(), last.leader(), now)));
@@ -306,9 +304,18 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
-  private void answerRollCall(Header from, ClockReading now) {
-    Optional<Message> refusal = spent.getOrDefault(from.run(), Optional.empty());
-    Message answer = refusal.isPresent() ? refusal.get() : status(now);
+  private void answerRollCall(Header from, Message.RollCall call, ClockReading now) {
+    Message.Status status = status(now);
+    answer(from, spent.getOrDefault(from.run(), Optional.empty()).orElse(status), now);
+    RunSummary run = call.run();
+    if (run == null) {
+      answer(from, announced.report(status.run(), now), now);
+    } else {
+      announced.add(run, heard(), now);
+    }
+  }
+
+  private void answer(Header from, Message answer, ClockReading now) {
     Envelope envelope = envelopes.wrap(answer, from.run(), from.sender(), now);
     effects.add(new Effect.Send(channels.leader(from.run()), envelope));
   }
@@ -320,7 +327,6 @@ public final class DroneStateMachine {
         .version(version)
         .state(state)
         .run(holder == null ? "" : holder.run())
-        .test(holder == null ? "" : holder.test())
         .elapsedNanos(now.nanos() - stateSince)
         .remainingNanos(holder == null ? 0 : holder.remainingNanos(now))
         .draining(draining)

@@ -37,8 +37,9 @@ final class LeaderEffects {
     sendToTeam(decision, now);
   }
 
-  void callRoll(ClockReading now) {
-    send(role.channels().announce(), new Message.RollCall(version), now);
+  void callRoll(long waitedNanos, ClockReading now) {
+    RunSummary run = RunSummary.of(role, waitedNanos);
+    send(role.channels().announce(), new Message.RollCall(version, run), now);
   }
 
   void invite(String process, long nonce, ClockReading now) {

@@ -14,6 +14,7 @@ import java.util.Map;
  * @param process the leader's process id
  * @param invitation what drones are invited to
  * @param attachments what drones fetch, by SHA-256; the arrays must not be changed
+ * @param tags of the run
  * @param canonical the plan, line by line
  * @param everyone how many drones exist, so that the run is given up once too many have refused; 0:
  *     unknown
@@ -25,6 +26,7 @@ public record LeaderSettings(
     String process,
     Message.Invitation invitation,
     Map<String, byte[]> attachments,
+    Map<String, String> tags,
     List<String> canonical,
     int everyone,
     LossPolicy losses,
@@ -33,6 +35,7 @@ public record LeaderSettings(
   /** Copies the collections. */
   public LeaderSettings {
     attachments = Map.copyOf(attachments);
+    tags = Map.copyOf(tags);
     canonical = List.copyOf(canonical);
   }
 }

@@ -390,7 +390,7 @@ public final class LeaderStateMachine {
       // Counted first, so that a slow roll call during a download does not count as waiting.
       quorumWait.countRollCall(now).map(Effect.Waiting::new).ifPresent(effects::add);
       attachments.countRollCall(now);
-      effects.callRoll(now);
+      effects.callRoll(quorumWait.elapsedNanos(now), now);
       waitingReason = quorumWait.describe(now);
       failIfPrepareHangs(now);
       failIfQuorumUnreachable(now);

@@ -34,15 +34,36 @@ public sealed interface Message {
    *
    * @param version of Orca, or empty; later protocols keep this field, so that a refusal can name
    *     it
+   * @param run that calls; null in a query, which drones also answer with their {@link Runs}
    */
-  record RollCall(String version) implements Message {}
+  record RollCall(String version, @JsonSetter(nulls = Nulls.SET) @Nullable RunSummary run)
+      implements Message {
+    /** Makes the summary safe to keep. */
+    public RollCall {
+      run = run == null ? null : run.printable();
+    }
+  }
+
+  /**
+   * Drone to a query: the runs that it knows from their roll calls.
+   *
+   * @param holder the run that holds the drone, or null
+   * @param waiting the runs that still call the roll, the oldest first
+   */
+  record Runs(@JsonSetter(nulls = Nulls.SET) @Nullable RunSummary holder, List<RunSummary> waiting)
+      implements Message {
+    /** Makes what a hostile drone sends safe to keep and to show. */
+    public Runs {
+      holder = holder == null ? null : holder.printable();
+      waiting = waiting.stream().limit(AnnouncedRuns.MAX_RUNS).map(RunSummary::printable).toList();
+    }
+  }
 
   /**
    * Drone to leader: the answer to a roll call, also from a drone that is busy.
    *
    * @param version of Orca, or empty
    * @param run that holds the drone, or empty
-   * @param test of that run, or empty
    * @param elapsedNanos since the drone entered this state
    * @param remainingNanos until its load is planned to end; 0 if it has none
    * @param draining whether it takes no further run
@@ -54,14 +75,13 @@ public sealed interface Message {
       String version,
       DroneInfo.State state,
       String run,
-      String test,
       long elapsedNanos,
       long remainingNanos,
       boolean draining,
       long nonce)
       implements Message {
     private static final int MAX_LENGTH = 200;
-    private static final long MAX_NANOS = Duration.ofDays(3_650).toNanos();
+    static final long MAX_NANOS = Duration.ofDays(3_650).toNanos();
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     /** Makes what a hostile drone sends safe to keep and to show. */
@@ -69,7 +89,6 @@ public sealed interface Message {
       name = printable(name);
       version = printable(version);
       run = printable(run);
-      test = printable(test);
       elapsedNanos = Math.clamp(elapsedNanos, 0, MAX_NANOS);
       remainingNanos = Math.clamp(remainingNanos, 0, MAX_NANOS);
     }

@@ -84,12 +84,17 @@ final class QuorumWait {
     missedStarts++;
   }
 
+  /** Returns the time since the run was announced. */
+  long elapsedNanos(ClockReading now) {
+    return now.nanos() - announcedAt;
+  }
+
   boolean hasTimedOut(ClockReading now) {
     return nanosLeft(now) <= 0;
   }
 
   private long nanosLeft(ClockReading now) {
-    return timing.quorumWithin().toNanos() - (now.nanos() - announcedAt - preparingNanos);
+    return timing.quorumWithin().toNanos() - (elapsedNanos(now) - preparingNanos);
   }
 
   /**
@@ -108,7 +113,7 @@ final class QuorumWait {
   Optional<String> prepareTimeout(ClockReading now) {
     return candidates
         .preparing(timing.prepare())
-        .filter(names -> now.nanos() - announcedAt >= timing.prepare().toNanos())
+        .filter(names -> elapsedNanos(now) >= timing.prepare().toNanos())
         .map(
             names ->
                 "loading and preparing the test took more than %s on %s; the drone's log shows where it was, and on a swarm --prepare-within allows more time"

@@ -29,6 +29,7 @@ class CodecTest {
   private static final Set<String> MAY_BE_NULL =
       Set.of(
           "/message/go",
+          "/message/holder",
           "/message/snapshot",
           "/message/last",
           "/message/overrides/thresholds/0/subject",
@@ -107,7 +108,8 @@ class CodecTest {
       List<String> pointers = new ArrayList<>();
       collect("", json.readTree(bytes), pointers);
       for (String pointer : pointers) {
-        if (!MAY_BE_NULL.contains(pointer)) {
+        boolean isQuery = message instanceof Message.RollCall && pointer.equals("/message/run");
+        if (!MAY_BE_NULL.contains(pointer) && !isQuery) {
           JsonNode tree = json.readTree(bytes);
           parent(tree, pointer).putNull(name(pointer));
           assertRefused(tree, pointer + " null in " + message.getClass());

@@ -68,7 +68,11 @@ public abstract class DroneFixture {
   }
 
   Message.Status status() {
-    return Times.sent(hear(new Message.RollCall("1.2")), Message.Status.class).getFirst();
+    return Times.sent(callRoll(), Message.Status.class).getFirst();
+  }
+
+  List<Effect> callRoll() {
+    return hear(new Message.RollCall("1.2", new RunSummary(run, "shop", Map.of(), 1, 0)));
   }
 
   List<Effect> answered(long nextBatch) {

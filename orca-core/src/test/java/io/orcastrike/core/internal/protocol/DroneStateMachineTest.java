@@ -294,7 +294,7 @@ class DroneStateMachineTest extends DroneFixture {
     invited();
     drone.refused("policy", true, times.now());
     assertThat(invited()).isEmpty();
-    assertThat(sent(hear(new Message.RollCall("1.2")), Message.Refuse.class))
+    assertThat(sent(callRoll(), Message.Refuse.class))
         .containsExactly(new Message.Refuse("north", "policy", true));
     run = "another run";
     assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);

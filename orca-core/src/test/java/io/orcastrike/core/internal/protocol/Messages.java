@@ -81,6 +81,7 @@ final class Messages {
   /** At least one message of each type, with all that it may hold. */
   static List<Message> all() {
     MetricsSnapshot full = Slices.full();
+    RunSummary run = new RunSummary("run", HOSTILE, Map.of("url", HOSTILE), 3, 4);
     return List.of(
         InvitationBuilder.builder()
             .test(HOSTILE)
@@ -120,8 +121,11 @@ final class Messages {
         new Message.LeaderHeartbeat(Order.ABORT, HOSTILE, 5L, Map.of()),
         new Message.LeaderHeartbeat(Order.RUN, "", null, Map.of()),
         new Message.Join(HOSTILE, List.of("0123", "4567"), List.of("rate")),
-        new Message.RollCall("1.2"),
-        new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
+        new Message.RollCall("1.2", run),
+        new Message.RollCall("1.2", null),
+        new Message.Runs(run, List.of(run)),
+        new Message.Runs(null, List.of()),
+        new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", 1, 2, true, -3),
         new Message.Preparing(),
         new Message.Fetch("cd".repeat(32), 7, Long.MAX_VALUE),
         new Message.Piece("cd".repeat(32), 9, 7, ByteBuffer.wrap(new byte[] {0, -1})),

@@ -9,8 +9,10 @@ import io.orcastrike.core.config.DroneInfo.State;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,7 @@ class SharedDroneTest extends DroneFixture {
     assertThat(status())
         .isEqualTo(
             new Message.Status(
-                "north", "1.2", State.IDLE, "", "", 7 * SECOND, 0, false, times.now().nanos()));
+                "north", "1.2", State.IDLE, "", 7 * SECOND, 0, false, times.now().nanos()));
     assertThat(tick()).isEmpty();
   }
 
@@ -44,10 +46,56 @@ class SharedDroneTest extends DroneFixture {
         .extracting(
             Message.Status::state,
             Message.Status::run,
-            Message.Status::test,
             Message.Status::elapsedNanos,
             Message.Status::remainingNanos)
-        .containsExactly(State.RUNNING, RUN, "shop", 63 * SECOND, 540 * SECOND);
+        .containsExactly(State.RUNNING, RUN, 63 * SECOND, 540 * SECOND);
+  }
+
+  @Test
+  void tellsOnlyAQueryWhichRunHoldsItAndWhichRunsWait() {
+    callRoll();
+    running();
+    pass(60);
+    run = NEWER;
+    assertThat(Times.sent(callRoll(), Message.Runs.class)).isEmpty();
+    run = OLDER;
+    callRoll();
+
+    assertThat(query().holder().id()).isEqualTo(RUN);
+    assertThat(query().waiting()).map(RunSummary::id).containsExactly(OLDER, NEWER);
+
+    times.pass(2_000);
+    callRoll();
+    times.pass(1_000);
+    assertThat(query().waiting()).map(RunSummary::id).containsExactly(OLDER);
+  }
+
+  @Test
+  void reportsItsHolderAndTheOldestRunsInOneMessage() {
+    callRoll();
+    running();
+    pass(60);
+    String wide = "\u20ac".repeat(999);
+    Map<String, String> tags = new HashMap<>();
+    for (int i = 0; i < 99; i++) {
+      tags.put(i + wide, wide);
+    }
+    for (int i = 199; i >= 100; i--) {
+      hear(new Message.RollCall("", new RunSummary(i + wide, wide, tags, 1, 0)));
+    }
+
+    Message.Runs runs = query();
+
+    assertThat(runs.holder().id()).isEqualTo(RUN);
+    assertThat(runs.waiting()).hasSize(31);
+    assertThat(runs.waiting().getFirst().id()).startsWith("100");
+    Header header = new Header(Header.VERSION, RUN, leader, DRONE, 1, 0);
+    assertThat(new Codec().encode(new Envelope(header, runs)))
+        .hasSizeLessThan(Codec.MAX_BYTES * 31 / 33);
+  }
+
+  private Message.Runs query() {
+    return Times.sent(hear(new Message.RollCall("1.2", null)), Message.Runs.class).getFirst();
   }
 
   @ParameterizedTest
@@ -108,7 +156,7 @@ class SharedDroneTest extends DroneFixture {
   void namesBothVersionsOfOrcaToALeaderWithAnotherProtocol() {
     Header later = new Header(99, RUN, leader, leader, 1, 0);
     Codec codec = new Codec();
-    byte[] rollCall = codec.encode(new Envelope(later, new Message.RollCall("7.1")));
+    byte[] rollCall = codec.encode(new Envelope(later, new Message.RollCall("7.1", null)));
 
     assertThat(drone.mismatch(later, codec.peekOrcaVersion(rollCall)))
         .startsWith(

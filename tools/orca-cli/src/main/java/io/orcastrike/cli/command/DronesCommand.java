@@ -1,5 +1,8 @@
 package io.orcastrike.cli.command;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.CommonOptions;
@@ -11,6 +14,8 @@ import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.DroneInfo;
+import io.orcastrike.core.config.SwarmInfo;
+import io.orcastrike.core.config.SwarmInfo.SwarmRun;
 import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.TextTable;
 import io.orcastrike.result.Verdict;
@@ -19,9 +24,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +40,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "drones",
     mixinStandardHelpOptions = true,
-    header = "Lists the drones of a swarm, and the runs that they are busy with.",
+    header = "Lists the drones of a swarm, and the runs that hold them or wait for them.",
     customSynopsis = {
       "",
       "  orca drones --on redis://redis:6379",
@@ -57,6 +66,9 @@ public final class DronesCommand implements Callable<Integer> {
   @Option(names = "--sign-with", paramLabel = "FILE", description = TeamOptions.SIGN_WITH)
   private @Nullable Path key;
 
+  @Option(names = "--json", description = "Print the result as a single JSON document.")
+  private boolean json;
+
   @Mixin private SwarmOptions swarms = new SwarmOptions();
   @Mixin private PluginOptions plugins = new PluginOptions();
   @Mixin private CommonOptions common = new CommonOptions();
@@ -69,9 +81,9 @@ public final class DronesCommand implements Callable<Integer> {
   public Integer call() throws CliException, InterruptedException {
     LogbackSetup.verbose(common.verbose);
     SwarmConnector connector = new SwarmConnector(console, swarms, plugins);
-    List<DroneInfo> drones;
+    SwarmInfo swarm;
     try (Transport transport = connector.connectSigning(key, CONNECT_WITHIN)) {
-      drones = Orca.drones(connector.swarm(transport));
+      swarm = Orca.drones(connector.swarm(transport));
     } catch (IOException e) {
       throw new CliException(
           Verdict.NO_QUORUM,
@@ -82,7 +94,7 @@ public final class DronesCommand implements Callable<Integer> {
               "log in as a leader's user; see orca acl"),
           e);
     }
-    if (drones.isEmpty()) {
+    if (swarm.drones().isEmpty()) {
       throw new CliException(
           Verdict.NO_QUORUM,
           ErrorMessage.of(
@@ -92,23 +104,86 @@ public final class DronesCommand implements Callable<Integer> {
               "check --on and --namespace, and pass a key that the drones trust with --sign-with"),
           null);
     }
-    TextTable table =
-        new TextTable(console.outCapabilities(), "name", "version", "state", "since", "run", "test")
-            .left(0, 1, 2, 3, 4, 5)
-            .maxWidth(MAX_COLUMN_WIDTH);
-    drones.forEach(drone -> table.row(TextStyle.PLAIN, cells(drone)));
-    console.printSummary(String.join("\n", table.lines()) + "\n");
+    console.printSummary((json ? document(swarm) : tables(swarm)) + "\n");
     return 0;
+  }
+
+  private String tables(SwarmInfo swarm) {
+    TextTable drones = table("name", "version", "state", "since", "run").left(0, 1, 2, 3, 4);
+    swarm.drones().forEach(drone -> drones.row(TextStyle.PLAIN, cells(drone)));
+    List<String> lines = new ArrayList<>(drones.lines());
+    if (!swarm.runs().isEmpty()) {
+      TextTable runs = table("run", "holds", "needs", "waiting for", "test", "tags").left(0, 4, 5);
+      swarm.runs().forEach(run -> runs.row(TextStyle.PLAIN, cells(run, swarm.drones())));
+      lines.add("");
+      lines.addAll(runs.lines());
+    }
+    return String.join("\n", lines);
+  }
+
+  private TextTable table(String... headings) {
+    return new TextTable(console.outCapabilities(), headings).maxWidth(MAX_COLUMN_WIDTH);
   }
 
   private static String[] cells(DroneInfo drone) {
     return new String[] {
       drone.name(),
       drone.version().orElse(Formats.NONE),
-      drone.state().name().toLowerCase(Locale.ROOT) + (drone.draining() ? ", draining" : ""),
-      drone.since().map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString()).orElse(Formats.NONE),
-      drone.run().orElse(Formats.NONE),
-      drone.test().orElse(Formats.NONE)
+      state(drone) + (drone.draining() ? ", draining" : ""),
+      since(drone).orElse(Formats.NONE),
+      drone.run().orElse(Formats.NONE)
     };
+  }
+
+  private static String[] cells(SwarmRun run, List<DroneInfo> drones) {
+    long held = drones.stream().filter(drone -> drone.run().equals(Optional.of(run.id()))).count();
+    String tags =
+        new TreeMap<>(run.tags())
+            .entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+    return new String[] {
+      run.id(),
+      Formats.count(held),
+      Formats.count(run.quorum()),
+      run.waited()
+          .map(time -> Formats.duration(time.truncatedTo(ChronoUnit.SECONDS)))
+          .orElse(Formats.NONE),
+      run.test(),
+      tags.isEmpty() ? Formats.NONE : tags
+    };
+  }
+
+  private static String document(SwarmInfo swarm) {
+    ObjectNode document = new ObjectMapper().createObjectNode();
+    ArrayNode drones = document.putArray("drones");
+    for (DroneInfo drone : swarm.drones()) {
+      drones
+          .addObject()
+          .put("name", drone.name())
+          .put("version", drone.version().orElse(null))
+          .put("state", state(drone))
+          .put("draining", drone.draining())
+          .put("since", since(drone).orElse(null))
+          .put("run", drone.run().orElse(null));
+    }
+    ArrayNode runs = document.putArray("runs");
+    for (SwarmRun run : swarm.runs()) {
+      ObjectNode tags =
+          runs.addObject()
+              .put("id", run.id())
+              .put("test", run.test())
+              .put("quorum", run.quorum())
+              .put("waitedSeconds", run.waited().map(Duration::toSeconds).orElse(null))
+              .putObject("tags");
+      new TreeMap<>(run.tags()).forEach(tags::put);
+    }
+    return document.toPrettyString();
+  }
+
+  private static String state(DroneInfo drone) {
+    return drone.state().name().toLowerCase(Locale.ROOT);
+  }
+
+  private static Optional<String> since(DroneInfo drone) {
+    return drone.since().map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString());
   }
 }
