@@ -37,6 +37,7 @@ import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.Transport;
 import io.orcastrike.testkit.FaultyTransport;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -50,6 +51,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -188,8 +190,43 @@ class SharedSwarmTest {
 
       assertThat(lead().start().await().verdict()).isEqualTo(Verdict.PASSED);
       assertThat(stuck.getQueueLength()).isOne();
-      assertThat(first.waitingReason().orElseThrow()).contains("still loading or preparing");
+      assertThat(first.waitingReason().orElseThrow())
+          .contains("still loading or preparing")
+          .contains("last seen in " + Visits.class.getName() + ".hangIn");
     }
+  }
+
+  @Test
+  void droneThatFailsTellsTheLeaderWhereButNotWhatItsErrorQuotes() throws Exception {
+    AtomicBoolean broken = new AtomicBoolean();
+    Transport failingOnce =
+        new Transport() {
+          @Override
+          public void publish(String channel, byte[] message) throws IOException {
+            if (broken.getAndSet(false)) {
+              throw new IllegalStateException("password hunter2");
+            }
+            transport.publish(channel, message);
+          }
+
+          @Override
+          public Subscription subscribe(String... channels) throws IOException {
+            return transport.subscribe(channels);
+          }
+
+          @Override
+          public void close() {}
+        };
+    Swarm ofDrone = Swarm.on(failingOnce).namespace("tests").timeScale(0.1);
+    start(Orca.drone(loader, ofDrone).name("a").clock(clock).folder(folder));
+    Run run = lead().parameter("length", "1h").start();
+    loading.await();
+
+    broken.set(true);
+
+    assertThat(run.await().toString())
+        .contains("drone a was lost: internal error: IllegalStateException in io.orcastrike.")
+        .doesNotContain("hunter2");
   }
 
   @Test

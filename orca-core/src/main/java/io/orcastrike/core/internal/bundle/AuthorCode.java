@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.bundle;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Distinguishes the test author's code from libraries. Author code is in the test's package or
@@ -9,12 +10,9 @@ import java.util.List;
  * <p>Immutable.
  */
 public final class AuthorCode {
-  private static final List<String> PLATFORM =
+  private static final List<String> JDK = List.of("java.", "jdk.", "sun.", "com.sun.");
+  private static final List<String> ORCA =
       List.of(
-          "java.",
-          "jdk.",
-          "sun.",
-          "com.sun.",
           "io.orcastrike.api.",
           "io.orcastrike.core.",
           "io.orcastrike.grpc.",
@@ -64,12 +62,35 @@ public final class AuthorCode {
     return ofLibrary;
   }
 
+  /**
+   * Says where a stack ends: its innermost method outside the JDK and the author's line, such as
+   * {@code org.postgresql.core.PGStream.receiveChar (ShopTest.java:42)}. The text has only names
+   * from class files, and thus no secret.
+   *
+   * @return empty if there is no such method
+   */
+  public static String locate(StackTraceElement[] frames) {
+    Throwable stack = new Throwable();
+    stack.setStackTrace(frames);
+    String line = calledIn(stack).place(List.of(stack));
+    return Stream.of(frames)
+        .filter(frame -> !startsWithAny(frame.getClassName(), JDK))
+        .findFirst()
+        .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+        .map(method -> line.isEmpty() ? method : method + " (" + line + ")")
+        .orElse("");
+  }
+
   private boolean isOwn(String className) {
     return begin.isEmpty() ? className.indexOf('.') < 0 : className.startsWith(begin);
   }
 
   private static boolean isPlatform(String className) {
-    for (String each : PLATFORM) {
+    return startsWithAny(className, JDK) || startsWithAny(className, ORCA);
+  }
+
+  private static boolean startsWithAny(String className, List<String> prefixes) {
+    for (String each : prefixes) {
       if (className.startsWith(each)) {
         return true;
       }

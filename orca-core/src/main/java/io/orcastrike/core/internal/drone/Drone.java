@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
+import io.orcastrike.core.internal.bundle.AuthorCode;
 import io.orcastrike.core.internal.engine.ClockReader;
 import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -113,6 +114,13 @@ public final class Drone implements Runnable, AutoCloseable {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
       unfit = true;
+      boolean isInRun = preparing != null || prepared != null;
+      if (isInRun && !(e instanceof OutOfMemoryError)) { // the process's owner reports that
+        // Without the error's message, which may quote the drone's own settings.
+        abort(
+            "internal error: %s in %s"
+                .formatted(e.getClass().getSimpleName(), AuthorCode.locate(e.getStackTrace())));
+      }
       throw e;
     } finally {
       release("the drone is exiting");
@@ -129,6 +137,9 @@ public final class Drone implements Runnable, AutoCloseable {
       Optional<byte[]> message = rollCalls.next(Duration.ZERO);
       if (message.isEmpty()) {
         return;
+      }
+      if (preparing != null) {
+        machine.preparingIn(preparing.location());
       }
       receive(message.get(), true);
     }

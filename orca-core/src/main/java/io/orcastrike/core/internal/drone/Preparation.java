@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Parameters;
+import io.orcastrike.core.internal.bundle.AuthorCode;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.Sha256;
@@ -189,6 +190,11 @@ public final class Preparation {
       hasOpenedTest = true;
       return found.open();
     }
+  }
+
+  /** Says which code its thread is in. */
+  String location() {
+    return AuthorCode.locate(thread.getStackTrace());
   }
 
   /** Tells whether any of the test's code may have run. */

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
@@ -304,10 +305,26 @@ final class Candidates {
     return vanished.isEmpty() ? Optional.empty() : Optional.of(listed(vanished));
   }
 
-  /** Names the drones that have been preparing this run for at least so long, if any. */
+  /**
+   * Names the drones that have been preparing this run for at least so long, if any, and the code
+   * that most of them are in.
+   */
   Optional<String> preparing(Duration min) {
-    List<String> names = names(each -> isPreparing(each) && each.elapsedNanos() >= min.toNanos());
-    return names.isEmpty() ? Optional.empty() : Optional.of(listed(names));
+    Predicate<Message.Status> slow =
+        each -> isPreparing(each) && each.elapsedNanos() >= min.toNanos();
+    List<String> names = names(slow);
+    return names.isEmpty() ? Optional.empty() : Optional.of(listed(names) + location(slow));
+  }
+
+  private String location(Predicate<Message.Status> selected) {
+    return statuses()
+        .filter(selected.and(each -> !each.location().isEmpty()))
+        .collect(groupingBy(Message.Status::location, TreeMap::new, counting()))
+        .entrySet()
+        .stream()
+        .max(Map.Entry.comparingByValue())
+        .map(most -> ", last seen in " + most.getKey())
+        .orElse("");
   }
 
   /** Says why these drones cannot make a quorum now; empty if nothing is in the way. */

@@ -66,6 +66,7 @@ public final class DroneStateMachine {
   private long choosesFrom;
   private DroneInfo.State state = DroneInfo.State.IDLE;
   private long stateSince;
+  private String location = "";
 
   private record Invited(Header from, Message.Invitation invitation) {}
 
@@ -205,7 +206,7 @@ public final class DroneStateMachine {
     DroneSession last = current != null ? current : past;
     if (last != null && !last.isSpent() && !isSpent(last.run())) {
       Message gone =
-          StatusBuilder.builder(status(now)).state(DroneInfo.State.FINISHING).run("").build();
+          StatusBuilder.builder(status("", now)).state(DroneInfo.State.FINISHING).run("").build();
       effects.add(
           new Effect.Send(
               channels.leader(last.run()), envelopes.wrap(gone, last.run(), last.leader(), now)));
@@ -239,6 +240,11 @@ public final class DroneStateMachine {
       current.prepared(test, now);
     }
     return tick(now);
+  }
+
+  /** Says which code the preparation is in. Call before each roll call while it lasts. */
+  public void preparingIn(String code) {
+    location = code;
   }
 
   /** Says which of the workloads that others wait for have finished on this drone. */
@@ -305,7 +311,7 @@ public final class DroneStateMachine {
   }
 
   private void answerRollCall(Header from, Message.RollCall call, ClockReading now) {
-    Message.Status status = status(now);
+    Message.Status status = status(from.run(), now);
     answer(from, spent.getOrDefault(from.run(), Optional.empty()).orElse(status), now);
     RunSummary run = call.run();
     if (run == null) {
@@ -320,13 +326,19 @@ public final class DroneStateMachine {
     effects.add(new Effect.Send(channels.leader(from.run()), envelope));
   }
 
-  private Message.Status status(ClockReading now) {
+  private Message.Status status(String asking, ClockReading now) {
     DroneSession holder = cleaningUp ? past : current;
+    boolean preparesIt =
+        current != null
+            && current.run().equals(asking)
+            && current.isAdmitted()
+            && state == DroneInfo.State.PREPARING;
     return StatusBuilder.builder()
         .name(name)
         .version(version)
         .state(state)
         .run(holder == null ? "" : holder.run())
+        .location(preparesIt ? location : "")
         .elapsedNanos(now.nanos() - stateSince)
         .remainingNanos(holder == null ? 0 : holder.remainingNanos(now))
         .draining(draining)

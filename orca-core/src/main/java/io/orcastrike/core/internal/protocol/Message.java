@@ -64,6 +64,7 @@ public sealed interface Message {
    *
    * @param version of Orca, or empty
    * @param run that holds the drone, or empty
+   * @param location which code the preparation is in; empty for the leader of any other run
    * @param elapsedNanos since the drone entered this state
    * @param remainingNanos until its load is planned to end; 0 if it has none
    * @param draining whether it takes no further run
@@ -75,6 +76,7 @@ public sealed interface Message {
       String version,
       DroneInfo.State state,
       String run,
+      String location,
       long elapsedNanos,
       long remainingNanos,
       boolean draining,
@@ -89,6 +91,7 @@ public sealed interface Message {
       name = printable(name);
       version = printable(version);
       run = printable(run);
+      location = printable(location);
       elapsedNanos = Math.clamp(elapsedNanos, 0, MAX_NANOS);
       remainingNanos = Math.clamp(remainingNanos, 0, MAX_NANOS);
     }

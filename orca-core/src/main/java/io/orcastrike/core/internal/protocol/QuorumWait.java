@@ -116,7 +116,7 @@ final class QuorumWait {
         .filter(names -> elapsedNanos(now) >= timing.prepare().toNanos())
         .map(
             names ->
-                "loading and preparing the test took more than %s on %s; the drone's log shows where it was, and on a swarm --prepare-within allows more time"
+                "loading and preparing the test took more than %s on %s; on a swarm --prepare-within allows more time"
                     .formatted(Formats.duration(timing.prepare()), names));
   }
 

@@ -91,7 +91,7 @@ final class HostileDrone {
         new Header(Header.VERSION, Times.RUN, Times.LEADER, identity.secret(), ++number, 0);
     Message status =
         new Message.Status(
-            "hostile", "", DroneInfo.State.READY, Times.RUN, any(0), any(0), false, 0);
+            "hostile", "", DroneInfo.State.READY, Times.RUN, "", any(0), any(0), false, 0);
     return CODEC.encode(new Envelope(header, status));
   }
 

@@ -78,7 +78,7 @@ public abstract class LeaderFixture {
   }
 
   static Message.Status status(String name, DroneInfo.State state, String run) {
-    return new Message.Status(name, "1.2", state, run, 0, 0, false, 77);
+    return new Message.Status(name, "1.2", state, run, "", 0, 0, false, 77);
   }
 
   List<Effect> tick() {

@@ -125,7 +125,7 @@ final class Messages {
         new Message.RollCall("1.2", null),
         new Message.Runs(run, List.of(run)),
         new Message.Runs(null, List.of()),
-        new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", 1, 2, true, -3),
+        new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
         new Message.Preparing(),
         new Message.Fetch("cd".repeat(32), 7, Long.MAX_VALUE),
         new Message.Piece("cd".repeat(32), 9, 7, ByteBuffer.wrap(new byte[] {0, -1})),

@@ -35,7 +35,7 @@ class ProtocolVersionTest {
           entry(20, "aec70d5285bfa235"),
           entry(21, "e4f2b666d96451d3"),
           entry(22, "4db6b27efd8fd207"),
-          entry(23, "d5b1fb237a3add99"));
+          entry(23, "1e999de26386fa8c"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -137,6 +137,7 @@ class QuorumTest extends LeaderFixture {
     hear("a", new Message.Preparing());
     Message.Status stuck =
         StatusBuilder.builder(status("a", State.PREPARING, RUN))
+            .location("Shop.prepare\u001b")
             .elapsedNanos(Long.MAX_VALUE)
             .build();
     for (int second = 0; second < 120; second++) {
@@ -146,7 +147,9 @@ class QuorumTest extends LeaderFixture {
     }
 
     assertThat(leader.failure().orElseThrow())
-        .startsWith("loading and preparing the test took more than 120 s on a;");
+        .isEqualTo(
+            "loading and preparing the test took more than 120 s on a, last seen in Shop.prepare?;"
+                + " on a swarm --prepare-within allows more time");
     assertThat(leader.prepareFailed()).isTrue();
   }
 

@@ -32,7 +32,7 @@ class SharedDroneTest extends DroneFixture {
     assertThat(status())
         .isEqualTo(
             new Message.Status(
-                "north", "1.2", State.IDLE, "", 7 * SECOND, 0, false, times.now().nanos()));
+                "north", "1.2", State.IDLE, "", "", 7 * SECOND, 0, false, times.now().nanos()));
     assertThat(tick()).isEmpty();
   }
 
@@ -49,6 +49,24 @@ class SharedDroneTest extends DroneFixture {
             Message.Status::elapsedNanos,
             Message.Status::remainingNanos)
         .containsExactly(State.RUNNING, RUN, 63 * SECOND, 540 * SECOND);
+  }
+
+  @Test
+  void tellsOnlyItsOwnLeaderWhereThePreparationIs() {
+    invited();
+    drone.preparingIn("Shop.prepare (Shop.java:7)");
+    assertThat(status().location()).isEqualTo("Shop.prepare (Shop.java:7)");
+
+    run = OLDER;
+    assertThat(status().location()).isEmpty();
+
+    drone.refused("policy", false, times.now());
+    drone.cleanedUp();
+    hear(invitation(times.now().nanos()));
+    tick();
+    assertThat(status())
+        .extracting(Message.Status::run, Message.Status::location)
+        .containsExactly(OLDER, "");
   }
 
   @Test
