@@ -37,6 +37,10 @@ class DroneExitTest {
         public void prepare(DroneContext drone) { %s; }
 
         static void fillHeap() { while (true) KEPT.add(new long[1_000]); }
+
+        static void askTooMuch() { KEPT.add(new long[100_000_000]); }
+
+        static void ignoreErrors() { Thread.setDefaultUncaughtExceptionHandler((t, e) -> {}); }
       }
       """;
 
@@ -48,7 +52,8 @@ class DroneExitTest {
     "'', System.exit(2), NOT_PREPARED, the test called System.exit",
     "fillHeap(), '', NOT_COMPLETED, ran out of memory",
     "background.submit(Faulty::fillHeap), '', NOT_COMPLETED, ran out of memory",
-    "'', KEPT.add(new long[100_000_000]), NOT_PREPARED, OutOfMemoryError"
+    "new Thread(Faulty::askTooMuch).start(), ignoreErrors(), NOT_COMPLETED, ran out of memory",
+    "'', askTooMuch(), NOT_PREPARED, OutOfMemoryError"
   })
   void exitsAndTellsTheLeader(String scenario, String prepare, String verdict, String reason)
       throws Exception {

@@ -1,9 +1,9 @@
 package io.orcastrike.cli;
 
+import io.orcastrike.cli.process.ExitDeadline;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.protocol.CodecWarmUp;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 
@@ -11,8 +11,6 @@ import java.util.Set;
 public final class Main {
   /** The commands that lead a run or take part in one. */
   private static final Set<String> WITH_RUN = Set.of("demo", "run", "find", "lead", "drone");
-
-  private static final Duration MAX_SHUTDOWN = Duration.ofSeconds(10);
 
   private Main() {}
 
@@ -22,25 +20,14 @@ public final class Main {
     String command = arguments.length > 0 ? arguments[0] : "";
     if (WITH_RUN.contains(command)) {
       Thread.ofPlatform().daemon().name("orca-warm-up").start(CodecWarmUp::run);
+      ExitDeadline.enforce();
     }
     Console console = Console.ofThisProcess();
     PrintStream printed = console.screen().printed();
     System.setOut(printed); // what a test prints is not the result
     System.setErr(printed);
     int exitCode = new Cli(console).run(arguments);
-    if (WITH_RUN.contains(command)) {
-      Thread.ofPlatform().daemon().name("orca-halt").start(() -> haltLater(exitCode));
-    }
+    ExitDeadline.set(exitCode);
     System.exit(exitCode); // threads leaked by a test must not keep the process alive
-  }
-
-  /** Ends the process even if a shutdown hook that a test has added does not return. */
-  private static void haltLater(int exitCode) {
-    try {
-      Thread.sleep(MAX_SHUTDOWN);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    Runtime.getRuntime().halt(exitCode);
   }
 }

@@ -1,9 +1,14 @@
 package io.orcastrike.cli.process;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.terminal.Screen;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.result.Verdict;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.Objects;
@@ -12,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the process of {@code orca drone}: gracefully on a signal, and at once if the heap is full
- * or a test calls {@code System.exit}. In those two cases, it first tells the run's leader why.
+ * or a test calls {@code System.exit}. In those two cases, it first tells the run's leader why, for
+ * as long as the {@link ExitDeadline} allows.
  */
 public final class DroneGuard implements AutoCloseable {
   private static final long PAUSE_NANOS = Duration.ofMillis(250).toNanos();
@@ -38,7 +44,13 @@ public final class DroneGuard implements AutoCloseable {
   /** Memory for each attempt to report, since the test may take what was freed for the last one. */
   private final @Nullable Object[] reserve = new byte[ATTEMPTS_TO_REPORT][BLOCK_BYTES];
 
+  /** Writes without memory or locks, since the deadline may pass before the reason is printed. */
+  private final FileOutputStream err = new FileOutputStream(FileDescriptor.err);
+
+  private final byte[] notice = "the drone is out of memory%n".formatted().getBytes(US_ASCII);
+
   private volatile @Nullable Verdict signal;
+  private volatile @Nullable OutOfMemoryError outOfMemory;
   private volatile boolean closed;
 
   private DroneGuard(SwarmDrone drone, Screen screen) {
@@ -55,25 +67,24 @@ public final class DroneGuard implements AutoCloseable {
     DroneGuard guard = new DroneGuard(drone, screen);
     guard.signals.listen((name, verdict) -> guard.drain(verdict, finishWithin));
     Runtime.getRuntime().addShutdownHook(guard.exitHook);
-    Thread.setDefaultUncaughtExceptionHandler(guard::uncaught);
-    Thread.ofPlatform()
-        .name("orca-heap-watch")
-        .daemon()
-        .uncaughtExceptionHandler(guard::uncaught)
-        .start(guard::watchHeap);
+    guard.installHandler();
+    Thread.ofPlatform().name("orca-heap-watch").daemon().start(guard::watchHeap);
     return guard;
   }
 
   /** Waits until the drone has ended, and returns the exit code. */
   public int await() throws InterruptedException {
     boolean needsRestart = drone.await();
+    haltIfOutOfMemory(); // which may be what ended the drone
     synchronized (this) { // a halt that is under way has the better reason
+      int exitCode =
+          Objects.requireNonNullElse(signal, needsRestart ? Verdict.NOT_COMPLETED : Verdict.PASSED)
+              .exitCode();
+      ExitDeadline.set(exitCode); // closing the transport needs memory, too
       if (needsRestart) {
         screen.line("the drone must be restarted before it can serve another run");
       }
-      return Objects.requireNonNullElse(
-              signal, needsRestart ? Verdict.NOT_COMPLETED : Verdict.PASSED)
-          .exitCode();
+      return exitCode;
     }
   }
 
@@ -90,25 +101,63 @@ public final class DroneGuard implements AutoCloseable {
   }
 
   /**
-   * Throws an {@link OutOfMemoryError} when the heap is full, since the test's own threads may
-   * swallow theirs. The JVM clears soft references before it runs out of memory.
+   * Halts when a thread has died for lack of memory. Provokes such an error when the heap is full,
+   * since the test's own threads may swallow theirs. The JVM clears soft references before it runs
+   * out of memory.
    */
   private void watchHeap() {
     SoftReference<byte[]> block = new SoftReference<>(new byte[BLOCK_BYTES]);
     while (!closed) {
       LockSupport.parkNanos(PAUSE_NANOS);
-      if (block.get() == null) {
-        block = new SoftReference<>(new byte[BLOCK_BYTES]);
+      haltIfOutOfMemory();
+      try {
+        installHandler();
+        if (block.get() == null) {
+          block = new SoftReference<>(new byte[BLOCK_BYTES]);
+        }
+      } catch (OutOfMemoryError e) {
+        halt(e);
       }
     }
   }
 
-  private void uncaught(Thread thread, Throwable thrown) {
-    if (thrown instanceof OutOfMemoryError error) {
-      halt(error);
+  /**
+   * Puts the guard's handler in front of the default handler, which a test may have replaced. The
+   * drone's or the transport's thread could otherwise die unnoticed.
+   */
+  private synchronized void installHandler() {
+    Thread.UncaughtExceptionHandler current = Thread.getDefaultUncaughtExceptionHandler();
+    if (!closed && !(current instanceof Handler)) {
+      Thread.setDefaultUncaughtExceptionHandler(new Handler(current));
     }
-    System.err.print("Exception in thread \"" + thread.getName() + "\" ");
-    thrown.printStackTrace(); // as the JVM would
+  }
+
+  private final class Handler implements Thread.UncaughtExceptionHandler {
+    private final Thread.@Nullable UncaughtExceptionHandler next;
+
+    Handler(Thread.@Nullable UncaughtExceptionHandler next) {
+      this.next = next;
+    }
+
+    @Override
+    public void uncaughtException(Thread thread, Throwable thrown) {
+      if (thrown instanceof OutOfMemoryError error) {
+        // Another thread halts: a virtual thread that pauses may never be scheduled again.
+        outOfMemory = error;
+        ExitDeadline.set(EXIT_CODE);
+      } else if (next != null) {
+        next.uncaughtException(thread, thrown);
+      } else {
+        System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+        thrown.printStackTrace(); // as the JVM would
+      }
+    }
+  }
+
+  private void haltIfOutOfMemory() {
+    if (outOfMemory != null) {
+      halt(outOfMemory);
+    }
   }
 
   private static String reason(@Nullable OutOfMemoryError error) {
@@ -118,6 +167,10 @@ public final class DroneGuard implements AutoCloseable {
   /** Ends the process because of an error or, without one, because of {@code System.exit}. */
   private synchronized void halt(@Nullable OutOfMemoryError error) {
     try {
+      ExitDeadline.set(EXIT_CODE);
+      if (error != null) {
+        printNotice();
+      }
       for (int attempt = 0; attempt < ATTEMPTS_TO_REPORT; attempt++) {
         reserve[attempt] = null;
         try {
@@ -133,8 +186,16 @@ public final class DroneGuard implements AutoCloseable {
     }
   }
 
+  private void printNotice() {
+    try {
+      err.write(notice);
+    } catch (IOException | OutOfMemoryError e) {
+      // The leader may still be told.
+    }
+  }
+
   @Override
-  public void close() {
+  public synchronized void close() {
     closed = true;
     signals.close();
     Thread.setDefaultUncaughtExceptionHandler(previousHandler);
