@@ -116,10 +116,7 @@ public final class Drone implements Runnable, AutoCloseable {
       unfit = true;
       boolean isInRun = preparing != null || prepared != null;
       if (isInRun && !(e instanceof OutOfMemoryError)) { // the process's owner reports that
-        // Without the error's message, which may quote the drone's own settings.
-        abort(
-            "internal error: %s in %s"
-                .formatted(e.getClass().getSimpleName(), AuthorCode.locate(e.getStackTrace())));
+        reportInternalError(e);
       }
       throw e;
     } finally {
@@ -129,6 +126,20 @@ public final class Drone implements Runnable, AutoCloseable {
       rollCalls.close();
       inbox.close();
       awaitGivenUp();
+    }
+  }
+
+  /** Leaves out the error's message, which may quote the drone's own settings. */
+  private void reportInternalError(Throwable error) {
+    String location = AuthorCode.locate(error.getStackTrace());
+    String reason =
+        "internal error: "
+            + error.getClass().getSimpleName()
+            + (location.isEmpty() ? "" : " in " + location);
+    try {
+      abort(reason, false);
+    } catch (RuntimeException e) {
+      LOG.debug("failed to tell the leader of an internal error", e);
     }
   }
 
@@ -180,12 +191,18 @@ public final class Drone implements Runnable, AutoCloseable {
 
   /** Ends the drone and tells its leader why, from the calling thread: its own may have died. */
   public void abort(String reason) {
+    abort(reason, true);
+  }
+
+  private void abort(String reason, boolean isTestsFault) {
     abortReason = reason;
     unfit = true;
     String id = runId;
     if (!id.isEmpty()) {
       Header header = new Header(Header.VERSION, id, "", identity.process(), 0, now().wall());
-      send(channels.leader(id), new Envelope(header, new Message.Refuse(name(), reason, true)));
+      send(
+          channels.leader(id),
+          new Envelope(header, new Message.Refuse(name(), reason, isTestsFault)));
     }
   }
 
