@@ -3,7 +3,6 @@ package io.orcastrike.core.config;
 import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,17 +26,12 @@ public record SwarmInfo(List<DroneInfo> drones, List<SwarmRun> runs) {
    * A run that holds a drone or waits for drones.
    *
    * @param test its Maven coordinates, its path, or the name of its class
-   * @param tags the first ten by name, which may say whose run it is
+   * @param owner the value of its tag {@code owner}, if it has one
    * @param quorum how many drones it needs
    * @param waited how long it has been waiting for enough drones to be ready; empty if it no longer
    *     waits
    */
   @Experimental
   public record SwarmRun(
-      String id, String test, Map<String, String> tags, int quorum, Optional<Duration> waited) {
-    /** Copies the tags. */
-    public SwarmRun {
-      tags = Map.copyOf(tags);
-    }
-  }
+      String id, String test, Optional<String> owner, int quorum, Optional<Duration> waited) {}
 }

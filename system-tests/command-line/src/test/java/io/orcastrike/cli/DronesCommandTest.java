@@ -22,7 +22,7 @@ class DronesCommandTest {
     try (SwarmProcesses swarm = new SwarmProcesses(folder, 1)) {
       swarm.add("d1", Map.of(), "--allow", SwarmTarget.JAR);
       swarm.drones();
-      swarm.lead("--quorum", "2", "--quorum-within", "5m", "--tag", "team=shop").awaitText("only");
+      swarm.lead("--quorum", "2", "--quorum-within", "5m", "--tag", "owner=shop").awaitText("only");
       String on = "redis://" + swarm.redis().hostAndPort();
       TestConsole text = new TestConsole();
       TestConsole json = new TestConsole();
@@ -30,14 +30,14 @@ class DronesCommandTest {
       assertThat(text.run("drones", "--on", on)).isZero();
       assertThat(json.run("drones", "--on", on, "--json")).isZero();
 
-      assertThat(text.out()).containsPattern("d1 .* idle ").containsPattern(" 0 +2 .* team=shop");
+      assertThat(text.out()).containsPattern("d1 .* idle ").containsPattern(" 0 +2 .* shop");
       JsonNode document = new ObjectMapper().readTree(json.out());
       assertThat(document.at("/drones/0/state").asText()).isEqualTo("idle");
       assertThat(document.at("/drones/0/run").isNull()).isTrue();
       assertThat(document.at("/runs/0/test").asText()).endsWith(SwarmTarget.JAR);
       assertThat(document.at("/runs/0/quorum").asInt()).isEqualTo(2);
       assertThat(document.at("/runs/0/waitedSeconds").asLong()).isPositive();
-      assertThat(document.at("/runs/0/tags/team").asText()).isEqualTo("shop");
+      assertThat(document.at("/runs/0/owner").asText()).isEqualTo("shop");
     }
   }
 }

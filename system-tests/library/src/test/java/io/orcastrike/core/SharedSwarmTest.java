@@ -257,7 +257,7 @@ class SharedSwarmTest {
   @Tag("machine") // a list waits for answers on the real clock
   void waitingLeaderAndOperatorSeeWhoHasTheDrones() throws Exception {
     start(drone("a"));
-    Run first = lead().parameter("length", "4m").tag("team", "shop").start();
+    Run first = lead().parameter("length", "4m").tag("owner", "shop").start();
     loading.await();
     Waiting waiting = new Waiting();
     Run second = lead().sink(waiting).start();
@@ -269,10 +269,10 @@ class SharedSwarmTest {
         .extracting(DroneInfo::name, DroneInfo::state, DroneInfo::run)
         .containsExactly(tuple("a", State.RUNNING, Optional.of(first.id())));
     assertThat(info.runs())
-        .extracting(SwarmRun::id, SwarmRun::test, SwarmRun::tags, run -> run.waited().isPresent())
+        .extracting(SwarmRun::id, SwarmRun::test, SwarmRun::owner, run -> run.waited().isPresent())
         .containsExactlyInAnyOrder(
-            tuple(first.id(), loader.name(), Map.of("team", "shop"), false),
-            tuple(second.id(), loader.name(), Map.of(), true));
+            tuple(first.id(), loader.name(), Optional.of("shop"), false),
+            tuple(second.id(), loader.name(), Optional.empty(), true));
 
     first.abort("cancelled");
     first.await();

@@ -96,7 +96,8 @@ public final class DroneQuery {
 
   private void add(RunSummary run, Optional<Duration> waited) {
     if (runs.size() < MAX_RUNS || runs.containsKey(run.id())) {
-      runs.put(run.id(), new SwarmRun(run.id(), run.test(), run.tags(), run.quorum(), waited));
+      runs.put(
+          run.id(), new SwarmRun(run.id(), run.test(), given(run.owner()), run.quorum(), waited));
     }
   }
 

@@ -229,7 +229,7 @@ public final class Leader {
         .process(process)
         .invitation(invitation)
         .attachments(isLocal ? Map.of() : attachments(invitation)) // local drones have them
-        .tags(test.settings().tags())
+        .owner(Optional.ofNullable(test.settings().tags().get("owner")).map(test.mask()))
         .canonical(test.plan().canonical())
         .everyone(everyone)
         .losses(test.settings().losses())

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  *
  * <p>Only a few pieces are on their way at a time, so that they neither fill the transport nor hold
  * up other messages. Further requests wait in their order. A piece is on its way until the drone
- * sends its receipt, or asks again in a later roll call because it was lost.
+ * sends its receipt, or shows in a later roll call that a newer message has overtaken it.
  *
  * <p>Used by one thread at a time.
  */
@@ -80,10 +80,13 @@ final class Attachments {
     } else if (transfer.attempts >= STALLED_ATTEMPTS && stalled.size() < DroneRegistry.MAX_NAMED) {
       stalled.add(name.get());
     }
-    if (hasReceipt || onTheWay.getOrDefault(process, -1L) < rollCalls) {
+    Long sentIn = onTheWay.get(process);
+    if (hasReceipt || sentIn == null || (sentIn < rollCalls && fetch.heard() > transfer.receipt)) {
       onTheWay.remove(process);
       if (namesAPiece(fetch)) {
         waiting.put(process, fetch);
+      } else {
+        waiting.remove(process);
       }
       sendWaiting(now);
     }
@@ -100,6 +103,7 @@ final class Attachments {
     rollCalls++;
     transfers.keySet().removeIf(process -> candidates.nameInPlace(process).isEmpty());
     waiting.keySet().retainAll(transfers.keySet());
+    onTheWay.keySet().retainAll(transfers.keySet());
     onTheWay.values().removeIf(sentIn -> rollCalls - sentIn > MAX_ROLL_CALLS);
     sendWaiting(now);
   }

@@ -180,7 +180,7 @@ final class Candidates {
     refusals.answered(name, rollCalls);
   }
 
-  /** Invites an idle drone in its place. Other processes of that name are its restarts. */
+  /** Forgets the restarts of the drone that refused, and makes one idle drone due an invitation. */
   private void replace(String name) {
     all.values().removeIf(each -> each.status().name().equals(name) && !isOurs(each.status()));
     uninvited.retainAll(all.keySet());

@@ -29,7 +29,7 @@ public final class CodecWarmUp {
 
   private static List<Message> beginning() {
     return List.of(
-        new Message.RollCall("", new RunSummary("", "", Map.of("", ""), 1, 0)),
+        new Message.RollCall("", new RunSummary("", "", "", 1, 0)),
         new Message.Status("", "", DroneInfo.State.IDLE, "", "", 0, 0, false, 0),
         InvitationBuilder.builder()
             .rowsDigest("")

@@ -28,8 +28,9 @@ final class Download {
   }
 
   /** Returns the request for the next piece, or only the last receipt once it is done. */
-  Message.Fetch next() {
-    return new Message.Fetch(isDone() ? "" : missing.getFirst(), partial.size(), receipt);
+  Message.Fetch next(Header prompt) {
+    return new Message.Fetch(
+        isDone() ? "" : missing.getFirst(), partial.size(), receipt, prompt.sentAt());
   }
 
   /** Adds a piece if it is the next one, and tells whether it was. */

@@ -259,15 +259,15 @@ final class DroneSession {
   private void take(Header from, Message.Piece piece, ClockReading now) {
     if (download.add(from, piece)) {
       progressAt = now.nanos();
-      fetch(now);
+      fetch(from, now);
       if (download.isDone()) {
         effects.add(new Effect.Downloaded(download.close()));
       }
     }
   }
 
-  private void fetch(ClockReading now) {
-    fetchNumber = send(download.next(), now);
+  private void fetch(Header prompt, ClockReading now) {
+    fetchNumber = send(download.next(prompt), now);
   }
 
   /** Notes the workloads that have finished; the leader is told at once. */
@@ -394,10 +394,9 @@ final class DroneSession {
           progressAt = now.nanos();
           effects.add(new Effect.Prepare(run, invitation));
         }
-        // A piece counts as lost once a later message is answered. A timer would add copies to a
-        // connection that is only slow.
+        // The request has been overtaken by a later message, so it or its piece may be lost.
         if (isDownloading() && answer.echoedNumber() > fetchNumber) {
-          fetch(now);
+          fetch(from, now);
         }
         renewLease(from, now);
       }

@@ -4,6 +4,7 @@ import io.orcastrike.core.config.LossPolicy;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The leader's settings for a run.
@@ -14,7 +15,7 @@ import java.util.Map;
  * @param process the leader's process id
  * @param invitation what drones are invited to
  * @param attachments what drones fetch, by SHA-256; the arrays must not be changed
- * @param tags of the run
+ * @param owner the value of the run's tag {@code owner}, if it has one
  * @param canonical the plan, line by line
  * @param everyone how many drones exist, so that the run is given up once too many have refused; 0:
  *     unknown
@@ -26,7 +27,7 @@ public record LeaderSettings(
     String process,
     Message.Invitation invitation,
     Map<String, byte[]> attachments,
-    Map<String, String> tags,
+    Optional<String> owner,
     List<String> canonical,
     int everyone,
     LossPolicy losses,
@@ -35,7 +36,6 @@ public record LeaderSettings(
   /** Copies the collections. */
   public LeaderSettings {
     attachments = Map.copyOf(attachments);
-    tags = Map.copyOf(tags);
     canonical = List.copyOf(canonical);
   }
 }

@@ -387,7 +387,7 @@ public final class LeaderStateMachine {
   private void announce(ClockReading now) {
     if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.heartbeat().toNanos();
-      // Counted first, so that a slow roll call during a download does not count as waiting.
+      // Before the timeout is checked, since the time since the last roll call may not count.
       quorumWait.countRollCall(now).map(Effect.Waiting::new).ifPresent(effects::add);
       attachments.countRollCall(now);
       effects.callRoll(quorumWait.elapsedNanos(now), now);

@@ -246,8 +246,9 @@ public sealed interface Message {
    *
    * @param digest empty if it needs no more pieces
    * @param receipt when the last piece that it received was sent, as proof that it has read it
+   * @param heard when the message was sent that made it ask. A piece sent before that is lost
    */
-  record Fetch(String digest, int offset, long receipt) implements Message {}
+  record Fetch(String digest, int offset, long receipt, long heard) implements Message {}
 
   /**
    * Leader to one drone: the answer to a {@link Fetch}.

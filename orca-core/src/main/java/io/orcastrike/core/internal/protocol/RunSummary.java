@@ -1,10 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.internal.Addresses;
-import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.core.loader.InlineAddress;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * What a run tells everyone who shares its swarm.
@@ -12,45 +9,30 @@ import java.util.Map;
  * <p>Immutable.
  *
  * @param test its Maven coordinates, its path, or the name of its class
+ * @param owner the value of its tag {@code owner}, or empty
  * @param quorum how many drones must join
  * @param waitedNanos since its first roll call
  */
-public record RunSummary(
-    String id, String test, Map<String, String> tags, int quorum, long waitedNanos) {
-  private static final int MAX_TAGS = 10;
-  private static final int MAX_TAG_LENGTH = 100;
-
-  /** Copies the tags. */
-  public RunSummary {
-    tags = Map.copyOf(tags);
-  }
-
-  /** Describes a leader's run, without the passwords in URLs. */
+public record RunSummary(String id, String test, String owner, int quorum, long waitedNanos) {
+  /** Describes a leader's run, without a password in the address of its test. */
   static RunSummary of(LeaderSettings role, long waitedNanos) {
     String address = role.invitation().test();
     String test = InlineAddress.parse(address).map(InlineAddress::name).orElse(address);
-    Map<String, String> tags = new HashMap<>(role.tags());
-    tags.replaceAll((name, value) -> Addresses.maskPasswords(value));
     return new RunSummary(
-        role.run(), Addresses.maskPasswords(test), tags, role.invitation().min(), waitedNanos);
+        role.run(),
+        Addresses.maskPasswords(test),
+        role.owner().orElse(""),
+        role.invitation().min(),
+        waitedNanos);
   }
 
-  /** Returns a copy that is safe to show, and so short that all of a drone's fit in a message. */
+  /** Returns a copy that is short, and safe to show. */
   RunSummary printable() {
-    Map<String, String> shown = new HashMap<>();
-    tags.entrySet().stream()
-        .sorted(Map.Entry.comparingByKey())
-        .limit(MAX_TAGS)
-        .forEach(tag -> shown.put(clipped(tag.getKey()), clipped(tag.getValue())));
     return new RunSummary(
         Message.Status.printable(id),
         Message.Status.printable(test),
-        shown,
+        Message.Status.printable(owner),
         quorum,
         Math.clamp(waitedNanos, 0, Message.Status.MAX_NANOS));
-  }
-
-  private static String clipped(String text) {
-    return Message.Status.printable(TextClipper.text(text, MAX_TAG_LENGTH));
   }
 }

@@ -152,7 +152,7 @@ class DownloadTest extends LeaderFixture {
     for (int second = 0; second < 3; second++) {
       List<Effect> effects = new ArrayList<>();
       for (int i = 0; i < 40; i++) {
-        effects.addAll(hear("a", new Message.Fetch("rows", i * PIECE_BYTES, i)));
+        effects.addAll(hear("a", fetch("rows", i * PIECE_BYTES, i)));
       }
       assertThat(only(effects, Effect.Send.class))
           .extracting(Effect.Send::channel)
@@ -167,7 +167,7 @@ class DownloadTest extends LeaderFixture {
     List<Effect> effects = new ArrayList<>();
     for (String process : IntStream.range(0, 300).mapToObj(Integer::toString).toList()) {
       admit(process);
-      effects.addAll(hear(process, new Message.Fetch("rows", 0, 0)));
+      effects.addAll(hear(process, fetch("rows", 0, 0)));
       hear(process, status(process, DroneInfo.State.IDLE, ""));
     }
 
@@ -179,17 +179,27 @@ class DownloadTest extends LeaderFixture {
     begin(ATTACHMENTS, 20);
     for (int drone = 0; drone < 20; drone++) {
       admit("d" + drone);
-      assertThat(hear("d" + drone, new Message.Fetch("rows", 0, 0)))
+      assertThat(hear("d" + drone, fetch("rows", 0, 0)))
           .hasSize(drone < Attachments.WINDOW ? 1 : 0);
     }
     long receipt = times.now().wall();
 
-    List<Effect> effects = new ArrayList<>(hear("d0", new Message.Fetch("test", 0, receipt)));
-    effects.addAll(hear("d1", new Message.Fetch("", 0, receipt)));
+    List<Effect> effects = new ArrayList<>(hear("d0", fetch("test", 0, receipt)));
+    effects.addAll(hear("d1", fetch("", 0, receipt)));
 
     assertThat(only(effects, Effect.Send.class))
         .extracting(Effect.Send::channel)
         .containsExactly(CHANNELS.drone("d16"), CHANNELS.drone("d17"));
+  }
+
+  @Test
+  void sendsNoCopyForARequestThatCrossedThePiece() {
+    admit("a");
+    Message.Fetch repeated = fetch("rows", 0, 0);
+    assertThat(hear("a", repeated)).hasSize(1);
+    pass(2);
+
+    assertThat(hear("a", repeated)).isEmpty();
   }
 
   @Test
@@ -209,11 +219,15 @@ class DownloadTest extends LeaderFixture {
     admit("a");
     idle("b");
 
-    assertThat(hear("b", new Message.Fetch("rows", 0, 0))).isEmpty();
-    assertThat(hear("a", new Message.Fetch("other", 0, 0))).isEmpty();
-    assertThat(hear("a", new Message.Fetch("rows", -1, 0))).isEmpty();
-    assertThat(hear("a", new Message.Fetch("rows", Integer.MAX_VALUE, 0))).isEmpty();
-    assertThat(hear("a", new Message.Fetch("rows", 0, 0))).hasSize(1);
+    assertThat(hear("b", fetch("rows", 0, 0))).isEmpty();
+    assertThat(hear("a", fetch("other", 0, 0))).isEmpty();
+    assertThat(hear("a", fetch("rows", -1, 0))).isEmpty();
+    assertThat(hear("a", fetch("rows", Integer.MAX_VALUE, 0))).isEmpty();
+    assertThat(hear("a", fetch("rows", 0, 0))).hasSize(1);
+  }
+
+  private Message.Fetch fetch(String digest, int offset, long receipt) {
+    return new Message.Fetch(digest, offset, receipt, times.now().wall());
   }
 
   private void admit(String process) {

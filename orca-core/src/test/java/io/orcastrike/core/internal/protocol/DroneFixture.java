@@ -72,7 +72,7 @@ public abstract class DroneFixture {
   }
 
   List<Effect> callRoll() {
-    return hear(new Message.RollCall("1.2", new RunSummary(run, "shop", Map.of(), 1, 0)));
+    return hear(new Message.RollCall("1.2", new RunSummary(run, "shop", "", 1, 0)));
   }
 
   List<Effect> answered(long nextBatch) {

@@ -81,7 +81,7 @@ final class Messages {
   /** At least one message of each type, with all that it may hold. */
   static List<Message> all() {
     MetricsSnapshot full = Slices.full();
-    RunSummary run = new RunSummary("run", HOSTILE, Map.of("url", HOSTILE), 3, 4);
+    RunSummary run = new RunSummary("run", HOSTILE, HOSTILE, 3, 4);
     return List.of(
         InvitationBuilder.builder()
             .test(HOSTILE)
@@ -127,7 +127,7 @@ final class Messages {
         new Message.Runs(null, List.of()),
         new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
         new Message.Preparing(),
-        new Message.Fetch("cd".repeat(32), 7, Long.MAX_VALUE),
+        new Message.Fetch("cd".repeat(32), 7, Long.MAX_VALUE, 8),
         new Message.Piece("cd".repeat(32), 9, 7, ByteBuffer.wrap(new byte[] {0, -1})),
         new Message.Refuse("north", HOSTILE, true),
         new Message.OverLimits(new Message.Refuse("north", HOSTILE, false)),

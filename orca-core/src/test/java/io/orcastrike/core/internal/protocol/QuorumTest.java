@@ -9,7 +9,7 @@ import io.orcastrike.core.config.DroneInfo.State;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** When a leader holds drones, and what it says while it waits for them. */
@@ -155,19 +155,22 @@ class QuorumTest extends LeaderFixture {
 
   @Test
   void rollCallSaysWhatTheRunNeedsWithoutPasswords() {
-    Map<String, String> tags = Map.of("team", "shop\n", "db", "postgres://ann:hunter2@db");
-    leader =
-        new LeaderStateMachine(
-            LeaderSettingsBuilder.builder(role(Times.LEADER, 2, 3, 0)).tags(tags).build(),
-            times.now());
+    LeaderSettings role =
+        LeaderSettingsBuilder.builder(role(Times.LEADER, 2, 3, 0))
+            .invitation(
+                InvitationBuilder.builder(Times.invitation(2, 3))
+                    .test("https://ann:hunter2@repo/shop.jar")
+                    .build())
+            .owner(Optional.of("shop\n"))
+            .build();
+    leader = new LeaderStateMachine(role, times.now());
 
     RunSummary run = Times.sent(pass(7), Message.RollCall.class).getLast().run();
 
     assertThat(run)
-        .extracting(RunSummary::id, RunSummary::test, RunSummary::quorum, RunSummary::waitedNanos)
-        .containsExactly(RUN, "shop", 2, 7_000_000_000L);
-    assertThat(run.tags()).containsEntry("team", "shop?").containsKey("db");
-    assertThat(run.toString()).doesNotContain("hunter2");
+        .extracting(RunSummary::id, RunSummary::owner, RunSummary::quorum, RunSummary::waitedNanos)
+        .containsExactly(RUN, "shop?", 2, 7_000_000_000L);
+    assertThat(run.test()).endsWith("repo/shop.jar").doesNotContain("hunter2");
   }
 
   @Test

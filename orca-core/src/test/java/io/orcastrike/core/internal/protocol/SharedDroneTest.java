@@ -9,10 +9,8 @@ import io.orcastrike.core.config.DroneInfo.State;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -94,12 +92,8 @@ class SharedDroneTest extends DroneFixture {
     running();
     pass(60);
     String wide = "\u20ac".repeat(999);
-    Map<String, String> tags = new HashMap<>();
-    for (int i = 0; i < 99; i++) {
-      tags.put(i + wide, wide);
-    }
     for (int i = 199; i >= 100; i--) {
-      hear(new Message.RollCall("", new RunSummary(i + wide, wide, tags, 1, 0)));
+      hear(new Message.RollCall("", new RunSummary(i + wide, wide, wide, 1, 0)));
     }
 
     Message.Runs runs = query();
@@ -108,8 +102,7 @@ class SharedDroneTest extends DroneFixture {
     assertThat(runs.waiting()).hasSize(31);
     assertThat(runs.waiting().getFirst().id()).startsWith("100");
     Header header = new Header(Header.VERSION, RUN, leader, DRONE, 1, 0);
-    assertThat(new Codec().encode(new Envelope(header, runs)))
-        .hasSizeLessThan(Codec.MAX_BYTES * 31 / 33);
+    assertThat(new Codec().encode(new Envelope(header, runs))).hasSizeLessThan(Codec.MAX_BYTES / 4);
   }
 
   private Message.Runs query() {

@@ -28,9 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,7 +111,7 @@ public final class DronesCommand implements Callable<Integer> {
     swarm.drones().forEach(drone -> drones.row(TextStyle.PLAIN, cells(drone)));
     List<String> lines = new ArrayList<>(drones.lines());
     if (!swarm.runs().isEmpty()) {
-      TextTable runs = table("run", "holds", "needs", "waiting for", "test", "tags").left(0, 4, 5);
+      TextTable runs = table("run", "holds", "needs", "waiting for", "test", "owner").left(0, 4, 5);
       swarm.runs().forEach(run -> runs.row(TextStyle.PLAIN, cells(run, swarm.drones())));
       lines.add("");
       lines.addAll(runs.lines());
@@ -137,9 +135,6 @@ public final class DronesCommand implements Callable<Integer> {
 
   private static String[] cells(SwarmRun run, List<DroneInfo> drones) {
     long held = drones.stream().filter(drone -> drone.run().equals(Optional.of(run.id()))).count();
-    String tags =
-        new TreeMap<>(run.tags())
-            .entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
     return new String[] {
       run.id(),
       Formats.count(held),
@@ -148,7 +143,7 @@ public final class DronesCommand implements Callable<Integer> {
           .map(time -> Formats.duration(time.truncatedTo(ChronoUnit.SECONDS)))
           .orElse(Formats.NONE),
       run.test(),
-      tags.isEmpty() ? Formats.NONE : tags
+      run.owner().orElse(Formats.NONE)
     };
   }
 
@@ -167,14 +162,12 @@ public final class DronesCommand implements Callable<Integer> {
     }
     ArrayNode runs = document.putArray("runs");
     for (SwarmRun run : swarm.runs()) {
-      ObjectNode tags =
-          runs.addObject()
-              .put("id", run.id())
-              .put("test", run.test())
-              .put("quorum", run.quorum())
-              .put("waitedSeconds", run.waited().map(Duration::toSeconds).orElse(null))
-              .putObject("tags");
-      new TreeMap<>(run.tags()).forEach(tags::put);
+      runs.addObject()
+          .put("id", run.id())
+          .put("test", run.test())
+          .put("quorum", run.quorum())
+          .put("waitedSeconds", run.waited().map(Duration::toSeconds).orElse(null))
+          .put("owner", run.owner().orElse(null));
     }
     return document.toPrettyString();
   }

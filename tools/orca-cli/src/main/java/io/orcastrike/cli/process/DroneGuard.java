@@ -142,7 +142,7 @@ public final class DroneGuard implements AutoCloseable {
     @Override
     public void uncaughtException(Thread thread, Throwable thrown) {
       if (thrown instanceof OutOfMemoryError error) {
-        // Another thread halts: a virtual thread that pauses may never be scheduled again.
+        // The heap watcher halts the process: a virtual thread may never run again if it pauses.
         outOfMemory = error;
         ExitDeadline.set(EXIT_CODE);
       } else if (next != null) {
