@@ -4,8 +4,8 @@ import io.orcastrike.core.internal.metrics.DroneIntervalMerger;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.Parallel;
 import io.orcastrike.core.internal.metrics.SwarmIntervalBuilder;
-import io.orcastrike.core.internal.metrics.Workers;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.Message;
@@ -68,7 +68,7 @@ final class IntervalWriter {
   private void record(int drone, long number, MetricsSnapshot interval) {
     TeamMember member = team.get(drone);
     // Encode in parallel now; the calls below reuse the cached bytes.
-    Workers.forEach(interval.series(), interval.memoryBytes(), each -> each.times().encoded());
+    Parallel.forEach(interval.series(), interval.memoryBytes(), each -> each.times().encoded());
     List<MetricsSnapshot> divided = parts.of(figures(interval));
     for (int i = 0; i < divided.size(); i++) {
       boolean closes = i == divided.size() - 1;

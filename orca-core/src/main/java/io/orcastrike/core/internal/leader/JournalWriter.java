@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.internal.bundle.PrivateFolder;
-import io.orcastrike.core.internal.metrics.Workers;
+import io.orcastrike.core.internal.metrics.Parallel;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
@@ -92,7 +92,7 @@ public class JournalWriter implements AutoCloseable {
     List<JournalEntry> entries = List.copyOf(unwritten);
     unwritten.clear();
     long bytes = entries.stream().mapToLong(JournalWriter::memoryBytes).sum();
-    Workers.map(entries, bytes, codec::encode).forEach(entry -> write(journal, entry));
+    Parallel.map(entries, bytes, codec::encode).forEach(entry -> write(journal, entry));
   }
 
   private static long memoryBytes(JournalEntry entry) {

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.internal.metrics.Workers;
+import io.orcastrike.core.internal.metrics.Parallel;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Codec;
@@ -136,7 +136,7 @@ public final class LeaderInbox implements AutoCloseable {
     // Read the clock after the messages: the leader may have been paused just before one of them.
     long elapsed = elapsedNanos.getAsLong();
     long bytes = messages.stream().mapToLong(message -> message.length).sum();
-    return Workers.map(messages, bytes, message -> decode(message, elapsed));
+    return Parallel.map(messages, bytes, message -> decode(message, elapsed));
   }
 
   private Decoded decode(byte[] message, long elapsed) {

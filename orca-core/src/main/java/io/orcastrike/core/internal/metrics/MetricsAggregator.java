@@ -116,7 +116,7 @@ public final class MetricsAggregator {
 
   private void mergeTimes() {
     if (!unmerged.isEmpty()) {
-      Workers.forEach(
+      Parallel.forEach(
           unmerged.entrySet(),
           unmergedBytes,
           each -> each.getValue().forEach(each.getKey().times()::add));

@@ -17,7 +17,7 @@ import java.util.function.Function;
  *
  * <p>Safe for use by many threads.
  */
-public final class Workers {
+public final class Parallel {
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
   /** Less data than this is not worth waking other threads for. */
@@ -25,7 +25,7 @@ public final class Workers {
 
   private static final Executor THREADS = threads();
 
-  private Workers() {}
+  private Parallel() {}
 
   /**
    * Returns the result for each item, in their order. Throws what the work throws.
@@ -71,7 +71,7 @@ public final class Workers {
             2,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            Workers::thread);
+            Parallel::thread);
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }
@@ -79,7 +79,7 @@ public final class Workers {
   private static Thread thread(Runnable work) {
     Thread thread =
         Thread.ofPlatform()
-            .name("orca-leader-worker")
+            .name("orca-leader-parallel")
             .daemon()
             .inheritInheritableThreadLocals(false)
             .unstarted(work);
