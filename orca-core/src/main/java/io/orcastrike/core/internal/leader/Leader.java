@@ -28,11 +28,13 @@ import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -71,7 +73,10 @@ public final class Leader {
   private final Codec codec = new Codec();
 
   /** The state machine's effects that have not been performed yet, in order. */
-  private final List<Effect> pending = new ArrayList<>();
+  private final Queue<Effect> pending = new ArrayDeque<>();
+
+  /** The messages that wait until the journal is synced. */
+  private final List<Effect.Send> unsent = new ArrayList<>();
 
   private volatile Optional<Progress> latest = Optional.empty();
   private volatile RunState state = RunState.SETTING_UP;
@@ -250,13 +255,11 @@ public final class Leader {
   /** Collects the effects of messages, endings and time, and performs them. */
   private void turn(LeaderStateMachine machine, LeaderInbox inbox) throws InterruptedException {
     sendWaitingStop(machine);
-    inbox.read(machine, TICK, pending::addAll, () -> sendWaitingStop(machine));
-    pending.addAll(control.apply(machine, now()));
-    pending.addAll(control.enforceTermination(machine, now()));
-    pending.addAll(machine.tick(now()));
-    List<Effect> effects = List.copyOf(pending);
-    pending.clear();
-    perform(machine, effects);
+    inbox.read(machine, TICK, effects -> perform(machine, effects), () -> sendWaitingStop(machine));
+    perform(machine, control.apply(machine, now()));
+    perform(machine, control.enforceTermination(machine, now()));
+    perform(machine, machine.tick(now()));
+    syncAndSend(machine);
     if (machine.state() == LeaderStateMachine.State.RUNNING) {
       load.ifPresent(running -> watch(running, inbox));
     }
@@ -287,13 +290,12 @@ public final class Leader {
     }
   }
 
-  /**
-   * Journals and merges, syncs to disk, and only then sends. If the journal fails, the run is
-   * aborted. The drones' remaining batches are still merged, but not acknowledged.
-   */
+  /** Journals and merges. Messages are only collected, for {@link #syncAndSend}. */
   private void perform(LeaderStateMachine machine, List<Effect> effects) {
-    for (Effect effect : effects) {
+    pending.addAll(effects);
+    while (!pending.isEmpty()) {
       sendWaitingStop(machine);
+      Effect effect = pending.remove();
       switch (effect) {
         case Effect.Log entry -> log.append(new JournalEntry.LoggedMessage(entry.envelope()));
         case Effect.Refused refused -> {
@@ -304,11 +306,18 @@ public final class Leader {
         case Effect.Go go -> begin(machine, go);
         case Effect.Merge merge -> load.ifPresent(running -> running.merge(merge));
         case Effect.Lost lost -> load.ifPresent(running -> running.lose(lost));
-        case Effect.Send unused -> {}
+        case Effect.Send send -> unsent.add(send);
         case Effect.Over unused -> {}
         case Effect.OfDrone unused -> {}
       }
     }
+  }
+
+  /**
+   * Syncs the journal to disk, and only then sends. If the journal fails, the run is aborted. The
+   * drones' remaining batches are still merged, but not acknowledged.
+   */
+  private void syncAndSend(LeaderStateMachine machine) {
     if (!journalFailed) {
       try {
         log.sync();
@@ -317,14 +326,15 @@ public final class Leader {
         control.endLoad(reports.fail(e));
       }
     }
-    for (Effect effect : effects) {
+    for (Effect.Send message : unsent) {
       sendWaitingStop(machine);
       if (journalFailed) {
-        outbox.sendIfEnding(effect);
+        outbox.sendIfEnding(message);
       } else {
-        outbox.send(effect);
+        outbox.send(message);
       }
     }
+    unsent.clear();
   }
 
   private void begin(LeaderStateMachine machine, Effect.Go go) {

@@ -14,9 +14,11 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,8 +36,11 @@ public final class LeaderInbox implements AutoCloseable {
   /** The memory limit for one round of reading, so that a flood cannot keep the leader busy. */
   private static final long MAX_BYTES = 32 << 20;
 
-  /** The minimum memory counted per message. */
+  /** The memory counted for a message without its distributions. */
   private static final long BASE_BYTES = 32 << 10;
+
+  /** The time limit for one round, so that even a very slow leader sends heartbeats and answers. */
+  private static final long MAX_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** How many messages are decoded at once. Even hostile ones fit in a quarter of the heap. */
   private static final int MAX_DECODED =
@@ -49,6 +54,7 @@ public final class LeaderInbox implements AutoCloseable {
   private final Transport.Subscription heartbeats;
   private final DropLog dropped =
       new DropLog(reason -> LOG.warn("the leader dropped a message: {}", reason));
+  private final Queue<Decoded> unhandled = new ArrayDeque<>();
   private long idleNanos;
 
   private sealed interface Decoded {}
@@ -85,25 +91,31 @@ public final class LeaderInbox implements AutoCloseable {
    * measure a drone's silence, which the leader's own backlog must not add to.
    *
    * @param timeout how long to wait for the first message
-   * @param effects receives the effects of each message
+   * @param effects receives the effects of each message; the time that it takes counts towards the
+   *     round
    * @param urgent runs between any two messages, for what cannot wait until the round is over
    */
   public void read(
       LeaderStateMachine leader, Duration timeout, Consumer<List<Effect>> effects, Runnable urgent)
       throws InterruptedException {
     long waitingSince = now.get().nanos();
-    Optional<byte[]> first = drones.next(timeout);
-    idleNanos += now.get().nanos() - waitingSince;
+    Optional<byte[]> first = unhandled.isEmpty() ? drones.next(timeout) : Optional.empty();
+    long start = now.get().nanos();
+    idleNanos += start - waitingSince;
+    decodeFrom(first, urgent);
     long bytes = 0;
-    while (first.isPresent()) {
-      List<byte[]> messages = withFollowing(first.get(), urgent);
-      bytes += messages.stream().mapToLong(each -> Math.max(BASE_BYTES, each.length)).sum();
-      for (Decoded decoded : decode(messages)) {
-        bytes += decoded instanceof Valid valid ? valid.envelope.message().memoryBytes() : 0;
-        effects.accept(handle(leader, decoded));
-        urgent.run();
+    while (!unhandled.isEmpty()
+        && bytes < MAX_BYTES
+        && (bytes == 0 || now.get().nanos() - start < MAX_NANOS)) {
+      Decoded decoded = unhandled.remove();
+      bytes +=
+          BASE_BYTES
+              + (decoded instanceof Valid valid ? valid.envelope.message().memoryBytes() : 0);
+      effects.accept(handle(leader, decoded));
+      urgent.run();
+      if (unhandled.isEmpty()) {
+        decodeFrom(drones.next(Duration.ZERO), urgent);
       }
-      first = bytes < MAX_BYTES ? drones.next(Duration.ZERO) : Optional.empty();
     }
     for (bytes = 0; bytes < MAX_BYTES; bytes += BASE_BYTES) {
       Optional<byte[]> heartbeat = heartbeats.next(Duration.ZERO);
@@ -120,23 +132,19 @@ public final class LeaderInbox implements AutoCloseable {
     return idleNanos;
   }
 
-  /** Returns a message and those that wait behind it, up to the limit. */
-  private List<byte[]> withFollowing(byte[] first, Runnable urgent) throws InterruptedException {
+  /** Decodes a message, if there is one, and some of those that wait behind it. */
+  private void decodeFrom(Optional<byte[]> first, Runnable urgent) throws InterruptedException {
     List<byte[]> messages = new ArrayList<>();
-    Optional<byte[]> next = Optional.of(first);
+    Optional<byte[]> next = first;
     while (next.isPresent()) {
       messages.add(next.get());
       urgent.run();
       next = messages.size() < MAX_DECODED ? drones.next(Duration.ZERO) : Optional.empty();
     }
-    return messages;
-  }
-
-  private List<Decoded> decode(List<byte[]> messages) {
     // Read the clock after the messages: the leader may have been paused just before one of them.
     long elapsed = elapsedNanos.getAsLong();
     long bytes = messages.stream().mapToLong(message -> message.length).sum();
-    return Parallel.map(messages, bytes, message -> decode(message, elapsed));
+    unhandled.addAll(Parallel.map(messages, bytes, message -> decode(message, elapsed)));
   }
 
   private Decoded decode(byte[] message, long elapsed) {

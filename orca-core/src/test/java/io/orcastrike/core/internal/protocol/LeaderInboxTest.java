@@ -69,6 +69,26 @@ class LeaderInboxTest extends LeaderFixture {
   }
 
   @Test
+  void endsARoundAfterASecondAndGoesOnInTheNext() throws Exception {
+    for (long batch = 2; batch <= 6; batch++) {
+      transport.publish(CHANNELS.leader(RUN), json(Header.VERSION, FIRST, batch).getBytes(UTF_8));
+    }
+    List<Effect> first = new ArrayList<>();
+
+    inbox.read(
+        leader,
+        Duration.ZERO,
+        effects -> {
+          first.addAll(effects);
+          times.pass(400);
+        },
+        () -> {});
+
+    assertThat(only(first, Effect.Merge.class)).hasSize(3);
+    assertThat(only(deliver(), Effect.Merge.class)).hasSize(2);
+  }
+
+  @Test
   void expelsOnlyTheDroneWhoseBatchIsMalformed() throws Exception {
     List<Effect> effects =
         deliver(
