@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The leader's side of a {@link Download}: hands out the inline test and the rows in pieces.
@@ -29,9 +27,6 @@ final class Attachments {
   /** After so many roll calls, a piece that got no response makes room for another. */
   private static final int MAX_ROLL_CALLS = 10;
 
-  /** A drone that has asked for one piece so many times is named as a reason for the wait. */
-  private static final int STALLED_ATTEMPTS = 10;
-
   private final Map<String, byte[]> byDigest;
   private final Candidates candidates;
   private final LeaderEffects effects;
@@ -41,7 +36,6 @@ final class Attachments {
   /** By process, the roll call in which a piece was sent that is still on its way. */
   private final Map<String, Long> onTheWay = new HashMap<>();
 
-  private final Set<String> stalled = new TreeSet<>();
   private long rollCalls;
 
   private static final class Transfer {
@@ -51,8 +45,7 @@ final class Attachments {
     /** The receipt of the latest piece. */
     private long receipt;
 
-    /** How often a piece has been sent since the last receipt. */
-    private int attempts;
+    private boolean awaitsReceipt;
   }
 
   Attachments(LeaderSettings role, Candidates candidates, LeaderEffects effects) {
@@ -64,8 +57,7 @@ final class Attachments {
   /** Takes the request of a drone that has a place, and tells whether it shows progress. */
   boolean serve(Header from, Message.Fetch fetch, ClockReading now) {
     String process = from.sender();
-    Optional<String> name = candidates.nameInPlace(process);
-    if (name.isEmpty()) {
+    if (!candidates.hasPlace(process)) {
       return false;
     }
     Transfer transfer = transfers.computeIfAbsent(process, first -> new Transfer());
@@ -73,13 +65,8 @@ final class Attachments {
       return false;
     }
     transfer.request = from.number();
-    boolean hasReceipt = transfer.attempts > 0 && fetch.receipt() == transfer.receipt;
-    if (hasReceipt) {
-      transfer.attempts = 0;
-      stalled.remove(name.get());
-    } else if (transfer.attempts >= STALLED_ATTEMPTS && stalled.size() < DroneRegistry.MAX_NAMED) {
-      stalled.add(name.get());
-    }
+    boolean hasReceipt = transfer.awaitsReceipt && fetch.receipt() == transfer.receipt;
+    transfer.awaitsReceipt &= !hasReceipt;
     Long sentIn = onTheWay.get(process);
     if (hasReceipt || sentIn == null || (sentIn < rollCalls && fetch.heard() > transfer.receipt)) {
       onTheWay.remove(process);
@@ -101,7 +88,7 @@ final class Attachments {
   /** Counts a roll call, and forgets the drones that have lost their place. */
   void countRollCall(ClockReading now) {
     rollCalls++;
-    transfers.keySet().removeIf(process -> candidates.nameInPlace(process).isEmpty());
+    transfers.keySet().removeIf(process -> !candidates.hasPlace(process));
     waiting.keySet().retainAll(transfers.keySet());
     onTheWay.keySet().retainAll(transfers.keySet());
     onTheWay.values().removeIf(sentIn -> rollCalls - sentIn > MAX_ROLL_CALLS);
@@ -118,7 +105,7 @@ final class Attachments {
   private void send(String process, Message.Fetch fetch, ClockReading now) {
     Transfer transfer = Objects.requireNonNull(transfers.get(process));
     transfer.receipt = now.wall();
-    transfer.attempts++;
+    transfer.awaitsReceipt = true;
     byte[] all = Objects.requireNonNull(byDigest.get(fetch.digest()));
     int length = Math.min(PIECE_BYTES, all.length - fetch.offset());
     onTheWay.put(process, rollCalls);
@@ -127,12 +114,10 @@ final class Attachments {
         process, new Message.Piece(fetch.digest(), all.length, fetch.offset(), content), now);
   }
 
-  /** Names the drones whose download has stalled, if any. */
+  /** Says that drones are downloading, if they are. */
   Optional<String> obstacle() {
-    return stalled.isEmpty()
+    return onTheWay.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            "the download of the test or its rows stalled on %s, although smaller messages arrived"
-                .formatted(String.join(", ", stalled)));
+        : Optional.of("drones are downloading the test or its rows");
   }
 }

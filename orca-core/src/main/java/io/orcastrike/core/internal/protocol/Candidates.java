@@ -122,11 +122,8 @@ final class Candidates {
         || (hasFreePlace() && place(from, DroneInfo.State.PREPARING));
   }
 
-  /** Returns a drone's name, if it has a place. */
-  Optional<String> nameInPlace(String process) {
-    return Optional.ofNullable(all.get(process))
-        .filter(known -> places.contains(process))
-        .map(known -> known.status().name());
+  boolean hasPlace(String process) {
+    return places.contains(process);
   }
 
   /** Notes that a drone has prepared the test, before its next status says so. */
@@ -391,7 +388,7 @@ final class Candidates {
     return statuses().filter(selected).map(Message.Status::name).sorted().toList();
   }
 
-  private static String listed(List<String> names) {
+  static String listed(List<String> names) {
     return names.stream().limit(DroneRegistry.MAX_NAMED).collect(joining(", "));
   }
 

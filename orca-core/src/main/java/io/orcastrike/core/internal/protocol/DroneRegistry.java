@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -168,12 +169,20 @@ final class DroneRegistry {
     return text + refusals();
   }
 
+  /** Gives each reason once. A drone that has restarted may have refused several times. */
   private String refusals() {
-    return peers.values().stream()
-        .filter(peer -> peer.refusal != null)
-        .map(peer -> "; " + peer.name + " refused: " + peer.refusal)
-        .distinct() // a drone that has restarted may refuse again
+    Map<String, Set<String>> namesByReason = new LinkedHashMap<>();
+    for (RegisteredDrone peer : peers.values()) {
+      if (peer.refusal != null) {
+        namesByReason.computeIfAbsent(peer.refusal, first -> new TreeSet<>()).add(peer.name);
+      }
+    }
+    return namesByReason.entrySet().stream()
         .limit(MAX_NAMED)
+        .map(
+            each ->
+                "; %s refused: %s"
+                    .formatted(Candidates.listed(List.copyOf(each.getValue())), each.getKey()))
         .collect(joining());
   }
 

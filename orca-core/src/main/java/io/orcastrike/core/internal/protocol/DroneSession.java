@@ -63,9 +63,6 @@ final class DroneSession {
   private long answeredAt;
   private long acknowledgedAt;
 
-  /** When the download began, or last made progress. */
-  private long progressAt;
-
   /** The number of the message that last asked for a piece. */
   private long fetchNumber;
 
@@ -127,6 +124,10 @@ final class DroneSession {
   /** Tells whether the preparation still waits for the test or its rows. */
   boolean isDownloading() {
     return state == State.PREPARING && admitted && !download.isDone();
+  }
+
+  boolean isDownloadStalled() {
+    return download.isStalled();
   }
 
   /** Tells whether the drone left because it had been held for too long. */
@@ -200,12 +201,6 @@ final class DroneSession {
           send(new Message.Preparing(), now);
         }
         leaveWhenUnanswered(now);
-        if (isDownloading() && now.nanos() - progressAt >= timing.unanswered().toNanos()) {
-          leave(
-              "the download of the test or its rows made no progress for "
-                  + Formats.duration(timing.unanswered()),
-              now);
-        }
       }
       case JOINED -> {
         if (now.nanos() >= repeatAt) {
@@ -258,7 +253,6 @@ final class DroneSession {
 
   private void take(Header from, Message.Piece piece, ClockReading now) {
     if (download.add(from, piece)) {
-      progressAt = now.nanos();
       fetch(from, now);
       if (download.isDone()) {
         effects.add(new Effect.Downloaded(download.close()));
@@ -391,7 +385,6 @@ final class DroneSession {
       case WELCOME -> {
         if (state == State.PREPARING && !admitted) {
           admitted = true;
-          progressAt = now.nanos();
           effects.add(new Effect.Prepare(run, invitation));
         }
         // The request has been overtaken by a later message, so it or its piece may be lost.

@@ -68,7 +68,7 @@ class AdmissionTest extends LeaderFixture {
     }
 
     assertThat(leader.failure())
-        .contains("0 of 1 drones joined; a refused: no tenant; b refused: no tenant");
+        .contains("0 of 1 drones joined; a, b refused: no tenant");
   }
 
   @Test
@@ -194,7 +194,7 @@ class AdmissionTest extends LeaderFixture {
       hear("new b", status("b", State.IDLE, ""));
       pass(1);
     }
-    assertThat(leader.failure().orElseThrow()).contains("a refused: too fast", "b refused: too");
+    assertThat(leader.failure().orElseThrow()).endsWith("; a, b refused: too fast");
   }
 
   @Test

@@ -118,28 +118,31 @@ class DownloadTest extends LeaderFixture {
   }
 
   @Test
-  void leavesAStalledDownloadAndReturns() {
+  void refusesTheRunIfPiecesNeverArrive() {
     losePieces();
-    runUntil(() -> !only(performed, Effect.Release.class).isEmpty(), 31);
+    runUntil(() -> !only(performed, Effect.Release.class).isEmpty(), 35);
+    runUntil(() -> leader.failure().isPresent(), 65);
 
-    assertThat(only(performed, Effect.Release.class))
-        .extracting(Effect.Release::reason)
-        .containsExactly("the download of the test or its rows made no progress for 30 s");
-    delays = message -> LongStream.of(0);
-    runUntil(this::isDownloaded, 5);
-    assertIntact(ATTACHMENTS);
-    perform(drone.prepared(Times.PREPARED, times.now()));
-    runUntil(() -> leader.state() == State.RUNNING, 1);
+    assertThat(only(performed, Effect.Prepare.class)).as("it is free for other runs").hasSize(1);
+    assertThat(leader.failure().orElseThrow())
+        .contains("north refused: the download of the test or its rows stalled");
+    assertThat(only(performed, Effect.Waiting.class))
+        .anyMatch(it -> it.reason().contains("drones are downloading"));
   }
 
   @Test
-  void endsTheRunIfPiecesNeverArrive() {
-    losePieces();
-    runUntil(() -> leader.failure().isPresent(), 305);
+  void downloadsAgainAfterALongOutage() {
+    delays = message -> LongStream.of(STEP_MILLIS);
+    runUntil(() -> sent(performed, Message.Piece.class).size() > 5, 5);
+    delays = message -> LongStream.empty();
+    runUntil(() -> millis > 45_000, 50);
 
-    String reason = "the download of the test or its rows stalled on north";
-    assertThat(leader.failure().orElseThrow()).contains(reason);
-    assertThat(only(performed, Effect.Waiting.class)).anyMatch(it -> it.reason().contains(reason));
+    delays = message -> LongStream.of(0);
+    runUntil(this::isDownloaded, 5);
+
+    assertIntact(ATTACHMENTS);
+    perform(drone.prepared(Times.PREPARED, times.now()));
+    runUntil(() -> leader.state() == State.RUNNING, 1);
   }
 
   private void losePieces() {
