@@ -119,11 +119,12 @@ class RecipesTest {
   }
 
   @Test
-  void readmeExampleBrowses() throws Exception {
+  void readmeExampleUsesTheIdOfItsOrder() throws Exception {
     RunReport report =
-        run("CatalogTest", DocPage.read("README.md").block("class CatalogTest"), SHORT);
+        run("OrderTest", DocPage.read("README.md").block("class OrderTest"), SHORT);
 
-    assertThat(received()).containsOnly("GET /").hasSize(iterations(report));
+    assertThat(received("POST /orders .*")).hasSize(iterations(report));
+    assertThat(received("GET /orders/41")).hasSize(iterations(report));
   }
 
   @Test
