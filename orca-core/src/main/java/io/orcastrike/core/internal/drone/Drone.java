@@ -137,7 +137,7 @@ public final class Drone implements Runnable, AutoCloseable {
             + error.getClass().getSimpleName()
             + (location.isEmpty() ? "" : " in " + location);
     try {
-      abort(reason, false);
+      abort(reason);
     } catch (RuntimeException e) {
       LOG.debug("failed to tell the leader of an internal error", e);
     }
@@ -191,18 +191,12 @@ public final class Drone implements Runnable, AutoCloseable {
 
   /** Ends the drone and tells its leader why, from the calling thread: its own may have died. */
   public void abort(String reason) {
-    abort(reason, true);
-  }
-
-  private void abort(String reason, boolean isTestsFault) {
     abortReason = reason;
     unfit = true;
     String id = runId;
     if (!id.isEmpty()) {
       Header header = new Header(Header.VERSION, id, "", identity.process(), 0, now().wall());
-      send(
-          channels.leader(id),
-          new Envelope(header, new Message.Refuse(name(), reason, isTestsFault)));
+      send(channels.leader(id), new Envelope(header, new Message.Refuse(name(), reason, true)));
     }
   }
 

@@ -36,7 +36,7 @@ public final class LeaderInbox implements AutoCloseable {
   /** The memory limit for one round of reading, so that a flood cannot keep the leader busy. */
   private static final long MAX_BYTES = 32 << 20;
 
-  /** The memory counted for a message without its distributions. */
+  /** The minimum memory counted per message. */
   private static final long BASE_BYTES = 32 << 10;
 
   /** The time limit for one round, so that even a very slow leader sends heartbeats and answers. */
@@ -59,7 +59,7 @@ public final class LeaderInbox implements AutoCloseable {
 
   private sealed interface Decoded {}
 
-  private record Valid(Envelope envelope) implements Decoded {}
+  private record Valid(Envelope envelope, long memoryBytes) implements Decoded {}
 
   private record Invalid(CodecException reason) implements Decoded {}
 
@@ -104,19 +104,18 @@ public final class LeaderInbox implements AutoCloseable {
     idleNanos += start - waitingSince;
     decodeFrom(first, urgent);
     long bytes = 0;
-    while (!unhandled.isEmpty()
-        && bytes < MAX_BYTES
-        && (bytes == 0 || now.get().nanos() - start < MAX_NANOS)) {
+    boolean hasTime = true;
+    while (!unhandled.isEmpty() && bytes < MAX_BYTES && hasTime) {
       Decoded decoded = unhandled.remove();
-      bytes +=
-          BASE_BYTES
-              + (decoded instanceof Valid valid ? valid.envelope.message().memoryBytes() : 0);
+      bytes += Math.max(BASE_BYTES, decoded instanceof Valid valid ? valid.memoryBytes : 0);
       effects.accept(handle(leader, decoded));
       urgent.run();
       if (unhandled.isEmpty()) {
         decodeFrom(drones.next(Duration.ZERO), urgent);
       }
+      hasTime = now.get().nanos() - start < MAX_NANOS;
     }
+    leader.setBacklog(!unhandled.isEmpty());
     for (bytes = 0; bytes < MAX_BYTES; bytes += BASE_BYTES) {
       Optional<byte[]> heartbeat = heartbeats.next(Duration.ZERO);
       if (heartbeat.isEmpty()) {
@@ -149,7 +148,8 @@ public final class LeaderInbox implements AutoCloseable {
 
   private Decoded decode(byte[] message, long elapsed) {
     try {
-      return new Valid(intake.read(message, elapsed));
+      Envelope envelope = intake.read(message, elapsed);
+      return new Valid(envelope, message.length + envelope.message().memoryBytes());
     } catch (CodecException e) {
       return new Invalid(e);
     }
@@ -157,7 +157,7 @@ public final class LeaderInbox implements AutoCloseable {
 
   private List<Effect> handle(LeaderStateMachine leader, Decoded decoded) {
     return switch (decoded) {
-      case Valid(Envelope envelope) -> leader.receive(envelope, now.get());
+      case Valid valid -> leader.receive(valid.envelope, now.get());
       case Invalid(CodecException reason) -> {
         drop(reason);
         yield reason

@@ -13,7 +13,8 @@ import java.util.SequencedMap;
  *
  * <p>Only a few pieces are on their way at a time, so that they neither fill the transport nor hold
  * up other messages. Further requests wait in their order. A piece is on its way until the drone
- * sends its receipt, or shows in a later roll call that a newer message has overtaken it.
+ * sends its receipt, or asks again after it has received a newer message. It may do so once between
+ * two roll calls.
  *
  * <p>Used by one thread at a time.
  */
@@ -26,6 +27,9 @@ final class Attachments {
 
   /** After so many roll calls, a piece that got no response makes room for another. */
   private static final int MAX_ROLL_CALLS = 10;
+
+  /** After one piece has been sent and lost so many times, the download has stalled. */
+  private static final int MAX_ATTEMPTS = 30;
 
   private final Map<String, byte[]> byDigest;
   private final Candidates candidates;
@@ -45,7 +49,8 @@ final class Attachments {
     /** The receipt of the latest piece. */
     private long receipt;
 
-    private boolean awaitsReceipt;
+    /** How often a piece has been sent since the last receipt. */
+    private int attempts;
   }
 
   Attachments(LeaderSettings role, Candidates candidates, LeaderEffects effects) {
@@ -57,16 +62,13 @@ final class Attachments {
   /** Takes the request of a drone that has a place, and tells whether it shows progress. */
   boolean serve(Header from, Message.Fetch fetch, ClockReading now) {
     String process = from.sender();
-    if (!candidates.hasPlace(process)) {
-      return false;
-    }
     Transfer transfer = transfers.computeIfAbsent(process, first -> new Transfer());
     if (from.number() <= transfer.request) {
       return false;
     }
     transfer.request = from.number();
-    boolean hasReceipt = transfer.awaitsReceipt && fetch.receipt() == transfer.receipt;
-    transfer.awaitsReceipt &= !hasReceipt;
+    boolean hasReceipt = transfer.attempts > 0 && fetch.receipt() == transfer.receipt;
+    transfer.attempts = hasReceipt ? 0 : transfer.attempts;
     Long sentIn = onTheWay.get(process);
     if (hasReceipt || sentIn == null || (sentIn < rollCalls && fetch.heard() > transfer.receipt)) {
       onTheWay.remove(process);
@@ -78,6 +80,12 @@ final class Attachments {
       sendWaiting(now);
     }
     return hasReceipt;
+  }
+
+  /** Tells whether a drone's pieces are all lost, although smaller messages reach it. */
+  boolean hasStalled(String process) {
+    Transfer transfer = transfers.get(process);
+    return transfer != null && transfer.attempts > MAX_ATTEMPTS;
   }
 
   private boolean namesAPiece(Message.Fetch fetch) {
@@ -105,7 +113,7 @@ final class Attachments {
   private void send(String process, Message.Fetch fetch, ClockReading now) {
     Transfer transfer = Objects.requireNonNull(transfers.get(process));
     transfer.receipt = now.wall();
-    transfer.awaitsReceipt = true;
+    transfer.attempts++;
     byte[] all = Objects.requireNonNull(byDigest.get(fetch.digest()));
     int length = Math.min(PIECE_BYTES, all.length - fetch.offset());
     onTheWay.put(process, rollCalls);

@@ -122,6 +122,11 @@ final class Candidates {
         || (hasFreePlace() && place(from, DroneInfo.State.PREPARING));
   }
 
+  /** Returns the name of a drone that has a place. */
+  String nameOf(String process) {
+    return Objects.requireNonNull(all.get(process)).status().name();
+  }
+
   boolean hasPlace(String process) {
     return places.contains(process);
   }

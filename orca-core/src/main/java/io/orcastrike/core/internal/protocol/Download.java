@@ -14,16 +14,10 @@ import java.util.Map;
  * <p>Used by one thread at a time.
  */
 final class Download {
-  /** A drone repeats a request once a second, and only while the leader's answers arrive. */
-  static final int MAX_REQUESTS = 30;
-
   private final Deque<String> missing;
   private final Map<String, byte[]> complete = new HashMap<>();
   private ByteArrayOutputStream partial = new ByteArrayOutputStream();
   private long receipt;
-
-  /** How often the next piece has been asked for. */
-  private int requests;
 
   Download(List<String> digests) {
     this.missing = new ArrayDeque<>(digests);
@@ -33,14 +27,8 @@ final class Download {
     return missing.isEmpty();
   }
 
-  /** Tells whether a piece does not arrive, although smaller messages do. */
-  boolean isStalled() {
-    return !isDone() && requests > MAX_REQUESTS;
-  }
-
   /** Returns the request for the next piece, or only the last receipt once it is done. */
   Message.Fetch next(Header prompt) {
-    requests++;
     return new Message.Fetch(
         isDone() ? "" : missing.getFirst(), partial.size(), receipt, prompt.sentAt());
   }
@@ -56,7 +44,6 @@ final class Download {
     piece.content().duplicate().get(content);
     partial.writeBytes(content);
     receipt = from.sentAt();
-    requests = 0;
     if (partial.size() >= piece.total()) {
       complete.put(missing.removeFirst(), partial.toByteArray());
       partial = new ByteArrayOutputStream();

@@ -126,10 +126,6 @@ final class DroneSession {
     return state == State.PREPARING && admitted && !download.isDone();
   }
 
-  boolean isDownloadStalled() {
-    return download.isStalled();
-  }
-
   /** Tells whether the drone left because it had been held for too long. */
   boolean isOverdue() {
     return overdue;

@@ -184,13 +184,6 @@ public final class DroneStateMachine {
     if (past != null) {
       past.tick(now);
     }
-    if (current != null && current.isDownloadStalled()) {
-      return refused(
-          "the download of the test or its rows stalled, although smaller messages arrived; check"
-              + " that Redis's client-output-buffer-limit and any proxy allow messages of 256 KiB",
-          false,
-          now);
-    }
     return taken(now);
   }
 

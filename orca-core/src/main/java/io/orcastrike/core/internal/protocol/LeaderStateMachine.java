@@ -41,6 +41,9 @@ public final class LeaderStateMachine {
    */
   private static final int STARTS_PER_REPEAT = 100;
 
+  /** How many times longer a drone may be silent while its heartbeats may be in a backlog. */
+  private static final int BACKLOG_PATIENCE = 4;
+
   /** An outage loses all drones at once. */
   private static final int MAX_NAMED_FAILURES = 5;
 
@@ -62,6 +65,7 @@ public final class LeaderStateMachine {
   private String waitingReason = "";
   private boolean prepareTimedOut;
   private boolean loadStarted;
+  private boolean hasBacklog;
   private long t0;
   private long startLead;
   private final TransportMonitor ownHeartbeats = new TransportMonitor();
@@ -254,9 +258,7 @@ public final class LeaderStateMachine {
     } else if (isForThisRun && envelope.message() instanceof Message.Status status) {
       handleStatus(from, status, now);
     } else if (isForThisRun && envelope.message() instanceof Message.Fetch fetch) {
-      if (state == State.ANNOUNCING && attachments.serve(from, fetch, now)) {
-        quorumWait.noteDownloadProgress();
-      }
+      handleFetch(from, fetch, now);
     } else if (isForThisRun && envelope.message() instanceof Message.OverLimits over) {
       handle(new Envelope(from, over.refusal()), Refusals.Kind.OVER_LIMITS, now);
     } else if (isForThisRun) {
@@ -265,6 +267,27 @@ public final class LeaderStateMachine {
       handle(envelope, failed ? Refusals.Kind.PREPARE_FAILED : Refusals.Kind.OTHER, now);
     }
     return effects.taken();
+  }
+
+  /** A drone whose download has stalled counts as having refused, which frees it for other runs. */
+  private void handleFetch(Header from, Message.Fetch fetch, ClockReading now) {
+    if (state != State.ANNOUNCING || !candidates.hasPlace(from.sender())) {
+      return;
+    }
+    if (attachments.serve(from, fetch, now)) {
+      quorumWait.noteDownloadProgress();
+    } else if (attachments.hasStalled(from.sender())) {
+      String why =
+          "the download of the test or its rows stalled, although smaller messages arrived; check"
+              + " that Redis's client-output-buffer-limit and any proxy allow messages of 256 KiB";
+      Message refusal = new Message.Refuse(candidates.nameOf(from.sender()), why, false);
+      handle(new Envelope(from, refusal), Refusals.Kind.OTHER, now);
+    }
+  }
+
+  /** Says whether messages of drones are still waiting to be handled. */
+  public void setBacklog(boolean isWaiting) {
+    hasBacklog = isWaiting;
   }
 
   /** Expels a drone that violated the protocol and ignores its further data. */
@@ -495,7 +518,8 @@ public final class LeaderStateMachine {
   private void handleOwnHeartbeat(Header from, ClockReading now) {
     boolean isNew = from.sender().equals(role.process()) && ownHeartbeats.handle(from, now);
     if (isNew && state == State.RUNNING && from.sentAt() >= Math.max(t0, echoCountsFrom)) {
-      echoCountsFrom = from.sentAt() + timing.heartbeat().toNanos() / 2;
+      long heartbeat = timing.heartbeat().toNanos();
+      echoCountsFrom = from.sentAt() + (hasBacklog ? BACKLOG_PATIENCE * heartbeat : heartbeat / 2);
       for (RegisteredDrone peer : team.undone()) {
         if (++peer.missedHeartbeats > timing.lostAfterHeartbeats()) {
           lose(peer, "no heartbeat for %s s".formatted(seconds(now.nanos() - peer.seenAt)), now);

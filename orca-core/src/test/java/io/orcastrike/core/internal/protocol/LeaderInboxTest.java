@@ -89,6 +89,17 @@ class LeaderInboxTest extends LeaderFixture {
   }
 
   @Test
+  void waitsLongerForASilentDroneWhileMessagesAreUnread() throws Exception {
+    for (long batch = 2; batch <= 3; batch++) {
+      transport.publish(CHANNELS.leader(RUN), json(Header.VERSION, FIRST, batch).getBytes(UTF_8));
+    }
+    inbox.read(leader, Duration.ZERO, effects -> times.pass(1_000), () -> {});
+
+    assertThat(only(pass(50, FIRST.process()), Effect.Lost.class)).isEmpty();
+    assertThat(only(pass(15, FIRST.process()), Effect.Lost.class)).hasSize(1);
+  }
+
+  @Test
   void expelsOnlyTheDroneWhoseBatchIsMalformed() throws Exception {
     List<Effect> effects =
         deliver(

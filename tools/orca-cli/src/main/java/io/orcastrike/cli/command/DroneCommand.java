@@ -58,8 +58,9 @@ import picocli.CommandLine.Option;
       "",
       "Test secrets are read from this drone's ORCA_SECRET_<NAME>, _FILE or ORCA_SECRETS_FOLDER.",
       "",
-      "Exit codes: 3 the server rejected the drone's user, 5 the drone must be restarted, as when",
-      "a test ran out of memory or called System.exit, or a run still waits for it after --runs,",
+      "Exit codes: 3 the server rejected the drone's user; 5 the drone must be restarted, as when",
+      "a test ran out of memory or called System.exit, or a leader waits for it after its last"
+          + " run;",
       "130 and 143 stopped by a signal."
     })
 public final class DroneCommand implements Callable<Integer> {
