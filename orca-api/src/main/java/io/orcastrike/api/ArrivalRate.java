@@ -107,6 +107,7 @@ public sealed interface ArrivalRate extends LoadProfile permits ArrivalRateData 
     return with(Profiles.withWarmUp(bounds(), warmUp));
   }
 
+  @Experimental
   @Override
   @CheckReturnValue
   default ArrivalRate times(double factor) {

@@ -101,5 +101,6 @@ public interface DroneContext {
    *
    * @throws ClassCastException if there is no view of that type
    */
+  @Experimental
   <T> T unwrap(Class<T> type);
 }

@@ -99,6 +99,7 @@ public final class Feeder<T> {
    * @param rows called on the leader after {@code setUp}; typically returns a field that {@code
    *     setUp} has filled
    */
+  @Experimental
   public static Feeder<Row> fromSetUp(String name, Supplier<List<Row>> rows) {
     return new Feeder<>(name, new Source.FromSetUp(rows), Order.CIRCULAR, false, false);
   }
@@ -110,6 +111,7 @@ public final class Feeder<T> {
    * @throws IllegalArgumentException if there are no names, or one occurs twice
    * @throws IllegalStateException if this feeder does not read a CSV file
    */
+  @Experimental
   @CheckReturnValue
   public Feeder<Row> columns(String... names) {
     if (!(source instanceof Source.Csv csv)) {

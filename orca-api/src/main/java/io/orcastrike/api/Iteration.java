@@ -305,6 +305,7 @@ public interface Iteration {
    *
    * @throws ClassCastException if there is no view of that type
    */
+  @Experimental
   <T> T unwrap(Class<T> type);
 
   /**

@@ -60,6 +60,7 @@ public sealed interface Iterations extends LoadProfile permits IterationsData {
     return with(Profiles.withWarmUp(bounds(), warmUp));
   }
 
+  @Experimental
   @Override
   @CheckReturnValue
   default Iterations times(double factor) {

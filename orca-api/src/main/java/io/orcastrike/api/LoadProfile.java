@@ -75,6 +75,7 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
    * iterations are rounded up, to at most the largest value of their type. Times and {@link
    * ArrivalRate#maxInFlight()} stay the same.
    */
+  @Experimental
   @CheckReturnValue
   LoadProfile times(double factor);
 }

@@ -29,12 +29,8 @@ public sealed interface Users extends LoadProfile permits UsersData {
    * @param min the shortest pause
    * @param max the longest pause
    */
-  record Pause(Duration min, Duration max) {
-
-    /** Creates an instance. Later versions may add components. */
-    @Experimental
-    public Pause {}
-  }
+  @Experimental
+  record Pause(Duration min, Duration max) {}
 
   /** Ramps linearly to the target number of users. */
   @CheckReturnValue
@@ -65,6 +61,7 @@ public sealed interface Users extends LoadProfile permits UsersData {
    * iteration, and ends as soon as the load ends for its user. It cannot be combined with {@link
    * #pacing}.
    */
+  @Experimental
   @CheckReturnValue
   default Users pauseBetween(Duration min, Duration max) {
     return new UsersData(
@@ -103,6 +100,7 @@ public sealed interface Users extends LoadProfile permits UsersData {
     return with(Profiles.withWarmUp(bounds(), warmUp));
   }
 
+  @Experimental
   @Override
   @CheckReturnValue
   default Users times(double factor) {
@@ -125,6 +123,7 @@ public sealed interface Users extends LoadProfile permits UsersData {
   Duration pacing();
 
   /** Returns the pause after each iteration, if any. */
+  @Experimental
   Optional<Pause> pause();
 
   /** Tells whether each iteration starts without the state of earlier ones. */

@@ -26,6 +26,7 @@ import java.util.function.Function;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class DroneBuilder {
   private final TestLoader loader;
   private final Swarm swarm;
@@ -86,7 +87,6 @@ public final class DroneBuilder {
   }
 
   /** Accepts any test that a leader sends, even one that the drone's loader would not find. */
-  @Experimental
   public DroneBuilder acceptInline() {
     return acceptInline(LibraryResolver.NONE);
   }
@@ -95,7 +95,6 @@ public final class DroneBuilder {
    * Accepts any test that a leader sends, and fetches libraries that were too large to send. The
    * drone refuses the run if their SHA-256 differs from the leader's.
    */
-  @Experimental
   public DroneBuilder acceptInline(LibraryResolver libraries) {
     inline = Optional.of(libraries);
     return this;
@@ -108,14 +107,12 @@ public final class DroneBuilder {
   }
 
   /** Sets how the drone warms up before each run; {@link JvmWarmUp#CODE} by default. */
-  @Experimental
   public DroneBuilder jvmWarmUp(JvmWarmUp mode) {
     jvmWarmUp = mode;
     return this;
   }
 
   /** Replaces the system clock. */
-  @Experimental
   public DroneBuilder clock(Clock other) {
     clock = other;
     return this;

@@ -108,6 +108,7 @@ public final class Orca {
   }
 
   /** Returns a builder for a swarm drone that finds tests with its own loader. */
+  @Experimental
   public static DroneBuilder drone(TestLoader loader, Swarm swarm) {
     MinimumVersion.JACKSON.require();
     return new DroneBuilder(loader, swarm);
@@ -122,6 +123,7 @@ public final class Orca {
    * <p>A name is found only if it consists of ASCII letters, digits and {@code _.-}, and does not
    * start with a dot.
    */
+  @Experimental
   public static Function<String, Optional<String>> secretsIn(Path folder) {
     return name -> TestEnvironment.inFolder(folder, name);
   }
@@ -184,6 +186,7 @@ public final class Orca {
      * Returns a builder with the same settings, which can be changed without affecting this one.
      * Sinks and probes are shared, so add those that serve one run to the copy.
      */
+    @Experimental
     public Builder copy() {
       Builder copy = new Builder(loader, test);
       copy.parameters.putAll(parameters);
@@ -225,6 +228,7 @@ public final class Orca {
      * Divides the load among at least {@code min} drones. On a swarm, others join the team if they
      * are ready within 5 s of those, up to a total of {@code max}.
      */
+    @Experimental
     public Builder drones(int min, int max) {
       if (min < 1 || min > 1_000) {
         throw new IllegalArgumentException("drones must be between 1 and 1,000, was " + min);
@@ -248,6 +252,7 @@ public final class Orca {
     }
 
     /** Sets what happens when a drone is lost. By default the run ends. */
+    @Experimental
     public Builder onLoss(LossPolicy policy) {
       losses = policy;
       return this;
@@ -315,6 +320,7 @@ public final class Orca {
      * A scenario keeps its share of its workload's rate, users or iterations. Thresholds that need
      * the omitted load are left out, with a warning. {@link #start} rejects an unknown name.
      */
+    @Experimental
     public Builder only(String... names) {
       only = Stream.of(names).distinct().sorted().toList();
       return this;

@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.config.RunState;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
@@ -23,6 +24,7 @@ public interface Run extends AutoCloseable {
   String id();
 
   /** Returns what the run is doing, at most about a second ago. */
+  @Experimental
   RunState state();
 
   /**
@@ -52,6 +54,7 @@ public interface Run extends AutoCloseable {
    *
    * @throws IllegalStateException if the run has no {@link #report} yet
    */
+  @Experimental
   Deliveries deliveries();
 
   /**
@@ -82,6 +85,7 @@ public interface Run extends AutoCloseable {
    * report or the {@link #deliveries} name them. Only {@link io.orcastrike.spi.OutcomeSink}s, such
    * as the result files, are waited for as usual.
    */
+  @Experimental
   void terminate(String reason);
 
   /**

@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 
 /**
@@ -7,6 +8,7 @@ import java.time.Duration;
  *
  * <p>Safe for use by many threads. Only Orca implements it, and later versions may add methods.
  */
+@Experimental
 public interface SwarmDrone extends AutoCloseable {
 
   /**

@@ -12,9 +12,5 @@ import io.orcastrike.api.Experimental;
  * @param passed how often it passed
  * @param failed how often it did not
  */
-public record CheckResult(String scenario, String name, long passed, long failed) {
-
-  /** Creates an instance. Later versions may add components. */
-  @Experimental
-  public CheckResult {}
-}
+@Experimental
+public record CheckResult(String scenario, String name, long passed, long failed) {}

@@ -8,6 +8,7 @@ import java.util.OptionalDouble;
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
+@Experimental
 public interface DroneHealth {
   /**
    * Returns the CPU time of the process as a share of its limit, or else of all processors, 0 to 1.
@@ -24,6 +25,5 @@ public interface DroneHealth {
   long heapMegabytes();
 
   /** Returns the higher value of each figure, and the lower limit. */
-  @Experimental
   DroneHealth worst(DroneHealth other);
 }

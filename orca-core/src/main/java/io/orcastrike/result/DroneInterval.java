@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.Optional;
 
 /**
@@ -8,6 +9,7 @@ import java.util.Optional;
  *
  * <p>Immutable.
  */
+@Experimental
 public non-sealed interface DroneInterval extends RecordedInterval {
   /** Returns the drone's index in the team, from 0. */
   int drone();
@@ -40,6 +42,7 @@ public non-sealed interface DroneInterval extends RecordedInterval {
   DroneStats stats();
 
   /** A drone's own statistics. */
+  @Experimental
   interface DroneStats {
     /** Returns the microseconds that iterations started late, excluding warm-up. */
     Distribution lagMicros();

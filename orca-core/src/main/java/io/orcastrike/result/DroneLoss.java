@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 
 /**
@@ -7,6 +8,7 @@ import java.time.Duration;
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
+@Experimental
 public interface DroneLoss {
   /** Returns its name. */
   String drone();

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Durations;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.stream.LongStream;
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
+@Experimental
 public interface DroneResult {
   /** Returns its index in the team, from 0. */
   int number();
@@ -79,6 +81,7 @@ public interface DroneResult {
   List<String> warnings();
 
   /** How a drone ended. */
+  @Experimental
   enum State {
     /** All it recorded has arrived, and its totals agree. */
     COMPLETE,

@@ -10,6 +10,7 @@ import java.util.List;
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
+@Experimental
 public interface ErrorGroup {
   /** Returns what the errors have in common. */
   ErrorKey key();
@@ -45,6 +46,7 @@ public interface ErrorGroup {
    * @param user that ran it
    * @param trace its trace id; empty if it was not traced
    */
+  @Experimental
   record Example(String workload, long number, long user, String trace) {
 
     /** Traced iterations first, and then the lowest number. */
@@ -53,10 +55,6 @@ public interface ErrorGroup {
             .thenComparingLong(Example::number)
             .thenComparing(Example::workload)
             .thenComparingLong(Example::user);
-
-    /** Creates an instance. Later versions may add components. */
-    @Experimental
-    public Example {}
 
     /** Returns the name by which the iteration is repeated, such as {@code buyers:48213}. */
     public String id() {

@@ -13,11 +13,8 @@ import io.orcastrike.api.Experimental;
  * @param status of the response, such as 503; 0: none is known
  * @param place the line in the author's own code, such as {@code ShopTest.java:42}; empty: unknown
  */
+@Experimental
 public record ErrorKey(String scenario, String step, String type, int status, String place) {
   /** The key for errors that exceed the limit on groups. */
   public static final ErrorKey OTHER = new ErrorKey(Stats.OTHER, "", Stats.OTHER, 0, "");
-
-  /** Creates an instance. Later versions may add components. */
-  @Experimental
-  public ErrorKey {}
 }

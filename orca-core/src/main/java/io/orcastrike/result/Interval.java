@@ -1,11 +1,14 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * One interval of the run's timeline, warm-up included. Starts are counted when they actually
  * happen, and outcomes and times when an iteration or a request ends.
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
+@Experimental
 public interface Interval {
   /** Returns the interval's first second of the run. */
   int fromSecond();

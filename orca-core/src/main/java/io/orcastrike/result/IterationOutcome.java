@@ -1,6 +1,9 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /** How an iteration or a step ended. */
+@Experimental
 public enum IterationOutcome {
   /** Its code returned. */
   SUCCEEDED,

@@ -22,6 +22,7 @@ import io.orcastrike.api.Experimental;
  * @param notReached not yet due when the run ended
  * @param undelivered planned for a lost drone, with unknown outcome
  */
+@Experimental
 public record IterationTotals(
     long planned,
     long started,
@@ -35,10 +36,6 @@ public record IterationTotals(
   /** Nothing counted. */
   public static final IterationTotals ZERO = new IterationTotals(0, 0, 0, 0, 0, Dropped.ZERO, 0, 0);
 
-  /** Creates an instance. Later versions may add components. */
-  @Experimental
-  public IterationTotals {}
-
   /**
    * Iterations that were due and not begun, by cause.
    *
@@ -46,13 +43,10 @@ public record IterationTotals(
    * @param generator the drone was more than 1 s late for reasons of its own
    * @param late the drone learned of the start too late
    */
+  @Experimental
   public record Dropped(long limit, long generator, long late) {
     /** None. */
     public static final Dropped ZERO = new Dropped(0, 0, 0);
-
-    /** Creates an instance. Later versions may add components. */
-    @Experimental
-    public Dropped {}
 
     /** Returns the sum. */
     public long total() {

@@ -49,15 +49,18 @@ public interface Progress {
   Optional<Duration> graceLeft();
 
   /** Returns the iteration counts up to now. */
+  @Experimental
   IterationTotals iterationTotals();
 
   /** Returns the averages up to now. */
+  @Experimental
   Rates rates();
 
   /** Returns the figures up to now, excluding warm-up. */
   Stats measured();
 
   /** Returns the last seconds that all drones have covered, latest last; at most 60. */
+  @Experimental
   List<Interval> recent();
 
   /** Returns the last 60 seconds of what the probes measured; the newest may still change. */
@@ -68,24 +71,30 @@ public interface Progress {
   Duration oldestRunning();
 
   /** Returns the thresholds as evaluated so far. */
+  @Experimental
   List<ThresholdResult> thresholds();
 
   /** Returns the errors up to now, most frequent first. */
+  @Experimental
   List<ErrorGroup> errors();
 
   /** Returns the checks up to now, excluding warm-up. */
+  @Experimental
   List<CheckResult> checks();
 
   /** Returns the custom counters up to now, excluding warm-up. */
   Map<String, Long> counters();
 
   /** Returns the custom distributions and shares up to now, excluding warm-up. */
+  @Experimental
   Map<String, CustomValues> distributions();
 
   /** Returns the current status of each drone. */
+  @Experimental
   List<DroneStatus> drones();
 
   /** Returns the drones that were lost, in order. */
+  @Experimental
   List<DroneLoss> losses();
 
   /** Returns why the load so far differs from the plan; empty if it does not. */
@@ -102,6 +111,7 @@ public interface Progress {
   }
 
   /** The current status of a drone. */
+  @Experimental
   interface DroneStatus {
     /** Returns the display name. */
     String name();

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -11,6 +12,7 @@ import java.util.OptionalDouble;
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
+@Experimental
 public interface Rates {
   /** Returns how long any workload had measured load; zero if there was none. */
   Duration loadTime();

@@ -42,6 +42,7 @@ public interface RunReport {
   }
 
   /** Tells whether the run had load, and no {@link Fault.DataMissing} is among its faults. */
+  @Experimental
   default boolean hasAllData() {
     return validity() != Validity.NO_LOAD && faults(Fault.DataMissing.class).isEmpty();
   }
@@ -59,12 +60,15 @@ public interface RunReport {
   Duration elapsed();
 
   /** Returns the iteration counts of the whole run. */
+  @Experimental
   IterationTotals iterationTotals();
 
   /** Returns the load of each workload, by name. */
+  @Experimental
   Map<String, WorkloadResult> workloads();
 
   /** Returns the averages of the measured load. */
+  @Experimental
   Rates rates();
 
   /**
@@ -83,6 +87,7 @@ public interface RunReport {
    * Returns the thresholds on the load in the order of the plan, then the defaults, then those of
    * ledgers and final checks.
    */
+  @Experimental
   List<ThresholdResult> thresholds();
 
   /** Returns the results of the ledgers, in the order of the plan. */
@@ -90,6 +95,7 @@ public interface RunReport {
   List<LedgerResult> ledgers();
 
   /** Returns the errors, warm-up included, most frequent first, in at most 100 groups. */
+  @Experimental
   List<ErrorGroup> errors();
 
   /** Returns the slowest iterations of each scenario, slowest first, excluding warm-up. */
@@ -104,6 +110,7 @@ public interface RunReport {
   List<SlowIteration> slowestTraced();
 
   /** Returns the checks, in the order of the plan's scenarios and then of their names. */
+  @Experimental
   List<CheckResult> checks();
 
   /** Returns the sockets and streams, sorted by scenario and protocol. */
@@ -114,15 +121,19 @@ public interface RunReport {
   Map<String, Long> counters();
 
   /** Returns the custom distributions and shares, excluding warm-up. */
+  @Experimental
   Map<String, CustomValues> distributions();
 
   /** Returns the drones, in the order of the team. */
+  @Experimental
   List<DroneResult> drones();
 
   /** Returns the drones that were lost, in order. */
+  @Experimental
   List<DroneLoss> losses();
 
   /** Returns the run over time, in at most 600 intervals. */
+  @Experimental
   List<Interval> timeline();
 
   /** Returns the probes, in the order in which they were added. */

@@ -1,10 +1,13 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * The combined measurements of all drones for an interval.
  *
  * <p>Immutable.
  */
+@Experimental
 public non-sealed interface SwarmInterval extends RecordedInterval {
   /** Returns the measurements. */
   Interval interval();

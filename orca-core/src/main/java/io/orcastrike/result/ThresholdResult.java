@@ -13,6 +13,7 @@ import java.util.OptionalDouble;
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
+@Experimental
 public interface ThresholdResult {
   /** Returns the rule as people read it, such as {@code p95(step pay) < 800 ms}. */
   String expression();
@@ -76,7 +77,6 @@ public interface ThresholdResult {
   }
 
   /** Returns the bound of a throughput, with the unit that its author used; otherwise empty. */
-  @Experimental
   Optional<Rate> boundRate();
 
   /** Returns when the window of the observed value began; empty unless the value is a window's. */
@@ -101,11 +101,9 @@ public interface ThresholdResult {
   /**
    * Returns what went wrong within the metric's scope, the most frequent first, if that is known.
    */
-  @Experimental
   List<Fault> faults();
 
   /** Returns what else a reader should know about the result, such as why it has no data. */
-  @Experimental
   Optional<Remark> remark();
 
   /**
@@ -127,6 +125,7 @@ public interface ThresholdResult {
   String explanation();
 
   /** Where a threshold comes from. */
+  @Experimental
   enum Origin {
     /** The test's author stated it, in the plan or for this run. */
     PLAN,
@@ -135,6 +134,7 @@ public interface ThresholdResult {
   }
 
   /** The outcome of a threshold. */
+  @Experimental
   enum State {
     /** The threshold was met. */
     PASSED,

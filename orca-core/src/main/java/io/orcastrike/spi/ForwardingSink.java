@@ -1,5 +1,6 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -9,6 +10,7 @@ import io.orcastrike.result.RunReport;
  * versions add. A subclass overrides only what it changes. To wrap an {@link IntervalSink} or an
  * {@link OutcomeSink}, it must also implement that interface and pass on its methods.
  */
+@Experimental
 public abstract class ForwardingSink implements ResultSink {
   private final ResultSink sink;
 

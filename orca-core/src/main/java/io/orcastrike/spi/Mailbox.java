@@ -1,5 +1,6 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class Mailbox implements AutoCloseable {
   /** The maximum number of queued messages. */
   static final int MAX_WAITING = 16_384;

@@ -1,5 +1,6 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.io.IOException;
  * <p>None of this applies to a sink that is also an {@link IntervalSink}, or is wrapped by {@link
  * IntervalSink#required}. It is one of the other sinks, and receives {@link Deliveries#NONE}.
  */
+@Experimental
 public interface OutcomeSink extends ResultSink {
 
   /** Receives the final report, and what happened to the sinks before this one. */

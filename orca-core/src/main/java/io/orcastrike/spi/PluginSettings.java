@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  */
+@Experimental
 public final class PluginSettings {
   private record Value(String text, String origin) {}
 
@@ -106,7 +107,6 @@ public final class PluginSettings {
   }
 
   /** Tells whether a {@linkplain #secret secret} or its file is set, and not to empty text. */
-  @Experimental
   public boolean hasSecret(String name) {
     return text(name).isPresent() || text(name + "-file").isPresent();
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Addresses;
 import java.util.Set;
 
@@ -10,6 +11,7 @@ import java.util.Set;
  *
  * <p>Implementations are safe for use by many threads.
  */
+@Experimental
 public sealed interface Provider permits SinkProvider, TransportProvider {
 
   /** Returns the schemes that select this provider: an address up to its first colon. */

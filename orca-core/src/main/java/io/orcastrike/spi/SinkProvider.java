@@ -1,11 +1,13 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
 import java.io.IOException;
 
 /**
  * Creates sinks for addresses such as {@code chat:https://hooks.example/TOKEN}. List the class in
  * {@code META-INF/services/io.orcastrike.spi.SinkProvider}.
  */
+@Experimental
 public non-sealed interface SinkProvider extends Provider {
 
   /**

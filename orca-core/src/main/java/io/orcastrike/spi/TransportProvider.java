@@ -1,11 +1,13 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
 import java.io.IOException;
 
 /**
  * Connects transports to addresses such as {@code jms://broker:61616}. List the class in {@code
  * META-INF/services/io.orcastrike.spi.TransportProvider}.
  */
+@Experimental
 public non-sealed interface TransportProvider extends Provider {
 
   /**

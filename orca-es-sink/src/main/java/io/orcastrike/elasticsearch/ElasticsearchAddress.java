@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.loader.MinimumVersion;
@@ -115,6 +116,7 @@ public final class ElasticsearchAddress {
    *
    * @throws IllegalArgumentException if a file cannot be read, or a user has no password
    */
+  @Experimental
   public ElasticsearchAddress with(PluginSettings settings) {
     ElasticsearchAddress server = settings.file("es-certificates").map(this::trusting).orElse(this);
     return switch (Credentials.of(settings)) {

@@ -126,6 +126,7 @@ public final class RedisAddress {
    * @throws IllegalArgumentException if a file cannot be read, the setting for the password or the
    *     certificates is empty, or that for the user is empty beside a password
    */
+  @Experimental
   public RedisAddress with(PluginSettings settings) {
     RedisAddress address = settings.file("trust-certificates").map(this::trusting).orElse(this);
     return settings.secret(PASSWORD).isEmpty()

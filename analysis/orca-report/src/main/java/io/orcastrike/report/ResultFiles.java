@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
@@ -26,6 +27,7 @@ import java.util.function.Function;
  *
  * <p>Serves one run. Safe for use by many threads.
  */
+@Experimental
 public final class ResultFiles implements OutcomeSink {
   private final Function<String, Path> folders;
   private final Set<Path> written = new CopyOnWriteArraySet<>();

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * <p>The text is for people, and its layout may change. By default it has no colors and only ASCII
  * symbols. Used by one thread at a time.
  */
+@Experimental
 public final class TextSummary {
   private final Answer answer;
   private final Consumer<TextPage> details;
@@ -63,14 +64,12 @@ public final class TextSummary {
   }
 
   /** Returns the summary of a comparison of two runs: the outcome, and what changed. */
-  @Experimental
   public static TextSummary of(RunReport before, RunReport after, Comparison comparison) {
     ComparisonAnswer compared = new ComparisonAnswer(before, after, Deliveries.NONE, comparison);
     return new TextSummary(compared.answer(), new ComparisonText(compared)::addDetails);
   }
 
   /** Returns the summary of a run with a baseline. Its first line agrees with the exit code. */
-  @Experimental
   public static TextSummary of(BaselineResult checked) {
     BaselineAnswer baseline = new BaselineAnswer(checked);
     return new TextSummary(
@@ -82,7 +81,6 @@ public final class TextSummary {
   }
 
   /** Returns the summary of a capacity search: the load that was found, and the trials. */
-  @Experimental
   public static TextSummary of(CapacityFinder.Result found) {
     return new TextSummary(
             CapacityAnswer.of(found.search(), found.runs()),
@@ -103,7 +101,6 @@ public final class TextSummary {
   }
 
   /** Sets whether the first line is wrapped and the tables are shortened, to fit 80 columns. */
-  @Experimental
   public TextSummary truncate(boolean enabled) {
     truncate = enabled;
     return this;
@@ -126,7 +123,6 @@ public final class TextSummary {
    *
    * @param advice a sentence that introduces the command
    */
-  @Experimental
   public TextSummary nextStep(String advice, String command) {
     next = List.of(Line.text(advice), Line.command(command));
     return this;

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.Target;
@@ -130,11 +131,13 @@ public final class HttpBuilder {
   }
 
   /** Adds a Basic authentication header to every request to the target. */
+  @Experimental
   public HttpBuilder basicAuth(String name, String password) {
     return header("Authorization", HttpCall.basic(name, password));
   }
 
   /** Like {@link #basicAuth(String, String)}, with a secret password. */
+  @Experimental
   public HttpBuilder basicAuth(String name, Secret password) {
     return basicAuth(name, password.reveal());
   }
@@ -267,6 +270,7 @@ public final class HttpBuilder {
    * opts out with {@link HttpCall#withoutClientChecks}. Only a client that is {@linkplain
    * #open(DroneContext) opened on a drone} has marks.
    */
+  @Experimental
   public HttpBuilder requireNoLeaks() {
     checksLeaks = true;
     return this;

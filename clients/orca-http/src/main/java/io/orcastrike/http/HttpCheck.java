@@ -66,6 +66,7 @@ public interface HttpCheck {
   }
 
   /** Checks that an element of the page matches a CSS selector, such as {@code #cart}. */
+  @Experimental
   static HttpCheck pageHas(String selector) {
     return new BuiltInCheck(
         "page has",

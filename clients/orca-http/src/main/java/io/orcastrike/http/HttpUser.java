@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -167,6 +168,7 @@ public final class HttpUser {
    *
    * @throws UsageException if the session is unmeasured, or its client does not check for leaks
    */
+  @Experimental
   public String mark() {
     return session
         .marks()
@@ -186,6 +188,7 @@ public final class HttpUser {
    *
    * @param account any text that identifies the account, the same in every run; errors may show it
    */
+  @Experimental
   public HttpUser actAs(String account) {
     if (session.isMeasured()) {
       Marks.actAs(session.iteration(), account);

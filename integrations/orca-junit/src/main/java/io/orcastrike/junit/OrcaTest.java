@@ -96,6 +96,7 @@ public @interface OrcaTest {
   double pauseScale() default 1;
 
   /** Returns the names of the workloads and scenarios to run; all by default. */
+  @Experimental
   String[] only() default {};
 
   /** Returns whether to force a smoke run, regardless of external settings. */

@@ -1,5 +1,6 @@
 package io.orcastrike.spring;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.core.transport.SigningKeys;
@@ -33,6 +34,7 @@ import org.springframework.core.Ordered;
  * Configures {@link OrcaRuns} from the properties under {@code orca}. An application's own {@link
  * TestLoader}, {@link Transport} or {@link Swarm} bean replaces the default.
  */
+@Experimental
 @AutoConfiguration
 @EnableConfigurationProperties(OrcaProperties.class)
 public final class OrcaAutoConfiguration {

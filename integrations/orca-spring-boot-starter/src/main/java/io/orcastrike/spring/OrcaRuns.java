@@ -1,5 +1,6 @@
 package io.orcastrike.spring;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.Swarm;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class OrcaRuns implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OrcaRuns.class);
   private static final String SHUTTING_DOWN = "the application is shutting down";

@@ -1,6 +1,7 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Parameters;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class FakeDrone implements DroneContext, AutoCloseable {
   private final Parameters parameters;
   private final Map<String, String> values;

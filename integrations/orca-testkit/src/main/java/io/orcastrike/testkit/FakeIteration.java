@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Follows the threading rules of {@link Iteration}.
  */
+@Experimental
 public final class FakeIteration implements Iteration, AutoCloseable {
   private final StandaloneIteration standalone;
   private final Iteration real;
@@ -72,7 +73,6 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   /** Returns all that has happened up to now, in order. */
-  @Experimental
   public List<IterationEvent> events() {
     return standalone.events();
   }
@@ -138,7 +138,6 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   /** Returns the ids of the writes to a ledger that were acknowledged, in order. */
-  @Experimental
   public List<String> acknowledged(Ledger ledger) {
     return all(IterationEvent.Write.class)
         .filter(write -> write.ledger().equals(ledger.name()) && write.acknowledged())
@@ -233,7 +232,6 @@ public final class FakeIteration implements Iteration, AutoCloseable {
     return real.userState(key, factory);
   }
 
-  @Experimental
   @Override
   public <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
       throws Exception {
@@ -245,7 +243,6 @@ public final class FakeIteration implements Iteration, AutoCloseable {
     return real.check(name, passed);
   }
 
-  @Experimental
   @Override
   public void leave(String reason) {
     real.leave(reason);

@@ -3,6 +3,7 @@ package io.orcastrike.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RecordedInterval;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * Contract tests for every {@link IntervalSink}, in addition to {@link ResultSinkContract}. Extend
  * this class and add sink-specific tests, such as server outages, retries and retry limits.
  */
+@Experimental
 public abstract class IntervalSinkContract extends ResultSinkContract {
 
   @Override

@@ -1,9 +1,11 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 
 /** The entry point for assertions on run reports. Import {@code assertThat} from here. */
+@Experimental
 public final class OrcaAssertions {
   private OrcaAssertions() {}
 

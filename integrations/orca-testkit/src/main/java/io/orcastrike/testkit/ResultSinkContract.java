@@ -3,6 +3,7 @@ package io.orcastrike.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>Each test is named after the rule that it checks.
  */
+@Experimental
 public abstract class ResultSinkContract {
 
   /** Creates a sink whose destination is empty before each test. */

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
@@ -24,6 +25,7 @@ import org.assertj.core.api.ObjectAssert;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunReport> {
 
   private final Deliveries deliveries;

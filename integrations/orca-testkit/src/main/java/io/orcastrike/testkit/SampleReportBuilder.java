@@ -54,6 +54,7 @@ import java.util.OptionalDouble;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class SampleReportBuilder {
   private static final String WORKLOAD = "load";
   private static final int SECONDS = 10;
@@ -146,7 +147,6 @@ public final class SampleReportBuilder {
   }
 
   /** Adds a fault, which the report words as a reason or a note. The verdict is not changed. */
-  @Experimental
   public SampleReportBuilder fault(Fault fault) {
     faults.add(fault);
     return this;

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Metric;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.CustomValues;
@@ -65,6 +66,7 @@ import java.util.stream.IntStream;
  * phase and is inside a group, so the figures have all those kinds. There is a custom counter, a
  * distribution of whole numbers, one of fractions, and a share.
  */
+@Experimental
 public final class SampleReports {
   /** A string containing markup, terminal escape codes and broken Unicode. */
   public static final String HOSTILE =

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -17,6 +18,7 @@ import org.assertj.core.api.Assertions;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class StatsAssert {
   private final RunReport report;
   private final Stats stats;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>Each test is named after the rule that it checks. To check that a message does not arrive, a
  * test waits for a later message instead of sleeping.
  */
+@Experimental
 @Timeout(60)
 public abstract class TransportContract {
   /** How long to wait for an expected event. */

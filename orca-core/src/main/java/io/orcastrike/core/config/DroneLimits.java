@@ -1,5 +1,6 @@
 package io.orcastrike.core.config;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.CheckReturnValue;
@@ -22,6 +23,7 @@ import java.util.OptionalInt;
  * DroneLimits.NONE.targets(List.of("*.test.acme.com")).maxRate(500)
  * }</pre>
  */
+@Experimental
 public final class DroneLimits {
   /** No limits. */
   public static final DroneLimits NONE =

@@ -10,12 +10,12 @@ import io.orcastrike.api.Experimental;
  * @param tolerated the largest fraction of the team that may be lost without ending the run, 0 to
  *     below 1
  */
+@Experimental
 public record LossPolicy(double tolerated) {
   /** The run ends with the first loss. */
   public static final LossPolicy STOP = new LossPolicy(0);
 
   /** Checks the share. */
-  @Experimental
   public LossPolicy {
     if (!(tolerated >= 0 && tolerated < 1)) {
       throw new IllegalArgumentException(
@@ -33,7 +33,6 @@ public record LossPolicy(double tolerated) {
   }
 
   /** Tells whether a run may go on after losing so many drones of its team. */
-  @Experimental
   public boolean canContinue(int lost, int team) {
     return lost <= tolerated * team;
   }

@@ -19,6 +19,7 @@ import java.util.List;
  *
  * <p>Immutable.
  */
+@Experimental
 public final class AllowListLoader implements TestLoader {
   private final List<Path> paths;
   private final TestLoader files;
@@ -46,7 +47,6 @@ public final class AllowListLoader implements TestLoader {
   }
 
   /** Returns a loader whose errors use this text, instead of the paths, to say what is allowed. */
-  @Experimental
   public AllowListLoader describedAs(String description) {
     return new AllowListLoader(paths, files, description);
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads, if the supplier is.
  */
+@Experimental
 public final class ClassPathLoader implements TestLoader {
   private final Supplier<? extends LoadTest> supplier;
   private final String name;

@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.loader.TestAddress;
 import io.orcastrike.core.internal.loader.TestJar;
 import io.orcastrike.spi.TestBundle;
@@ -12,6 +13,7 @@ import io.orcastrike.spi.TestNotFoundException;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class JarLoader implements TestLoader {
 
   @Override

@@ -1,5 +1,6 @@
 package io.orcastrike.core.transport;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.spi.Mailbox;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class InProcessTransport implements Transport {
   private final Set<Inbox> inboxes = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;

@@ -1,5 +1,6 @@
 package io.orcastrike.core.transport;
 
+import io.orcastrike.api.Experimental;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 
 /** Reads and writes Ed25519 keys in OpenSSL-compatible PEM format. */
+@Experimental
 public final class SigningKeys {
   private static final String ALGORITHM = "Ed25519";
   private static final String PRIVATE = "PRIVATE KEY";

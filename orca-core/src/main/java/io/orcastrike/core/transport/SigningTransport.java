@@ -1,5 +1,6 @@
 package io.orcastrike.core.transport;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class SigningTransport implements Transport {
   private final Transport transport;
   private final PrivateKey key;

@@ -1,5 +1,6 @@
 package io.orcastrike.core.transport;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.security.PublicKey;
@@ -11,6 +12,7 @@ import java.util.List;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class VerifyingTransport implements Transport {
   private final Transport transport;
   private final List<PublicKey> trusted;

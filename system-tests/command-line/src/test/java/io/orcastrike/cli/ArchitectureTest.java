@@ -470,12 +470,7 @@ class ArchitectureTest {
     assertThat(in("result"))
         .filteredOn(type -> isStable(type) && !type.isInterface() && !type.isEnum())
         .extracting(JavaClass::getSimpleName)
-        .containsOnly(
-            """
-            CheckResult Deliveries Delivery Distribution Bucket Example ErrorKey LockedFile Notice \
-            Point IterationTotals Dropped\
-            """
-                .split(" "));
+        .containsOnly("Bucket", "Delivery", "Distribution", "LockedFile", "Notice", "Point");
   }
 
   @Test

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class ResultJson implements OutcomeSink {
   private static final String SCHEMA = "orca.result/9";
 
@@ -97,7 +98,6 @@ public final class ResultJson implements OutcomeSink {
    *
    * @throws IOException as {@link #read} does
    */
-  @Experimental
   public static Contents readContents(Path file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {

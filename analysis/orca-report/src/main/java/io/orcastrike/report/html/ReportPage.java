@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  */
+@Experimental
 public final class ReportPage {
   /** The name that the file usually has. */
   public static final String NAME = "report.html";
@@ -64,7 +65,6 @@ public final class ReportPage {
   }
 
   /** Returns the page of a run with a baseline, and with the stored run laid over it. */
-  @Experimental
   public static ReportPage of(BaselineResult checked) {
     RunReport report = checked.report();
     BaselineAnswer baseline = new BaselineAnswer(checked);
@@ -89,7 +89,6 @@ public final class ReportPage {
   }
 
   /** Returns the page with an earlier run laid over it, and with what has changed since. */
-  @Experimental
   public ReportPage against(RunReport earlierReport, Comparison change) {
     ComparisonAnswer compared = new ComparisonAnswer(earlierReport, report, deliveries, change);
     Answer answer = compared.answer();
@@ -102,7 +101,6 @@ public final class ReportPage {
   }
 
   /** Returns the page of a capacity search, whose best trial is this run. */
-  @Experimental
   public ReportPage capacity(CapacitySearchResult search, DecidingRuns runs) {
     CapacitySection section = new CapacitySection(search, runs);
     return new ReportPage(
