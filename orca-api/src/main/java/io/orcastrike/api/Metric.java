@@ -82,7 +82,8 @@ public sealed interface Metric permits AbstractMetric {
 
   /**
    * Returns the successful requests per second: those that ended between the end of the warm-up and
-   * the end of the load, divided by that time. The throughputs of workloads are added.
+   * the end of the load, divided by that time. With several workloads, the requests of all are
+   * divided by the time in which any of them had measured load.
    */
   static Throughput throughput() {
     return new Throughput(Definition.of(Kind.THROUGHPUT, "throughput"));
