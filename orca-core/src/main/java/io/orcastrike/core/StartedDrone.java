@@ -16,8 +16,12 @@ final class StartedDrone implements SwarmDrone {
   }
 
   @Override
-  public boolean await() throws InterruptedException {
+  public void await() throws InterruptedException {
     thread.join();
+  }
+
+  @Override
+  public boolean needsRestart() {
     return drone.needsRestart();
   }
 

@@ -11,14 +11,16 @@ import java.time.Duration;
 @Experimental
 public interface SwarmDrone extends AutoCloseable {
 
+  /** Waits until the drone has ended. */
+  void await() throws InterruptedException;
+
   /**
-   * Waits until the drone has ended.
-   *
-   * @return whether its process should be restarted: the drone was aborted, a test has run out of
-   *     memory or keeps running after an interrupt, or the drone has left its {@linkplain
-   *     DroneBuilder#maxRuns last run}, which may still need it
+   * Tells whether the drone's process should be restarted. Call it after {@link #await}. A restart
+   * is needed if the drone was aborted, if a test has run out of memory or keeps running after an
+   * interrupt, or if the drone has left its {@linkplain DroneBuilder#maxRuns last run}, which may
+   * still need it.
    */
-  boolean await() throws InterruptedException;
+  boolean needsRestart();
 
   /** Tells whether it takes part in a run now, from the preparation of the test to its cleanup. */
   boolean isBusy();

@@ -96,7 +96,8 @@ class DrainedDroneTest {
     assertThat(drone.isBusy()).isFalse();
     drone.drain(LONG);
 
-    assertThat(drone.await()).isFalse();
+    drone.await();
+    assertThat(drone.needsRestart()).isFalse();
     Swarm hasty = swarm.quorumWithin(Duration.ofMillis(500));
     assertThat(lead().on(hasty).start().await().verdict()).isEqualTo(Verdict.NO_QUORUM);
   }
@@ -116,7 +117,8 @@ class DrainedDroneTest {
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.iterationTotals().succeeded()).isEqualTo(20);
     assertThat(drone.isBusy()).isFalse();
-    assertThat(drone.await()).isFalse();
+    drone.await();
+    assertThat(drone.needsRestart()).isFalse();
   }
 
   @Test
@@ -126,7 +128,8 @@ class DrainedDroneTest {
     loading.await();
     drone.drain(Duration.ofMillis(50));
 
-    assertThat(drone.await()).isFalse();
+    drone.await();
+    assertThat(drone.needsRestart()).isFalse();
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())

@@ -236,7 +236,8 @@ class SharedSwarmTest {
       hanging.await();
     }
 
-    assertThat(drone.await()).isFalse();
+    drone.await();
+    assertThat(drone.needsRestart()).isFalse();
   }
 
   @Test
@@ -354,7 +355,8 @@ class SharedSwarmTest {
   private void assertBecomesUnfit(SwarmDrone drone) throws Exception {
     Await.until(() -> !drone.isBusy());
     own.skipped.addAndGet(Duration.ofMinutes(2).toNanos());
-    assertThat(drone.await()).isTrue();
+    drone.await();
+    assertThat(drone.needsRestart()).isTrue();
   }
 
   @ParameterizedTest

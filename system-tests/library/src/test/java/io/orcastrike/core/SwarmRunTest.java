@@ -183,7 +183,8 @@ class SwarmRunTest {
     Run run = lead(2).start();
     loading.await();
     stopped.close();
-    assertThat(stopped.await()).isFalse();
+    stopped.await();
+    assertThat(stopped.needsRestart()).isFalse();
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())

@@ -74,7 +74,8 @@ public final class DroneGuard implements AutoCloseable {
 
   /** Waits until the drone has ended, and returns the exit code. */
   public int await() throws InterruptedException {
-    boolean needsRestart = drone.await();
+    drone.await();
+    boolean needsRestart = drone.needsRestart();
     haltIfOutOfMemory(); // which may be what ended the drone
     synchronized (this) { // a halt that is under way has the better reason
       int exitCode =
