@@ -1,6 +1,6 @@
 package io.orcastrike.elasticsearch;
 
-import io.orcastrike.core.internal.protocol.JournalReader;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Finding;
@@ -116,7 +116,7 @@ final class Deliveries {
   /** Reads what a run recorded. */
   static List<RecordedInterval> recorded(Path folder) throws IOException {
     List<RecordedInterval> all = new ArrayList<>();
-    try (JournalReader record = JournalReader.open(folder)) {
+    try (IntervalReader record = IntervalReader.open(folder)) {
       for (RecordedInterval next = record.next(); next != null; next = record.next()) {
         all.add(next);
       }

@@ -2,7 +2,7 @@ package io.orcastrike.report.file;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
-import io.orcastrike.core.internal.protocol.JournalReader;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
@@ -42,9 +42,9 @@ public final class Replay {
                   .formatted(folder)
               : "%s not found in %s".formatted(ResultJson.NAME, folder));
     }
-    if (!JournalReader.isIn(folder)) {
+    if (!IntervalReader.isIn(folder)) {
       throw new IOException(
-          "%s not found in %s; use the complete run folder".formatted(JournalReader.NAME, folder));
+          "%s not found in %s; use the complete run folder".formatted(IntervalReader.NAME, folder));
     }
     return new Replay(folder, ResultJson.read(result));
   }
@@ -60,7 +60,7 @@ public final class Replay {
    */
   public Delivery into(IntervalSink sink) throws Exception {
     try (sink;
-        JournalReader record = JournalReader.open(folder)) {
+        IntervalReader record = IntervalReader.open(folder)) {
       if (hasStarted()) {
         sink.started(report.info());
       }

@@ -8,7 +8,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.leader.NotedRecordSink;
-import io.orcastrike.core.internal.protocol.JournalReader;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -78,7 +78,7 @@ class ReplayTest {
         new Script().load(iterations(3), failing).run().folder(folder).start().await();
 
     assertThat(report.errors()).isNotEmpty();
-    assertThat(folder.resolve(JournalReader.NAME))
+    assertThat(folder.resolve(IntervalReader.NAME))
         .content(StandardCharsets.ISO_8859_1)
         .contains("drone-1")
         .doesNotContain("from the target");
@@ -90,7 +90,7 @@ class ReplayTest {
 
     new Script().load(iterations(3).users(3), leaving).run().folder(folder).start().await();
 
-    assertThat(folder.resolve(JournalReader.NAME))
+    assertThat(folder.resolve(IntervalReader.NAME))
         .content(StandardCharsets.ISO_8859_1)
         .contains("drone-1")
         .doesNotContain("from the target");
@@ -148,7 +148,7 @@ class ReplayTest {
         .isInstanceOf(IOException.class)
         .hasMessage("result.json not found in %s", temp);
     run(new NotedRecordSink());
-    Files.delete(folder.resolve(JournalReader.NAME));
+    Files.delete(folder.resolve(IntervalReader.NAME));
     assertThatThrownBy(() -> Replay.of(folder))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("journal-intervals not found in");
@@ -157,7 +157,7 @@ class ReplayTest {
   @Test
   void rejectsCorruptJournal() throws Exception {
     run(new NotedRecordSink());
-    Path file = folder.resolve(JournalReader.NAME);
+    Path file = folder.resolve(IntervalReader.NAME);
     byte[] content = Files.readAllBytes(file);
     content[content.length - 1] ^= 1;
     Files.write(file, content);

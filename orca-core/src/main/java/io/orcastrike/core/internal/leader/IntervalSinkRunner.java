@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.internal.net.TimeLimit;
-import io.orcastrike.core.internal.protocol.JournalReader;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.spi.Clock;
@@ -25,7 +25,7 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
   private final SinkRunner calls;
   private final FutureTask<Optional<String>> check;
   private long checkDeadline;
-  private @Nullable JournalReader record;
+  private @Nullable IntervalReader record;
 
   IntervalSinkRunner(IntervalSink sink, Path folder) {
     this.sink = sink;
@@ -105,7 +105,7 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
   @Override
   public void run() throws Exception {
     if (record == null) {
-      record = JournalReader.open(folder);
+      record = IntervalReader.open(folder);
     }
     Exception failure = null;
     for (RecordedInterval next = record.next(); next != null; next = record.next()) {

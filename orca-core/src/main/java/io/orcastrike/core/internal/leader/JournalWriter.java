@@ -3,9 +3,9 @@ package io.orcastrike.core.internal.leader;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.metrics.Parallel;
 import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
-import io.orcastrike.core.internal.protocol.JournalReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a run's journal and interval file. The journal holds everything the leader decided and
- * received, so {@link RunRecovery} can produce a report if the leader dies. {@link JournalReader}
+ * received, so {@link RunRecovery} can produce a report if the leader dies. {@link IntervalReader}
  * reads the intervals for sinks. Without a folder, nothing is written. After a failed write, as on
  * a full disk, nothing more is written, and {@link #sync} throws that failure.
  *
@@ -63,8 +63,8 @@ public class JournalWriter implements AutoCloseable {
   }
 
   private static JournalFile beginIntervals(Path folder) throws IOException {
-    Files.deleteIfExists(folder.resolve(JournalReader.NAME));
-    return JournalFile.create(folder.resolve(JournalReader.NAME));
+    Files.deleteIfExists(folder.resolve(IntervalReader.NAME));
+    return JournalFile.create(folder.resolve(IntervalReader.NAME));
   }
 
   /** Appends an entry to the journal. It is durable after the next {@link #sync}. */

@@ -12,7 +12,7 @@ import io.orcastrike.core.Script;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
-import io.orcastrike.core.internal.protocol.JournalReader;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -89,7 +89,7 @@ class RecordSinkRunTest {
 
   static List<RecordedInterval> record(Path folder) throws IOException {
     List<RecordedInterval> intervals = new ArrayList<>();
-    try (JournalReader record = JournalReader.open(folder)) {
+    try (IntervalReader record = IntervalReader.open(folder)) {
       for (RecordedInterval next = record.next(); next != null; next = record.next()) {
         intervals.add(next);
       }

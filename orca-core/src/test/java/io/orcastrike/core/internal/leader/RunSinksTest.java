@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.Threads;
 import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
-import io.orcastrike.core.internal.protocol.JournalReader;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
@@ -52,7 +52,7 @@ class RunSinksTest {
 
   @BeforeEach
   void begin() throws IOException {
-    journal = JournalFile.create(folder.resolve(JournalReader.NAME));
+    journal = JournalFile.create(folder.resolve(IntervalReader.NAME));
   }
 
   @AfterEach

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a leader records can be read back, and while it is written. */
-class JournalReaderTest {
+class IntervalReaderTest {
   private static final TeamMember MEMBER = new TeamMember("p-1", "north \u20ac");
 
   private final Codec codec = new Codec();
@@ -55,14 +55,14 @@ class JournalReaderTest {
   }
 
   private List<RecordedInterval> read() throws IOException {
-    try (JournalReader record = JournalReader.open(folder)) {
+    try (IntervalReader record = IntervalReader.open(folder)) {
       List<RecordedInterval> read = read(record);
       record.checkEnd();
       return read;
     }
   }
 
-  private static List<RecordedInterval> read(JournalReader record) throws IOException {
+  private static List<RecordedInterval> read(IntervalReader record) throws IOException {
     List<RecordedInterval> read = new ArrayList<>();
     for (RecordedInterval next = record.next(); next != null; next = record.next()) {
       read.add(next);
@@ -71,7 +71,7 @@ class JournalReaderTest {
   }
 
   private Path file() {
-    return folder.resolve(JournalReader.NAME);
+    return folder.resolve(IntervalReader.NAME);
   }
 
   private DroneInterval expected(long number) {
@@ -95,9 +95,9 @@ class JournalReaderTest {
 
   @Test
   void roundTripsIntervals() throws IOException {
-    assertThat(JournalReader.isIn(folder)).isFalse();
+    assertThat(IntervalReader.isIn(folder)).isFalse();
     write(ofDrone(9), ofSwarm(1), ofDrone(10));
-    assertThat(JournalReader.isIn(folder)).isTrue();
+    assertThat(IntervalReader.isIn(folder)).isTrue();
     assertThat(read())
         .containsExactly(
             expected(9),
@@ -112,7 +112,7 @@ class JournalReaderTest {
     byte[] whole = Files.readAllBytes(file());
     int first = 8 + ofDrone(1).length;
     Files.write(file(), new byte[0]);
-    try (JournalReader record = JournalReader.open(folder)) {
+    try (IntervalReader record = IntervalReader.open(folder)) {
       for (int i = 0; i < whole.length; i++) {
         Files.write(file(), new byte[] {whole[i]}, StandardOpenOption.APPEND);
         RecordedInterval next = record.next();
@@ -135,7 +135,7 @@ class JournalReaderTest {
     byte[] content = Files.readAllBytes(file());
     content[8 + ofDrone(1).length + 20] ^= 1;
     Files.write(file(), content);
-    try (JournalReader record = JournalReader.open(folder)) {
+    try (IntervalReader record = IntervalReader.open(folder)) {
       assertThat(read(record)).containsExactly(expected(1));
       assertThatThrownBy(record::checkEnd)
           .isInstanceOf(IOException.class)

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time.
  */
-public final class JournalReader implements AutoCloseable {
+public final class IntervalReader implements AutoCloseable {
   /** The file's name. */
   public static final String NAME = "journal-intervals";
 
@@ -30,24 +30,24 @@ public final class JournalReader implements AutoCloseable {
   private final Codec codec = new Codec();
   private int nextPart;
 
-  private JournalReader(Path file, FileChannel channel) {
+  private IntervalReader(Path file, FileChannel channel) {
     this.file = file;
     this.channel = channel;
   }
 
-  /** Tells whether a folder contains an interval journal. */
+  /** Tells whether a folder contains an interval file. */
   public static boolean isIn(Path folder) {
     return Files.exists(folder.resolve(NAME));
   }
 
   /**
-   * Opens the interval journal in a run's folder, at its beginning.
+   * Opens the interval file in a run's folder, at its beginning.
    *
    * @throws IOException if there is none
    */
-  public static JournalReader open(Path folder) throws IOException {
+  public static IntervalReader open(Path folder) throws IOException {
     Path file = folder.resolve(NAME);
-    return new JournalReader(file, FileChannel.open(file, StandardOpenOption.READ));
+    return new IntervalReader(file, FileChannel.open(file, StandardOpenOption.READ));
   }
 
   /**
