@@ -118,13 +118,13 @@ public interface ClientRequest {
   <T extends @Nullable Object> T untimed(Callable<T> work) throws Exception;
 
   /**
-   * Returns how late this request began. Only the first request that an arrival runs or records can
-   * be late: if the arrival was due at 0 ms and started at 30 ms, the response time of that request
-   * includes a delay of 30 ms. A client adds the delay to other times that a user waits for, such
-   * as the time to a stream's first event.
+   * Returns the time that Orca adds to this request's response time because its iteration started
+   * late. Under an arrival rate, an iteration may be due at 0 ms but start at 30 ms. Its first
+   * request then has a delay of 30 ms, and its other requests have none. A client should add the
+   * delay to other times that a user waits for, such as the time to a stream's first event.
    *
-   * <p>Before {@link #run} is called, this returns the delay that the request would have had if it
-   * had been run as soon as it was created.
+   * <p>The value is set when the request is created, and set again when {@link #run} begins, since
+   * another request may have become the first in between.
    */
   Duration delay();
 

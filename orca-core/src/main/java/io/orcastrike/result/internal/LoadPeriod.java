@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * When a workload had measured load, or else its warm-up.
+ * A period in which a workload generated load: either its warm-up, or the measured load after it.
  *
- * @param fromSecond of the run
- * @param toSecond of the run
+ * @param fromSecond when the period began, in seconds since the start of the run
+ * @param toSecond when the period ended, in seconds since the start of the run
  */
 public record LoadPeriod(String workload, double fromSecond, double toSecond) {
   /**

@@ -49,7 +49,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the leader says is in its journal, and synced, before it says so. Only a stop is not. */
+/**
+ * The leader writes its decisions and the drones' results to the journal, and syncs it, before it
+ * announces or acknowledges them. The exception is the order to stop, which it sends at once.
+ */
 @Timeout(60)
 class LeaderJournalTest {
   private static final String NAMESPACE = "journalled";
