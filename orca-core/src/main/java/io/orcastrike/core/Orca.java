@@ -214,7 +214,6 @@ public final class Orca {
       copy.maxDrones = maxDrones;
       copy.losses = losses;
       copy.swarm = swarm;
-
       copy.bundle = bundle;
       return copy;
     }
