@@ -280,7 +280,7 @@ class HttpRunTest {
                 exchange, things.remove(exchange.getRequestURI().getPath()) ? 204 : 404, "");
           }
         });
-    DocPage page = DocPage.read("docs/guides/prepare-your-service.md");
+    DocPage page = DocPage.read("docs/guides/plan-a-test.md");
     try (URLClassLoader loader = page.compileClass("ThingsTest", folder)) {
       LoadTest recipe = (LoadTest) loader.loadClass("ThingsTest").getConstructor().newInstance();
 
