@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/operating/doctor.md. */
+/** The {@code orca doctor} commands of docs/operating/swarm.md. */
 @Timeout(60)
 class HowToDoctorTest {
   @TempDir Path folder;
@@ -22,7 +22,7 @@ class HowToDoctorTest {
     TestConsole console = new TestConsole().in(folder);
     assertThat(console.run("keys", "leader")).isZero();
     Path tests = Files.createDirectory(folder.resolve("tests"));
-    List<List<String>> commands = DocPage.read("docs/operating/doctor.md").commands("orca doctor");
+    List<List<String>> commands = DocPage.read("docs/operating/swarm.md").commands("orca doctor");
     assertThat(commands).hasSizeGreaterThanOrEqualTo(3);
     try (RedisServer redis = RedisServer.start()) {
       for (List<String> command : commands) {
