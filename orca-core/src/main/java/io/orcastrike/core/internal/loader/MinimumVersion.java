@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * The oldest supported version of a library that an application may choose for Orca; see
- * docs/reference/libraries.md.
+ * docs/getting-started/install.md.
  *
  * <p>The version is read from the name of the jar, and a library in any other file is accepted.
  * Manifests and Maven's metadata would mislead: in a shaded jar they describe the application, or a
@@ -46,7 +46,7 @@ public enum MinimumVersion {
     if (jar.find() && OrcaVersion.isNewer(needed, jar.group(1))) {
       throw new IllegalStateException(
           ("Orca needs %s %s or newer, but found %s on the class path; upgrade it in the"
-                  + " application's dependency management (see docs/reference/libraries.md)")
+                  + " application's dependency management (see docs/getting-started/install.md)")
               .formatted(artifact, needed, jar.group(1)));
     }
   }
