@@ -350,7 +350,7 @@ class RecipesTest {
   /** The recipe contains its own broker. */
   @Test
   void matchesRepliesToMessages() throws Exception {
-    RunReport report = run("OrderTest", guide("messaging").block("class OrderTest"), SHORT);
+    RunReport report = run("OrderTest", guide("add-a-protocol").block("class OrderTest"), SHORT);
 
     assertThat(report.measured().step("order").succeeded()).isEqualTo(iterations(report));
   }

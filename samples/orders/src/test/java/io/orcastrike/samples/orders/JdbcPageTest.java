@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Runs the example of docs/guides/jdbc.md against a real PostgreSQL. */
+/** Runs the example of docs/guides/add-a-protocol.md against a real PostgreSQL. */
 @Tag("machine")
 @Timeout(180)
 class JdbcPageTest {
@@ -42,7 +42,7 @@ class JdbcPageTest {
   void countsEveryQueryAndShowsSmallPoolInItsOwnStep() throws Exception {
     try (Postgres postgres = new Postgres();
         URLClassLoader loader =
-            DocPage.read("docs/guides/jdbc.md").compileClass("DatabaseTest", folder)) {
+            DocPage.read("docs/guides/add-a-protocol.md").compileClass("DatabaseTest", folder)) {
       String server = createShop(postgres);
       Class<? extends LoadTest> test = loader.loadClass("DatabaseTest").asSubclass(LoadTest.class);
       try (Connection shop =
