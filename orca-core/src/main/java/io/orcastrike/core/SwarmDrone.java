@@ -17,8 +17,8 @@ public interface SwarmDrone extends AutoCloseable {
   /**
    * Tells whether the drone's process should be restarted. Call it after {@link #await}. A restart
    * is needed if the drone was aborted, if a test has run out of memory or keeps running after an
-   * interrupt, or if the drone has left its {@linkplain DroneBuilder#maxRuns last run}, which may
-   * still need it.
+   * interrupt, or if the drone has reached {@link DroneBuilder#maxRuns} and its last run may invite
+   * it again.
    */
   boolean needsRestart();
 
