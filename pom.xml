@@ -677,6 +677,8 @@
           <systemPropertyVariables>
             <!-- JDK 21's HttpServer sends head and body separately, and then waits 40 ms for a delayed ACK. -->
             <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
+            <!-- Most modules are tested without a logging backend, on purpose. -->
+            <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
           </systemPropertyVariables>
           <environmentVariables>
             <!-- Lets the JVM handle non-ASCII file names. -->
