@@ -77,6 +77,8 @@
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
     <!-- The highest JIT tier for simulations. The full JIT, 4, pays off only with more random cases. -->
     <tests.tier>1</tests.tier>
+    <!-- Allows Unsafe in a module whose tests use protobuf. Elsewhere it would change how Netty works. -->
+    <tests.unsafe></tests.unsafe>
     <!-- The JaCoCo agent, set by -Pcoverage. -->
     <tests.agent></tests.agent>
     <maven.compiler.release>21</maven.compiler.release>
@@ -673,7 +675,7 @@
           <!-- Whole-module tests take longest and are in the module's first package. -->
           <runOrder>alphabetical</runOrder>
           <!-- Native access is for JNA, which Testcontainers uses to find Docker. -->
-          <argLine>@{tests.agent} ${tests.place} ${tests.jvm} -Dtests.cases=${tests.cases} -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>@{tests.agent} ${tests.place} ${tests.jvm} ${tests.unsafe} -Dtests.cases=${tests.cases} -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <!-- JDK 21's HttpServer sends head and body separately, and then waits 40 ms for a delayed ACK. -->
             <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>

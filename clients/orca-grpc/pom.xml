@@ -18,6 +18,7 @@
 
   <properties>
     <module.name>io.orcastrike.grpc</module.name>
+    <tests.unsafe>-Dsun.misc.unsafe.memory.access=allow</tests.unsafe>
     <!-- The one that grpc-services brings. -->
     <protobuf.version>3.25.9</protobuf.version>
   </properties>

@@ -18,6 +18,7 @@
 
   <properties>
     <module.name>io.orcastrike.otlp</module.name>
+    <tests.unsafe>-Dsun.misc.unsafe.memory.access=allow</tests.unsafe>
   </properties>
 
   <dependencies>
