@@ -3,7 +3,7 @@ package io.orcastrike.http.internal.wire;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.orcastrike.http.internal.socket.AddressSettings;
 import io.orcastrike.http.internal.socket.TlsSettings;
@@ -222,7 +222,7 @@ class ReusedConnectionTest {
   /** The system frees a socket when its poller looks again, which it is to do at once. */
   @Test
   void releasesClosedConnections() throws Exception {
-    assumeThat(OPEN_FILES).exists();
+    assumeTrue(Files.exists(OPEN_FILES));
     long before = sockets();
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve);
         WireClient wire = wire(Timeouts.standard())) {
