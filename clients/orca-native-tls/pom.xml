@@ -76,6 +76,11 @@
                   <artifact>io.netty:netty-tcnative-*</artifact>
                   <includes>io/**,META-INF/maven/**,META-INF/native/**</includes>
                 </filter>
+                <!-- The jar of each platform repeats the META-INF/maven of the jar without a classifier. -->
+                <filter>
+                  <artifact>io.netty:netty-tcnative-boringssl-static:jar:*-*</artifact>
+                  <excludes>META-INF/maven/**</excludes>
+                </filter>
               </filters>
               <!-- Netty derives the names of its libraries from the prefix of its own package. -->
               <relocations>
