@@ -62,6 +62,7 @@
             </goals>
             <configuration>
               <createDependencyReducedPom>${reduce.pom}</createDependencyReducedPom>
+              <!-- Warns that it removes a library's module-info, as it should; .mvn/jvm.config hides that. -->
               <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <includes>io.netty:*</includes>
