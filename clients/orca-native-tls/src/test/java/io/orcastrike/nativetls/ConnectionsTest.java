@@ -3,7 +3,6 @@ package io.orcastrike.nativetls;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpBuilder;
@@ -94,7 +93,7 @@ class ConnectionsTest extends BothProviders {
 
   @Test
   void onlyJdkAcceptsSecondRenegotiation() throws Exception {
-    assumeTrue(protocol.equals("TLSv1.2"));
+    protocol = "TLSv1.2"; // TLS 1.3 has no renegotiation
     TlsServer.Script twice =
         line -> {
           line.head();
@@ -115,7 +114,7 @@ class ConnectionsTest extends BothProviders {
   /** Apache and IIS ask in this way if only some paths need a certificate. */
   @Test
   void presentsLargeClientCertificateInRenegotiation() throws Exception {
-    assumeTrue(protocol.equals("TLSv1.2"));
+    protocol = "TLSv1.2"; // TLS 1.3 has no renegotiation
     TlsServer.Script ask =
         line -> {
           line.head();
