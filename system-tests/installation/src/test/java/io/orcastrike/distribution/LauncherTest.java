@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +39,16 @@ class LauncherTest {
         "for p in bash find mkdir tail tee touch; do ln -s \"$(command -v $p)\" \"$0\"; done";
     Path bin = Files.createDirectory(root.resolve("bin"));
     assertThat(Programs.run(List.of("sh", "-ec", link, bin.toString())).exitCode()).isZero();
+  }
+
+  /** JUnit warns of each link that it finds to a file outside its temporary folder. */
+  @AfterEach
+  void removeLinks() throws IOException {
+    try (Stream<Path> programs = Files.list(root.resolve("bin"))) {
+      for (Path program : programs.toList()) {
+        Files.delete(program);
+      }
+    }
   }
 
   @Test
