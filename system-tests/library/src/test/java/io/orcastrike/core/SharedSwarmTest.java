@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -222,7 +223,14 @@ class SharedSwarmTest {
     Run run = lead().parameter("length", "1h").start();
     loading.await();
 
-    broken.set(true);
+    CompletableFuture<Throwable> uncaught = new CompletableFuture<>();
+    Thread.setDefaultUncaughtExceptionHandler((thread, error) -> uncaught.complete(error));
+    try {
+      broken.set(true);
+      assertThat(uncaught.get()).hasMessage("password hunter2");
+    } finally {
+      Thread.setDefaultUncaughtExceptionHandler(null);
+    }
 
     assertThat(run.await().toString())
         .contains("drone a was lost: internal error: IllegalStateException in io.orcastrike.")
