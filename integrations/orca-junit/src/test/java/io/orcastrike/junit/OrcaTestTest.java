@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Launch;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -30,6 +32,7 @@ import org.junit.platform.testkit.engine.Event;
 
 /** The examples, run as JUnit runs the tests of others. */
 @Timeout(60)
+@ExtendWith(OutputOnFailure.class)
 class OrcaTestTest {
   @TempDir Path reports;
   private final Map<String, String> settings = new HashMap<>();
