@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.otlp.FakeCollector.Request;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.RunReport;
@@ -29,10 +30,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
+@ExtendWith(OutputOnFailure.class)
 class LivePushTest {
   private static final RunReport REPORT = SampleReports.failed();
   private static final Map<String, String> SUCCEEDED = Map.of("outcome", "succeeded");

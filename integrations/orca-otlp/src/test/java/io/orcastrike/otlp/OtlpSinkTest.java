@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.otlp.FakeCollector.Request;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.CustomValues;
@@ -42,11 +43,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
+@ExtendWith(OutputOnFailure.class)
 class OtlpSinkTest extends ResultSinkContract {
   private static final RunReport REPORT = SampleReports.failed();
 

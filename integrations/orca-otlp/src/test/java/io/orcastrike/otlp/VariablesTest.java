@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.testkit.SampleReports;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Variables are separated by semicolons, and {@code ~} stands for OTEL_EXPORTER_OTLP_. */
 @Timeout(60)
+@ExtendWith(OutputOnFailure.class)
 class VariablesTest {
   @ParameterizedTest
   @CsvSource(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.sun.net.httpserver.HttpServer;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.otlp.OtlpSink;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
@@ -12,8 +13,10 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Spring Boot chooses the version of OpenTelemetry when boot-3 and boot-4 repeat this test. */
+@ExtendWith(OutputOnFailure.class)
 class OtlpExportTest {
   @Test
   void exportsMetricsAndReportsRefusal() throws Exception {

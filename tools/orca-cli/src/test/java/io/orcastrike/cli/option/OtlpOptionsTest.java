@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.fixtures.OutputOnFailure;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,9 +16,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@ExtendWith(OutputOnFailure.class)
 class OtlpOptionsTest {
   private static final String ONCE =
       Sources.test(
