@@ -38,6 +38,7 @@ import io.orcastrike.api.Target;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.Orca;
 import io.orcastrike.fixtures.FreePort;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
@@ -54,10 +55,12 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
+@ExtendWith(OutputOnFailure.class)
 class GrpcClientTest {
   private final EchoServer server;
   private final FakeIteration it = new FakeIteration();

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.http.FrameServer.Peer;
 import io.orcastrike.http.FrameServer.Script;
 import io.orcastrike.testkit.FakeIteration;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Against broken, hostile and unusual servers: a clear error, and nothing hangs. */
 @Timeout(30)
+@ExtendWith(OutputOnFailure.class)
 class Http2FaultsTest {
   private final FakeIteration it = new FakeIteration();
 
