@@ -9,6 +9,7 @@ import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.fixtures.FreePort;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.redis.RedisTransport;
 import io.orcastrike.report.ProgressLog;
@@ -44,6 +45,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
+@ExtendWith(OutputOnFailure.class)
 class OrcaAutoConfigurationTest {
   private final ApplicationContextRunner application =
       new ApplicationContextRunner()
