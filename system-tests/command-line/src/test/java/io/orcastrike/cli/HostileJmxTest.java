@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.probes.JvmProbe;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -47,10 +48,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A JMX server without TLS that answers with an object of the test's choice. */
 @Timeout(120)
+@ExtendWith(OutputOnFailure.class)
 class HostileJmxTest {
   private static final AtomicInteger DESERIALIZED = new AtomicInteger();
 

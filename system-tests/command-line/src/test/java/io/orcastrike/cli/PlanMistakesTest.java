@@ -2,15 +2,18 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.IterationTotals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What goes wrong in a run by its plan alone is told by {@code orca check}, in the same words. */
+@ExtendWith(OutputOnFailure.class)
 class PlanMistakesTest {
   @TempDir Path folder;
   private TestConsole console;

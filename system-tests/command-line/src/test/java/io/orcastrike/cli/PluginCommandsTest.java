@@ -3,6 +3,7 @@ package io.orcastrike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.spi.SinkProvider;
 import java.io.File;
 import java.io.IOException;
@@ -16,10 +17,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands with a sink from a jar. The samples test real ones, and a transport. */
 @Timeout(60)
+@ExtendWith(OutputOnFailure.class)
 class PluginCommandsTest {
   /** A library of the plug-in, with the name of a class that Orca has too. */
   private static final String LIBRARY =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.maven.Artifact;
 import io.orcastrike.maven.Machine;
 import io.orcastrike.maven.RepositoryFolder;
@@ -13,11 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of Maven repositories on the command line, in this process. */
+@ExtendWith(OutputOnFailure.class)
 class RunCoordinatesTest {
   private static final String TEST = "com.acme:shop:1";
   private static final String PASSWORD = "right-horse-battery";

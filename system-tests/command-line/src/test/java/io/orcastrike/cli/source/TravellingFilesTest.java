@@ -10,6 +10,7 @@ import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /** Which files travel with a test of one source file. */
 @Timeout(60)
+@ExtendWith(OutputOnFailure.class)
 class TravellingFilesTest {
   private static final String SOURCE =
       """
