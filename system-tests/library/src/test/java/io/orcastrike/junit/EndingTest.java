@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Run;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
@@ -15,9 +16,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** How runs end before their time, by the target's log. */
 @Timeout(120)
+@ExtendWith(OutputOnFailure.class)
 class EndingTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

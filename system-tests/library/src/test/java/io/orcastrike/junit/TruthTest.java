@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
@@ -19,9 +20,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Numbers of a report against the log of a server whose latency is programmed. */
 @Timeout(120)
+@ExtendWith(OutputOnFailure.class)
 class TruthTest {
   private static final int RATE = 400;
   private static final Duration LENGTH = Duration.ofSeconds(3);
