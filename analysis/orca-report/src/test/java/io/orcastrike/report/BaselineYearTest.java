@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The judge of the rule for levels. {@code -Dbaseline.seed} gives it other teams. */
+/** Judges the rule for levels. {@code -Dbaseline.seed} picks other teams and prints the figures. */
 class BaselineYearTest {
   private static final long SEED = Long.getLong("baseline.seed", 0);
 
@@ -66,20 +66,30 @@ class BaselineYearTest {
         LongStream.range(SEED, SEED + count)
             .mapToObj(seed -> new SimulatedTeam(seed, Check.inMemory()).work(builds))
             .toList();
-    for (Count what : Count.values()) {
-      System.out.println(what + ": " + sum(teams, what));
-    }
     List<Integer> redInARow = teams.stream().map(SimulatedTeam::mostRedInARow).toList();
-    System.out.println("most false alarms in a row: " + redInARow);
+    StringBuilder figures = new StringBuilder();
+    for (Count what : Count.values()) {
+      figures.append(what).append(": ").append(sum(teams, what)).append('\n');
+    }
+    figures.append("most false alarms in a row: ").append(redInARow);
+    if (System.getProperty("baseline.seed") != null) {
+      System.out.println(figures);
+    }
 
     assertThat(sum(teams, Count.FALSE_ALARMS))
+        .as("%s", figures)
         .isLessThanOrEqualTo(share(0.02, teams, Count.UNCHANGED));
     // The aim is none. A team misses it if it starts, or accepts a regression, with a run that is a
     // low outlier, because these teams never accept an unchanged build.
-    assertThat(redInARow).filteredOn(red -> red > 3).hasSizeLessThanOrEqualTo(count / 20);
+    assertThat(redInARow)
+        .filteredOn(red -> red > 3)
+        .as("%s", figures)
+        .hasSizeLessThanOrEqualTo(count / 20);
     assertThat(sum(teams, Count.CAUGHT))
+        .as("%s", figures)
         .isGreaterThanOrEqualTo(share(0.95, teams, Count.REGRESSIONS));
     assertThat(sum(teams, Count.STILL_RED))
+        .as("%s", figures)
         .isGreaterThanOrEqualTo(share(0.95, teams, Count.BUILDS_AFTER_CATCH));
   }
 
