@@ -2,15 +2,25 @@ package io.orcastrike.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.HotSpotDiagnosticMXBean.ThreadDumpFormat;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
@@ -130,23 +140,44 @@ class EndingsTest {
     Servers servers = new Servers();
     try {
       Script script = new Script(text, protocol, servers);
-      RunReport report = script.run();
-      assertThat(report.connections()).as("%s: %s", protocol, report.reasons()).hasSize(1);
-      ConnectionResult counted = report.connections().getFirst();
-      assertThat(
-              List.of(
-                  outcome(script, report),
-                  counted.opened() + " " + counted.ended() + " " + counted.lost(),
-                  String.join(" ", servers.records())))
-          .as("%s, %s: %s %s", text, protocol, counted.reasons(), report.errors())
-          .isEqualTo(List.of(expected));
-      assertThat(counted.protocol()).isEqualTo(protocol.reported);
-      assertThat(report.counters().getOrDefault(protocol.reported + " reconnects", 0L))
-          .as("reconnects of %s", protocol)
-          .isEqualTo(text.startsWith("keep") ? servers.peers.size() - 1 : 0);
-      return report;
+      FutureTask<RunReport> running = new FutureTask<>(script::run);
+      Thread.ofPlatform().daemon().name("script-" + protocol).start(running);
+      try {
+        RunReport report = running.get(90, TimeUnit.SECONDS); // leaves time to describe a hang
+        assertThat(report.connections()).hasSize(1);
+        ConnectionResult counted = report.connections().getFirst();
+        String counts = counted.opened() + " " + counted.ended() + " " + counted.lost();
+        assertThat(List.of(outcome(script, report), counts, String.join(" ", servers.records())))
+            .isEqualTo(List.of(expected));
+        assertThat(counted.protocol()).isEqualTo(protocol.reported);
+        assertThat(report.counters().getOrDefault(protocol.reported + " reconnects", 0L))
+            .as("reconnects")
+            .isEqualTo(text.startsWith("keep") ? servers.peers.size() - 1 : 0);
+        return report;
+      } catch (ExecutionException | TimeoutException | RuntimeException | AssertionError e) {
+        String story = "%s, %s: %s%n%s%n".formatted(text, protocol, e, script.describe());
+        AssertionError failure = new AssertionError(story + threadDump(), e);
+        script.failures.forEach(failure::addSuppressed);
+        throw failure;
+      } finally {
+        running.cancel(true);
+      }
     } finally {
       servers.stop();
+    }
+  }
+
+  /** Returns the stacks of all threads, virtual ones included. */
+  private static String threadDump() throws IOException {
+    Path folder = Files.createTempDirectory("threads").toAbsolutePath();
+    Path file = folder.resolve("threads.txt");
+    try {
+      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+          .dumpThreads(file.toString(), ThreadDumpFormat.TEXT_PLAIN);
+      return Files.readString(file);
+    } finally {
+      Files.deleteIfExists(file);
+      Files.delete(folder);
     }
   }
 

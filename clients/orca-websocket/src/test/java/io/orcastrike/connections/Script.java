@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,6 +28,11 @@ final class Script implements LoadTest {
   /** The actions that threw. */
   final List<String> thrown = new CopyOnWriteArrayList<>();
 
+  /** What those actions threw. */
+  final List<Exception> failures = new CopyOnWriteArrayList<>();
+
+  private final long began = System.nanoTime();
+  private final List<String> history = new CopyOnWriteArrayList<>();
   private final String text;
   private final List<String> iterations;
   private final Protocol protocol;
@@ -55,12 +61,35 @@ final class Script implements LoadTest {
                 .start()) {
       run.complete(started);
       RunReport report = started.await();
+      note("the run has ended");
       for (FutureTask<?> event : events) {
         event.get();
       }
       servers.records(); // before closing the relay could hide a connection that was left open
       return report;
     }
+  }
+
+  /** Returns what has happened so far, and the result if the run has ended. */
+  String describe() {
+    List<String> lines = new ArrayList<>(history);
+    lines.add("server: " + servers.peers.stream().map(peer -> peer.record.getNow("open")).toList());
+    Run started = run.getNow(null);
+    RunReport report = started == null ? null : started.report().orElse(null);
+    if (report != null) {
+      lines.add("verdict: " + report.verdict());
+      lines.add("reasons: " + report.reasons());
+      lines.add("warnings: " + report.warnings());
+      lines.add("iterations: " + report.iterationTotals());
+      lines.add("connections: " + report.connections());
+      lines.add("counters: " + report.counters());
+      lines.add("errors: " + report.errors());
+    }
+    return String.join("\n", lines);
+  }
+
+  private void note(String what) {
+    history.add((System.nanoTime() - began) / 1_000_000 + " ms: " + what);
   }
 
   @Override
@@ -81,6 +110,7 @@ final class Script implements LoadTest {
 
   private void iterate(Iteration it) throws Exception {
     for (String word : iterations.get((int) it.number()).split(" ", -1)) {
+      note(word);
       String[] parts = word.split("\\+", 2);
       if (parts.length == 2) {
         onceBlocked(parts[1]);
@@ -89,12 +119,15 @@ final class Script implements LoadTest {
         act(parts[0], it);
       } catch (IOException e) {
         thrown.add(parts[0] + " fails");
+        failures.add(e);
         throw e;
       } catch (TimeoutException e) {
         thrown.add("times out");
+        failures.add(e);
         throw e;
       } catch (RuntimeException e) {
         thrown.add(e.toString());
+        failures.add(e);
         throw e;
       }
     }
@@ -156,6 +189,7 @@ final class Script implements LoadTest {
                   || user.getState() == Thread.State.BLOCKED) {
                 LockSupport.parkNanos(1_000_000);
               }
+              note(event + " happens");
               happen(event);
               return event;
             });
