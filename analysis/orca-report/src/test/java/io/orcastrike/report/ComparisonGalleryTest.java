@@ -23,7 +23,9 @@ import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The answers of the {@link Gallery} for comparisons and baselines, in simulated time. */
 @Timeout(120)
 class ComparisonGalleryTest {
+  /** Equal settings give equal runs, so each is simulated once. */
+  private static final Map<List<Integer>, RunReport> SIMULATED = new HashMap<>();
+
   @TempDir Path folder;
   private Launch launch = launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java");
   private int runs;
@@ -169,6 +174,24 @@ class ComparisonGalleryTest {
   }
 
   private RunReport run(int rate, int seconds, int millis) throws Exception {
+    List<Integer> settings = List.of(rate, seconds, millis);
+    if (!SIMULATED.containsKey(settings)) {
+      SIMULATED.put(settings, simulate(rate, seconds, millis));
+    }
+    RunReport report = SIMULATED.get(settings);
+    runs++;
+    return RunReportData.toBuilder(report)
+        .info(
+            RunInfoData.toBuilder(report.info())
+                .runId("run-" + runs)
+                .startedAt(Instant.parse("2027-01-04T10:15:00Z").plusSeconds(3_600L * runs))
+                .targets(List.of("http://localhost:8080"))
+                .launch(launch)
+                .build())
+        .build();
+  }
+
+  private static RunReport simulate(int rate, int seconds, int millis) throws Exception {
     SimulatedRun run = new SimulatedRun();
     Plan plan =
         Plan.named("shop")
@@ -183,16 +206,6 @@ class ComparisonGalleryTest {
             .threshold(errorRate().below(0.01))
             .build();
     RunReport report = run.run(plan, 1);
-    runs++;
-    return RunReportData.toBuilder(report)
-        .elapsed(ofMillis(run.millis()))
-        .info(
-            RunInfoData.toBuilder(report.info())
-                .runId("run-" + runs)
-                .startedAt(Instant.parse("2027-01-04T10:15:00Z").plusSeconds(3_600L * runs))
-                .targets(List.of("http://localhost:8080"))
-                .launch(launch)
-                .build())
-        .build();
+    return RunReportData.toBuilder(report).elapsed(ofMillis(run.millis())).build();
   }
 }
