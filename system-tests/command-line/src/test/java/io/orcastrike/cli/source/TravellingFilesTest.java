@@ -165,10 +165,11 @@ class TravellingFilesTest {
       }
     }
 
-    for (String name :
-        "signing.key account.json set.json putty RSA Ed25519 PKCS12 JKS".split(" ")) {
-      assertTravelsOnlyIfListed(name, "a private key or a key store");
+    for (String name : "account.json set.json putty RSA Ed25519 PKCS12 JKS".split(" ")) {
+      assertThat(PrivateKeys.areIn(folder.resolve(name))).as(name).isTrue();
     }
+    assertTravelsOnlyIfListed("signing.key", "a private key or a key store"); // by its name
+    assertTravelsOnlyIfListed("RSA", "a private key or a key store"); // by its content
     assertThat(files("", "Feeder.json(\"public.json\");")).containsOnlyKeys("public.json");
   }
 
