@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class CapacitySearchTest {
   private static final CapacitySearch SEARCH = search(100);
+  private static final RunReport REPORT = SampleReports.passed();
 
   @Test
   void doublesUntilFailureThenBisects() {
@@ -268,10 +269,9 @@ class CapacitySearchTest {
   }
 
   private static Answer answer(CapacitySearch search, List<Trial> trials) {
-    RunReport report = SampleReports.passed();
     DecidingRuns runs = DecidingRuns.NONE;
     for (Trial trial : trials) {
-      runs = runs.plus(trial, report);
+      runs = runs.plus(trial, REPORT);
     }
     return CapacityAnswer.of(Capacities.result(search, search.conclude(List.of(), trials)), runs);
   }
