@@ -6,6 +6,7 @@ import static io.orcastrike.api.Rate.perSecond;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubServer;
@@ -34,7 +35,10 @@ final class Truth {
 
   /** As {@link #run}, for a run that neither a busy machine nor a frozen JVM disturbs. */
   static Orca.Builder runAnywhere(Plan plan) {
-    return run(plan).maxLag(Duration.ofMinutes(1)).clock(new FreezeProofClock());
+    return run(plan)
+        .maxLag(Duration.ofMinutes(1))
+        .clock(new FreezeProofClock())
+        .jvmWarmUp(JvmWarmUp.NONE);
   }
 
   /** The time of each request by the server's log, sorted. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.fixtures.StubClient;
@@ -55,7 +56,8 @@ class TruthTest {
               .scenario("call", it -> call(it, client))
               .build();
 
-      RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan).clock(clock));
+      RunReport report =
+          LoadTestRunner.run(Truth.runAnywhere(plan).clock(clock).jvmWarmUp(JvmWarmUp.CODE));
 
       List<StubServer.Request> log = server.log();
       assertThat(report).passed().isComplete().isBalanced().hasNoErrors();
