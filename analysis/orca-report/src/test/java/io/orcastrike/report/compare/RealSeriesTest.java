@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,7 @@ class RealSeriesTest {
     "3, 3, 90, 100",
     "10, 3, 90, 100"
   })
+  @Tag("machine") // a calibration, with 2,100 comparisons
   void failsSlowerBuildsAndFewOthers(
       int stored, double factor, double minPercent, double maxPercent) throws IOException {
     int red = 0;
