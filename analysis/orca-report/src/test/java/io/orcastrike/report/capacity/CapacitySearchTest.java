@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CapacitySearchTest {
@@ -68,6 +69,7 @@ class CapacitySearchTest {
 
   /** The shares are quoted in benchmarks/README.md. */
   @Test
+  @Tag("machine") // a calibration, with 8,000 searches
   void bracketsCapacityOfNoisyTarget() {
     assertThat(shareInRange(0.01, 0)).isBetween(0.97, 0.995);
     assertThat(shareInRange(0.02, 0)).isBetween(0.94, 0.98);
