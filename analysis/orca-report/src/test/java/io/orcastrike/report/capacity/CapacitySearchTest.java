@@ -6,6 +6,7 @@ import static io.orcastrike.report.capacity.Capacity.Outcome.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.core.RandomCases;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.internal.answer.Answer;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class CapacitySearchTest {
   private static final CapacitySearch SEARCH = search(100);
   private static final RunReport REPORT = SampleReports.passed();
+  private static final int SEARCHES = Math.min(2_000, RandomCases.times(350));
 
   @Test
   void doublesUntilFailureThenBisects() {
@@ -51,7 +53,7 @@ class CapacitySearchTest {
   @Test
   void findsEveryCapacityOfASteadyTargetWithinThePrecision() {
     Random random = new Random(7);
-    for (int i = 0; i < 2_000; i++) {
+    for (int i = 0; i < SEARCHES; i++) {
       double capacity = 100 * Math.exp(4 * random.nextDouble() - 2);
       double precision = random.nextBoolean() ? 0.05 : 0.01 + 0.2 * random.nextDouble();
       CapacitySearch search =
@@ -173,9 +175,10 @@ class CapacitySearchTest {
 
   @Test
   void narrowsUsersToAdjacentNumbersOrThePrecision() {
+    int stride = Math.ceilDiv(6, RandomCases.times(1)); // -Pmachine tries every capacity
     for (int from : new int[] {1, 3, 300, 1_234}) {
       CapacitySearch search = new CapacitySearch(LoadUnit.USERS, from, 1, 1e7, 0.01, 2, 40);
-      for (int capacity = 1; capacity < 1_500; capacity++) {
+      for (int capacity = 1; capacity < 1_500; capacity += capacity < 100 ? 1 : stride) {
         List<Trial> trials = SimulatedTarget.of(capacity).trials(search);
         Capacity found = search.conclude(List.of(), trials);
         double low = found.low().orElseThrow();
@@ -282,7 +285,7 @@ class CapacitySearchTest {
   void alwaysTerminates() {
     Random random = new Random(3);
     Outcome[] outcomes = Outcome.values();
-    for (int i = 0; i < 2_000; i++) {
+    for (int i = 0; i < SEARCHES; i++) {
       CapacitySearch search =
           new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 100, 1.56, 1_000, 0.01, 3, 200);
       List<Trial> trials = new ArrayList<>();
