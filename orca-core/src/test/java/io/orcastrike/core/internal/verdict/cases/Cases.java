@@ -13,6 +13,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.core.RandomCases;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -24,9 +25,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The base of tests that run a plan against a target whose truth is known, in simulated time. */
 @Timeout(120)
@@ -38,11 +40,15 @@ abstract class Cases {
   final Plan.Builder plan = Plan.named("case");
   private final Queue<Long> workersFreeAt = new PriorityQueue<>();
 
-  /** A test that runs on one drone and on three. */
+  /** A test that runs on three drones, and under {@code -Pmachine} also on one. */
   @Retention(RetentionPolicy.RUNTIME)
   @ParameterizedTest(name = "{displayName}, drones: {0}")
-  @ValueSource(ints = {1, 3})
+  @MethodSource("io.orcastrike.core.internal.verdict.cases.Cases#droneCounts")
   @interface Case {}
+
+  static IntStream droneCounts() {
+    return IntStream.of(3, 1).limit(RandomCases.times(1));
+  }
 
   static ArrivalRate open(double rate, int seconds) {
     return arrivalRate(perSecond(rate)).hold(ofSeconds(seconds));
