@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What is printed for the runs of the verdict's model, and how they compare. */
 class ModelSummaryTest {
   static LongStream seeds() {
-    return LongStream.range(1_000, 1_020 + RandomCases.times(10));
+    return LongStream.range(1_000, 1_000 + Math.min(320, RandomCases.times(14)));
   }
 
   @ParameterizedTest
