@@ -3,22 +3,35 @@ package io.orcastrike.nativetls;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpBuilder;
 import io.orcastrike.testkit.FakeIteration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The base of tests that run with each provider and each version of TLS. */
 @Timeout(120)
 @ParameterizedClass
-@CsvSource({"BoringSSL, TLSv1.3", "BoringSSL, TLSv1.2", "JDK, TLSv1.3", "JDK, TLSv1.2"})
+@MethodSource("io.orcastrike.nativetls.BothProviders#combinations")
 abstract class BothProviders {
   @Parameter(0)
   String provider;
 
   @Parameter(1)
   String protocol;
+
+  /** The JDK's provider shows that both behave alike. It takes part only under -Pmachine. */
+  static List<Arguments> combinations() {
+    List<Arguments> all =
+        List.of(
+            Arguments.of("BoringSSL", "TLSv1.3"),
+            Arguments.of("BoringSSL", "TLSv1.2"),
+            Arguments.of("JDK", "TLSv1.3"),
+            Arguments.of("JDK", "TLSv1.2"));
+    return Integer.getInteger("tests.cases", 1) > 1 ? all : all.subList(0, 2);
+  }
 
   /** Netty counts the engines, contexts, sessions and buffers that are in use; see the POM. */
   @AfterEach
