@@ -70,6 +70,7 @@ class JmxPortTest {
   }
 
   @Test
+  @Tag("machine") // repeats the recipe, with more JVMs
   void verifiesTheGivenNameAtTheAddressOfAReplica() throws Exception {
     DocPage page = DocPage.read("docs/guides/diagnosis.md");
     String run = page.block("shop:9010 --jvm-require-tls");
