@@ -260,6 +260,7 @@ class BaselineTest {
   }
 
   @Test
+  @Tag("machine") // stores up to 20 large runs
   void detectsSlowDrift() throws Exception {
     int worse = 0;
     for (int i = 0; i < 20 && worse == 0; i++) {
