@@ -224,12 +224,13 @@ class SharedSwarmTest {
     loading.await();
 
     CompletableFuture<Throwable> uncaught = new CompletableFuture<>();
+    Thread.UncaughtExceptionHandler previous = Thread.getDefaultUncaughtExceptionHandler();
     Thread.setDefaultUncaughtExceptionHandler((thread, error) -> uncaught.complete(error));
     try {
       broken.set(true);
       assertThat(uncaught.get()).hasMessage("password hunter2");
     } finally {
-      Thread.setDefaultUncaughtExceptionHandler(null);
+      Thread.setDefaultUncaughtExceptionHandler(previous);
     }
 
     assertThat(run.await().toString())
