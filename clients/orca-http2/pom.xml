@@ -62,7 +62,7 @@
             </goals>
             <configuration>
               <createDependencyReducedPom>${reduce.pom}</createDependencyReducedPom>
-              <!-- Warns that it removes a library's module-info, as it should; .mvn/jvm.config hides that. -->
+              <!-- This also removes Netty's module-info, which is intended. .mvn/jvm.config hides the warning about it. -->
               <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <includes>io.netty:*</includes>

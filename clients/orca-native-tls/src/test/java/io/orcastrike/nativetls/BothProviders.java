@@ -22,7 +22,7 @@ abstract class BothProviders {
   @Parameter(1)
   String protocol;
 
-  /** The JDK's provider shows that both behave alike. It takes part only under -Pmachine. */
+  /** Under -Pmachine, the tests also run with the JDK's provider, for comparison. */
   static List<Arguments> combinations() {
     List<Arguments> all =
         List.of(
