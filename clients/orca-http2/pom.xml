@@ -62,6 +62,7 @@
             </goals>
             <configuration>
               <createDependencyReducedPom>${reduce.pom}</createDependencyReducedPom>
+              <!-- This also removes Netty's module-info, which is intended. .mvn/jvm.config hides the warning about it. -->
               <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <includes>io.netty:*</includes>

@@ -18,6 +18,7 @@
 
   <properties>
     <module.name>io.orcastrike.otlp</module.name>
+    <tests.unsafe>-Dsun.misc.unsafe.memory.access=allow</tests.unsafe>
   </properties>
 
   <dependencies>
@@ -54,6 +55,11 @@
     <dependency>
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -6,6 +6,7 @@ import static io.orcastrike.report.capacity.Capacity.Outcome.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.core.RandomCases;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.internal.answer.Answer;
@@ -17,10 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CapacitySearchTest {
   private static final CapacitySearch SEARCH = search(100);
+  private static final RunReport REPORT = SampleReports.passed();
+  private static final int SEARCHES = Math.min(2_000, RandomCases.times(350));
 
   @Test
   void doublesUntilFailureThenBisects() {
@@ -49,7 +53,7 @@ class CapacitySearchTest {
   @Test
   void findsEveryCapacityOfASteadyTargetWithinThePrecision() {
     Random random = new Random(7);
-    for (int i = 0; i < 2_000; i++) {
+    for (int i = 0; i < SEARCHES; i++) {
       double capacity = 100 * Math.exp(4 * random.nextDouble() - 2);
       double precision = random.nextBoolean() ? 0.05 : 0.01 + 0.2 * random.nextDouble();
       CapacitySearch search =
@@ -67,6 +71,7 @@ class CapacitySearchTest {
 
   /** The shares are quoted in benchmarks/README.md. */
   @Test
+  @Tag("machine") // a calibration, with 8,000 searches
   void bracketsCapacityOfNoisyTarget() {
     assertThat(shareInRange(0.01, 0)).isBetween(0.97, 0.995);
     assertThat(shareInRange(0.02, 0)).isBetween(0.94, 0.98);
@@ -170,9 +175,10 @@ class CapacitySearchTest {
 
   @Test
   void narrowsUsersToAdjacentNumbersOrThePrecision() {
+    int stride = RandomCases.times(1) > 1 ? 1 : 6; // -Pmachine tries every capacity
     for (int from : new int[] {1, 3, 300, 1_234}) {
       CapacitySearch search = new CapacitySearch(LoadUnit.USERS, from, 1, 1e7, 0.01, 2, 40);
-      for (int capacity = 1; capacity < 1_500; capacity++) {
+      for (int capacity = 1; capacity < 1_500; capacity += capacity < 100 ? 1 : stride) {
         List<Trial> trials = SimulatedTarget.of(capacity).trials(search);
         Capacity found = search.conclude(List.of(), trials);
         double low = found.low().orElseThrow();
@@ -268,10 +274,9 @@ class CapacitySearchTest {
   }
 
   private static Answer answer(CapacitySearch search, List<Trial> trials) {
-    RunReport report = SampleReports.passed();
     DecidingRuns runs = DecidingRuns.NONE;
     for (Trial trial : trials) {
-      runs = runs.plus(trial, report);
+      runs = runs.plus(trial, REPORT);
     }
     return CapacityAnswer.of(Capacities.result(search, search.conclude(List.of(), trials)), runs);
   }
@@ -280,7 +285,7 @@ class CapacitySearchTest {
   void alwaysTerminates() {
     Random random = new Random(3);
     Outcome[] outcomes = Outcome.values();
-    for (int i = 0; i < 2_000; i++) {
+    for (int i = 0; i < SEARCHES; i++) {
       CapacitySearch search =
           new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 100, 1.56, 1_000, 0.01, 3, 200);
       List<Trial> trials = new ArrayList<>();
