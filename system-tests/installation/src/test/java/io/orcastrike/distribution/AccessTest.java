@@ -41,7 +41,7 @@ class AccessTest {
       Service drone = page.start(page.block("exec orca drone"), "waiting for runs");
       assertThat(page.run(page.block("orca lead")))
           .containsPattern("(?m)^PASSED\\b.*  shop ")
-          .containsPattern("name +version +state +since +run +test\\R +drone-\\w+ +\\d\\S+ +idle ");
+          .containsPattern("name +version +state +since +run\\R +drone-\\w+ +\\d\\S+ +idle ");
       assertThat(drone.log()).contains("finished generating load").doesNotContain("WARN");
 
       assertStrangersAreRefused(page, on);
