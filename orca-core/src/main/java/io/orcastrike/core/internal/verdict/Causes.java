@@ -181,7 +181,7 @@ record Causes(Measurements run) {
     Map<List<String>, List<ErrorGroup>> byStep = new LinkedHashMap<>();
     for (ErrorGroup error : run.whole().errors()) {
       ErrorKey key = error.key();
-      if (error.lastAt().toSeconds() >= run.plan().measuredFrom()
+      if (mayBeMeasured(error)
           && of.covers(key.scenario())
           && (of.step().isEmpty() || steps.contains(key.step()))) {
         byStep
@@ -213,6 +213,17 @@ record Causes(Measurements run) {
                 place, "", selected.failed(), selected.count(), Optional.empty(), Optional.empty())
             : withoutCause(place, selected);
     return faults.isEmpty() ? Stream.of(unexplained) : faults.stream();
+  }
+
+  /** Tells whether a group's last second reaches beyond the warm-up of its scenario. */
+  private boolean mayBeMeasured(ErrorGroup error) {
+    Selector scenario = new Selector(Optional.of(error.key().scenario()), Optional.empty());
+    long warmUpEnd =
+        Selection.workloads(run.plan(), scenario).stream()
+            .mapToLong(Schedule::warmUpEnd)
+            .min()
+            .orElse(0);
+    return error.lastAt().plusSeconds(1).toNanos() > warmUpEnd;
   }
 
   /**
