@@ -97,8 +97,9 @@ class FaultOracleTest {
   }
 
   @ParameterizedTest
-  // 76 slows down by barely a factor of 2. In 229, one workload fails while another warms up.
-  @ValueSource(longs = {1, 14, 71, 76, 229})
+  // 76 slows down by barely a factor of 2. In 169, a freeze delays a lone call before the slowdown.
+  // In 229, one workload fails while another warms up.
+  @ValueSource(longs = {1, 14, 71, 76, 169, 229})
   void faultsAgreeWithTheRequestLog(long seed, @TempDir Path logs) throws Exception {
     TroubledPlan drawn = new TroubledPlan(seed);
     RULES.forEach(rule -> drawn.plan.threshold(rule.threshold));

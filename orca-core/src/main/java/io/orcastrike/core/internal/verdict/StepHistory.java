@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -140,13 +142,15 @@ final class StepHistory {
 
   /**
    * Returns the first second, from the given one on, in which nine in ten calls took at least the
-   * given time.
+   * given time. As with periods, the next one must be slow too, so that a hiccup does not count.
    */
   private int firstSlow(int from, double micros) {
-    Stream<Calls> later = slots.tailMap(from).values().stream();
-    return later
-        .filter(it -> it.times.percentile(10) >= micros)
-        .mapToInt(Calls::from)
+    List<Calls> later = List.copyOf(slots.tailMap(from).values());
+    IntPredicate isSlow =
+        i -> later.get(Math.min(i, later.size() - 1)).times.percentile(10) >= micros;
+    return IntStream.range(0, later.size())
+        .filter(i -> isSlow.test(i) && isSlow.test(i + 1))
+        .map(i -> later.get(i).from)
         .findFirst()
         .orElse(from);
   }
