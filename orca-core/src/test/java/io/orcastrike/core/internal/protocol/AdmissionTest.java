@@ -67,8 +67,7 @@ class AdmissionTest extends LeaderFixture {
       }
     }
 
-    assertThat(leader.failure())
-        .contains("0 of 1 drones joined; a, b refused: no tenant");
+    assertThat(leader.failure()).contains("0 of 1 drones joined; a, b refused: no tenant");
   }
 
   @Test
