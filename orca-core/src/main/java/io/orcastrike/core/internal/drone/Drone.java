@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.RefusalKind;
 import io.orcastrike.core.internal.protocol.VersionException;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -371,7 +372,7 @@ public final class Drone implements Runnable, AutoCloseable {
       ranOutOfMemory |= preparation.ranOutOfMemory();
       LOG.warn("drone {} cannot join run {}: {}", settings.name(), runId, e.getMessage());
       perform(
-          e.kind() == Preparation.RefusedException.Kind.OVER_LIMITS
+          e.kind() == RefusalKind.OVER_LIMITS
               ? machine.overLimits(e.getMessage(), now())
               : machine.refused(e.getMessage(), e.prepareFailed(), now()));
     }

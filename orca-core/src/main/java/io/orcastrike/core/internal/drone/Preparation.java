@@ -6,11 +6,11 @@ import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
-import io.orcastrike.core.internal.drone.Preparation.RefusedException.Kind;
 import io.orcastrike.core.internal.engine.RequestLog;
 import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.RefusalKind;
 import io.orcastrike.core.loader.InlineAddress;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.spi.LoadedBundle;
@@ -94,9 +94,9 @@ public final class Preparation {
         throw refused;
       }
       if (cause instanceof TestNotFoundException) {
-        throw new RefusedException(String.valueOf(cause.getMessage()), Kind.OTHER);
+        throw new RefusedException(String.valueOf(cause.getMessage()), RefusalKind.OTHER);
       }
-      throw new RefusedException(TestCodeRunner.text(cause, text -> text), Kind.OTHER);
+      throw new RefusedException(TestCodeRunner.text(cause, text -> text), RefusalKind.OTHER);
     }
   }
 
@@ -174,7 +174,8 @@ public final class Preparation {
     }
     Optional<byte[]> content = await(digest);
     if (content.isEmpty()) {
-      throw new RefusedException("the rows from setUp do not match their SHA-256", Kind.OTHER);
+      throw new RefusedException(
+          "the rows from setUp do not match their SHA-256", RefusalKind.OTHER);
     }
     return SetUpRows.decode(invitation.rowCounts(), content.get());
   }
@@ -233,19 +234,19 @@ public final class Preparation {
     try {
       test = new DroneTestContext(settings, run, loaded, invitation, rows, parameters);
     } catch (Exception | Error e) {
-      throw new RefusedException(TestCodeRunner.text(e, mask), Kind.OTHER);
+      throw new RefusedException(TestCodeRunner.text(e, mask), RefusalKind.OTHER);
     }
     cleanup = test.cleanup();
     List<String> broken = LimitRules.violations(settings.limits(), test.plan());
     if (!broken.isEmpty()) {
-      throw new RefusedException(mask.apply(String.join("; ", broken)), Kind.OVER_LIMITS);
+      throw new RefusedException(mask.apply(String.join("; ", broken)), RefusalKind.OVER_LIMITS);
     }
     if (settings.requestLog().isPresent()) {
       try {
         RequestLog.prepare(settings.requestLog().get());
       } catch (IOException e) {
         throw new RefusedException(
-            "cannot write the request log: " + e + "; choose another folder", Kind.OTHER);
+            "cannot write the request log: " + e + "; choose another folder", RefusalKind.OTHER);
       }
     }
     try {
@@ -258,7 +259,7 @@ public final class Preparation {
       beginCleaning();
       cleanUp(test);
       throw new RefusedException(
-          "prepare failed: " + TestCodeRunner.text(e, mask), Kind.PREPARE_FAILED);
+          "prepare failed: " + TestCodeRunner.text(e, mask), RefusalKind.PREPARE_FAILED);
     }
     return test;
   }
@@ -278,26 +279,20 @@ public final class Preparation {
   public static final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    enum Kind {
-      OVER_LIMITS,
-      PREPARE_FAILED,
-      OTHER
-    }
+    private final RefusalKind kind;
 
-    private final Kind kind;
-
-    RefusedException(String message, Kind kind) {
+    RefusedException(String message, RefusalKind kind) {
       super(message);
       this.kind = kind;
     }
 
-    Kind kind() {
+    RefusalKind kind() {
       return kind;
     }
 
     /** Tells whether the test's {@code prepare} threw. */
     boolean prepareFailed() {
-      return kind == Kind.PREPARE_FAILED;
+      return kind == RefusalKind.PREPARE_FAILED;
     }
 
     @Override

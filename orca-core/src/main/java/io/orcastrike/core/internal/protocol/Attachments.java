@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The leader's side of a {@link Download}: hands out the inline test and the rows in pieces.
+ * The leader's side of an {@link AttachmentDownload}: hands out the inline test and the rows in
+ * pieces.
  *
  * <p>Only a few pieces are on their way at a time, so that they neither fill the transport nor hold
  * up other messages. Further requests wait in their order. A piece is on its way until the drone

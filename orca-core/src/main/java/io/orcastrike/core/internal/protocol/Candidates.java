@@ -170,13 +170,13 @@ final class Candidates {
    * Notes that a drone will not take part, each time that it says so. Only a drone with a place has
    * seen the test, so only its refusal outlasts its process.
    */
-  void refused(TeamMember drone, Refusals.Kind kind) {
+  void refused(TeamMember drone, RefusalKind kind) {
     String name = Message.Status.printable(drone.name());
     boolean hadPlace = places.contains(drone.process());
     remove(drone.process());
     if (hadPlace) {
       refusals.add(name, kind, rollCalls);
-      failedPreparations += kind == Refusals.Kind.PREPARE_FAILED ? 1 : 0;
+      failedPreparations += kind == RefusalKind.PREPARE_FAILED ? 1 : 0;
       replace(name);
     }
     refusals.answered(name, rollCalls);

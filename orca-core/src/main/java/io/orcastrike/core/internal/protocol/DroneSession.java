@@ -41,7 +41,7 @@ final class DroneSession {
   private final Channels channels;
   private final List<Effect> effects;
   private final RetransmissionQueue outbox;
-  private final Download download;
+  private final AttachmentDownload download;
   private final ClockOffset offset = new ClockOffset();
   private StartSkew skew = new StartSkew(0, 0);
   private State state = State.PREPARING;
@@ -97,7 +97,7 @@ final class DroneSession {
     this.channels = channels;
     this.effects = effects;
     this.outbox = new RetransmissionQueue(codec, timing.heartbeat());
-    this.download = new Download(invitation.attachments());
+    this.download = new AttachmentDownload(invitation.attachments());
     this.repeatAt = now.nanos();
     this.answeredAt = now.nanos();
     this.leaveAt = now.nanos() + timing.hold().toNanos();

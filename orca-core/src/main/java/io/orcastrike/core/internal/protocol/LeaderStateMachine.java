@@ -260,11 +260,11 @@ public final class LeaderStateMachine {
     } else if (isForThisRun && envelope.message() instanceof Message.Fetch fetch) {
       handleFetch(from, fetch, now);
     } else if (isForThisRun && envelope.message() instanceof Message.OverLimits over) {
-      handle(new Envelope(from, over.refusal()), Refusals.Kind.OVER_LIMITS, now);
+      handle(new Envelope(from, over.refusal()), RefusalKind.OVER_LIMITS, now);
     } else if (isForThisRun) {
       boolean failed =
           envelope.message() instanceof Message.Refuse refuse && refuse.prepareFailed();
-      handle(envelope, failed ? Refusals.Kind.PREPARE_FAILED : Refusals.Kind.OTHER, now);
+      handle(envelope, failed ? RefusalKind.PREPARE_FAILED : RefusalKind.OTHER, now);
     }
     return effects.taken();
   }
@@ -281,7 +281,7 @@ public final class LeaderStateMachine {
           "the download of the test or its rows stalled, although smaller messages arrived; check"
               + " that Redis's client-output-buffer-limit and any proxy allow messages of 256 KiB";
       Message refusal = new Message.Refuse(candidates.nameOf(from.sender()), why, false);
-      handle(new Envelope(from, refusal), Refusals.Kind.OTHER, now);
+      handle(new Envelope(from, refusal), RefusalKind.OTHER, now);
     }
   }
 
@@ -308,7 +308,7 @@ public final class LeaderStateMachine {
       lose(peer, why, now);
       releaseWhenFinished(now);
     } else {
-      noteRefusal(peer, Refusals.Kind.OTHER, now);
+      noteRefusal(peer, RefusalKind.OTHER, now);
       failIfQuorumUnreachable(now);
     }
   }
@@ -354,7 +354,7 @@ public final class LeaderStateMachine {
    *
    * @param refusal the kind of refusal, if the drone turns out not to take part
    */
-  private void handle(Envelope envelope, Refusals.Kind refusal, ClockReading now) {
+  private void handle(Envelope envelope, RefusalKind refusal, ClockReading now) {
     Header from = envelope.header();
     RegisteredDrone peer = registry.handle(envelope, state == State.ANNOUNCING, now);
     if (peer == null) {
@@ -396,7 +396,7 @@ public final class LeaderStateMachine {
   }
 
   /** Reports each drone's refusal once. The limit keeps a flood from filling the sinks' queues. */
-  private void noteRefusal(RegisteredDrone peer, Refusals.Kind kind, ClockReading now) {
+  private void noteRefusal(RegisteredDrone peer, RefusalKind kind, ClockReading now) {
     if (peer.refusal == null || peer.lost) {
       return;
     }

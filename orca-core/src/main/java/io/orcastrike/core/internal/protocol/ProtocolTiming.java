@@ -24,8 +24,7 @@ import java.util.function.UnaryOperator;
  * @param hold how long a drone waits for a run to start; long, since the run may wait for drones
  *     that are busy
  * @param overrun how long after the latest end of its plan a drone leaves a run
- * @param unanswered how long a drone without load waits for a response, or for the next piece of a
- *     download, before leaving the run
+ * @param unanswered how long a drone without load waits for a response before leaving the run
  * @param lease how long after the leader sent its last answer a drone may start iterations
  * @param unacknowledged how long a drone continues its load without an acknowledgement; also how
  *     long to wait for an aborted drone to end

@@ -13,13 +13,6 @@ import java.util.Set;
  * <p>Used by one thread at a time.
  */
 final class Refusals {
-  /** Why a drone refused. */
-  enum Kind {
-    OVER_LIMITS,
-    PREPARE_FAILED,
-    OTHER
-  }
-
   /**
    * For how many roll calls a refusal holds, and for how many a run waits if it exceeds the limits
    * of every drone.
@@ -46,8 +39,8 @@ final class Refusals {
     this.idleNanos = role.timing().joinCounts().toNanos();
   }
 
-  void add(String name, Kind kind, long rollCall) {
-    if (kind == Kind.OVER_LIMITS && overLimits.size() < DroneRegistry.MAX_DRONES) {
+  void add(String name, RefusalKind kind, long rollCall) {
+    if (kind == RefusalKind.OVER_LIMITS && overLimits.size() < DroneRegistry.MAX_DRONES) {
       overLimits.add(name);
     } else {
       expiring.putLast(name, rollCall);

@@ -13,13 +13,13 @@ import java.util.Map;
  *
  * <p>Used by one thread at a time.
  */
-final class Download {
+final class AttachmentDownload {
   private final Deque<String> missing;
   private final Map<String, byte[]> complete = new HashMap<>();
   private ByteArrayOutputStream partial = new ByteArrayOutputStream();
   private long receipt;
 
-  Download(List<String> digests) {
+  AttachmentDownload(List<String> digests) {
     this.missing = new ArrayDeque<>(digests);
   }
 
