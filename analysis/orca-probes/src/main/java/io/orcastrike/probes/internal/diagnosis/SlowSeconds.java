@@ -221,14 +221,17 @@ record SlowSeconds(
    * @param share of the slow seconds that the pauses took
    */
   double explainedByPauses(double share) {
-    // A slow period fills only a part of its first and last second, so the first is left out. If
-    // that is its only second, the period was as long as its responses.
+    // A slow period fills only a part of its first and last slot. So the first is left out, and the
+    // last counts for as long as its responses took: at least a second, unless it is the only slot.
     IntPredicate isSlow = isSlow();
     ToDoubleFunction<Second> slowTime =
         second -> {
           LoadSlot slot = second.slot;
-          double first = isSlow.test(slot.toSecond()) ? 0 : Math.min(1, second.latency);
-          return slot.seconds() - 1 + (isSlow.test(slot.fromSecond() - 1) ? 1 : first);
+          boolean isFirst = !isSlow.test(slot.fromSecond() - 1);
+          if (isSlow.test(slot.toSecond())) {
+            return isFirst ? 0 : slot.seconds();
+          }
+          return Math.clamp(second.latency, isFirst ? 0 : 1, slot.seconds());
         };
     return share < MIN_PAUSES
         ? 0

@@ -11,12 +11,18 @@ import static io.orcastrike.result.TargetMetric.Kind.RETAINED_SHARE;
 import static io.orcastrike.result.TargetMetric.Kind.SHARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.internal.probe.LoadSlotDataBuilder;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.TargetSeries.Point;
+import io.orcastrike.spi.LoadSlot;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,6 +92,33 @@ class ConditionsTest {
     assertThat(stalled.series(PAUSES, "paused", s -> s == 20 ? 0.4 : 0.01).findings(true))
         .extracting(Finding::kind)
         .containsExactly(GARBAGE_COLLECTION);
+  }
+
+  @Test
+  void namesOnePauseInTheMergedSecondsOfALongRun() {
+    assertThat(findingsOfADay(5, 5)).extracting(Finding::kind).containsExactly(GARBAGE_COLLECTION);
+    assertThat(findingsOfADay(5, 2)).isEmpty();
+  }
+
+  /** Returns the findings of a day in slots of 16 s, one of which has a stall and a pause. */
+  private static List<Finding> findingsOfADay(double stallSeconds, double pauseSeconds) {
+    List<LoadSlot> load = new ArrayList<>();
+    List<Point> pauses = new ArrayList<>();
+    for (int from = 0; from < 86_400; from += 16) {
+      boolean isStalled = from == 64_000;
+      double latency = isStalled ? stallSeconds : 0.01;
+      load.add(
+          LoadSlotDataBuilder.builder()
+              .fromSecond(from)
+              .toSecond(from + 16)
+              .requests(1_600)
+              .latency(latency)
+              .waited(16 + 100 * latency * latency / 2)
+              .build());
+      pauses.add(new Point(from, from + 16, isStalled ? pauseSeconds / 16 : 0, isStalled ? 1 : 0));
+    }
+    List<TargetSeries> series = List.of(new TargetSeries(PAUSES, pauses));
+    return Diagnosis.of(load, series, List.of(), List.of(), Set.of()).findings();
   }
 
   @Test
