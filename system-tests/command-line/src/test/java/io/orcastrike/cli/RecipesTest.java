@@ -120,8 +120,7 @@ class RecipesTest {
 
   @Test
   void readmeExampleUsesTheIdOfItsOrder() throws Exception {
-    RunReport report =
-        run("OrderTest", DocPage.read("README.md").block("class OrderTest"), SHORT);
+    RunReport report = run("OrderTest", DocPage.read("README.md").block("class OrderTest"), SHORT);
 
     assertThat(received("POST /orders .*")).hasSize(iterations(report));
     assertThat(received("GET /orders/41")).hasSize(iterations(report));
