@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -210,11 +211,7 @@ final class SchemaOfRecords {
     Class<?> record = records.getOrDefault(declared, declared);
     ObjectNode node = ReportMapper.JSON.createObjectNode().put("type", "object");
     ObjectNode properties = node.putObject("properties");
-    for (BeanPropertyDefinition property :
-        ReportMapper.JSON
-            .getSerializationConfig()
-            .introspect(ReportMapper.JSON.constructType(record))
-            .findProperties()) {
+    for (BeanPropertyDefinition property : propertiesOf(record)) {
       ObjectNode type = type(property.getPrimaryType(), record);
       String means = meaning(record, property.getInternalName());
       if (means.isEmpty()) {
@@ -227,6 +224,19 @@ final class SchemaOfRecords {
     }
     require(node, properties);
     return node;
+  }
+
+  /**
+   * Returns the components in their order, and then the others, whose order the JVM leaves open.
+   */
+  private static List<BeanPropertyDefinition> propertiesOf(Class<?> record) {
+    return ReportMapper.JSON
+        .getSerializationConfig()
+        .introspect(ReportMapper.JSON.constructType(record))
+        .findProperties()
+        .stream()
+        .sorted(Comparator.comparing(each -> each.hasConstructorParameter() ? "" : each.getName()))
+        .toList();
   }
 
   private static ObjectNode orNull(ObjectNode type) {
