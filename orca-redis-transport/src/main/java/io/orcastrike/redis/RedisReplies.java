@@ -170,7 +170,9 @@ final class RedisReplies {
   }
 
   private String timedOut() {
-    return place + " timed out; check the address and whether it uses TLS (rediss://)";
+    return place
+        + " timed out; it may be overloaded, or require TLS (rediss://), or the address may be"
+        + " wrong";
   }
 
   private static boolean isConnectionClosed(String text) {
