@@ -32,8 +32,8 @@ final class RedisConnection implements AutoCloseable {
   static final RedisCodec<String, byte[]> CODEC =
       RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE);
 
-  /** The size from which a message may be slow to send. */
-  private static final int LARGE = 256 * 1024;
+  /** So many unacknowledged bytes may be slow to send. */
+  private static final int BACKLOG_BYTES = 256 * 1024;
 
   private static final byte[] MASTER = "master".getBytes(StandardCharsets.US_ASCII);
 
@@ -42,7 +42,7 @@ final class RedisConnection implements AutoCloseable {
   private final boolean masterOnly;
   private final RedisReplies answers;
   private final RedisTimeouts timing;
-  private final AtomicInteger largeInFlight = new AtomicInteger();
+  private final AtomicInteger bytesInFlight = new AtomicInteger();
 
   RedisConnection(
       StatefulRedisConnection<String, byte[]> publishing,
@@ -76,11 +76,8 @@ final class RedisConnection implements AutoCloseable {
 
   CompletionStage<Long> publish(String channel, byte[] message) {
     CompletionStage<Long> sent = publishing.async().publish(channel, message);
-    if (message.length < LARGE) {
-      return sent;
-    }
-    largeInFlight.incrementAndGet();
-    return sent.whenComplete((receivers, failure) -> largeInFlight.decrementAndGet());
+    bytesInFlight.addAndGet(message.length);
+    return sent.whenComplete((receivers, failure) -> bytesInFlight.addAndGet(-message.length));
   }
 
   /** Subscribes to channels. One command for each, since only the first of several is confirmed. */
@@ -108,7 +105,7 @@ final class RedisConnection implements AutoCloseable {
   void check() throws IOException {
     CompletionStage<Map<String, Object>> hello = hello();
     CompletionStage<String> pong = receiving.async().ping();
-    boolean isBehind = largeInFlight.get() > 0;
+    boolean isBehind = bytesInFlight.get() >= BACKLOG_BYTES;
     Duration timeout = isBehind ? timing.answerBehindMessage() : timing.answer();
     Object role = answers.await(hello, timeout).get("role");
     answers.await(pong, timing.answerBehindMessage());

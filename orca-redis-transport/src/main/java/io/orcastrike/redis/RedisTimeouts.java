@@ -17,7 +17,7 @@ record RedisTimeouts(Duration answer, Duration checkEvery, Duration longestPause
   static final Duration FIRST_PAUSE = Duration.ofMillis(50);
 
   /**
-   * The timeout for a reply that may be queued behind a 16 MB message on a slow network. That is
+   * The timeout for a reply that may be queued behind many messages on a slow network. That is
    * always possible when receiving; the other connection detects a dead server.
    */
   Duration answerBehindMessage() {

@@ -204,12 +204,16 @@ class RedisFaultsTest {
   }
 
   @Test
-  void doesNotReconnectDuringLargeSlowMessage() throws Exception {
+  void doesNotReconnectBehindManySlowMessages() throws Exception {
     proxy.latency(Duration.ofMillis(40)); // for each 64 KB, so longer than an answer may take
     int before = proxy.accepted();
-    byte[] large = new byte[2_000_000];
-    disturbed.publish(CHANNEL, large);
-    assertThat(atDisturbed.next(Duration.ofSeconds(30)).orElseThrow()).hasSameSizeAs(large);
+    byte[] piece = new byte[128 * 1024];
+    for (int i = 0; i < 16; i++) {
+      disturbed.publish(CHANNEL, piece);
+    }
+    for (int i = 0; i < 16; i++) {
+      assertThat(atDisturbed.next(Duration.ofSeconds(30)).orElseThrow()).hasSameSizeAs(piece);
+    }
 
     assertThat(proxy.accepted()).isEqualTo(before);
   }
