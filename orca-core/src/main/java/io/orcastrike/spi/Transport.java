@@ -15,7 +15,7 @@ import java.util.Optional;
 public interface Transport extends AutoCloseable {
 
   /** The largest message, in bytes. */
-  int MAX_BYTES = 16 * 1024 * 1024;
+  int MAX_BYTES = 512 * 1024;
 
   /**
    * Sends a message to the current subscribers. The leader and drones call this on their own

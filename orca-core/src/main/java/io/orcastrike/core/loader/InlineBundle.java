@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.loader.HostLibrary;
 import io.orcastrike.core.internal.loader.OrcaVersion;
-import io.orcastrike.spi.Transport;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +32,7 @@ import java.util.zip.ZipOutputStream;
 @Experimental
 public final class InlineBundle {
   /** The largest bundle, in bytes. */
-  public static final int MAX_BYTES = Transport.MAX_BYTES - 1_024;
+  public static final int MAX_BYTES = 16 * 1024 * 1024;
 
   static final String LIBRARIES = "META-INF/orca/libraries/";
 

@@ -117,7 +117,7 @@ class InlineBundleTest {
     Path large = Packed.random(folder, MEGABYTE);
     assertThatThrownBy(() -> pack("A", Map.of(), Collections.nCopies(17, large)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("must be 1 to 16,776,192 bytes, was at least 1")
+        .hasMessageContaining("must be 1 to 16,777,216 bytes, was at least 1")
         .hasMessageContaining("publish it with mvn deploy");
     assertThatThrownBy(() -> InlineBundle.of("A", new byte[0]))
         .isInstanceOf(IllegalArgumentException.class);

@@ -4,7 +4,6 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Row;
-import io.orcastrike.spi.Transport;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Collections;
@@ -28,8 +27,8 @@ public final class SetUpRows {
   /** The rows of a plan without such feeders. */
   public static final SetUpRows NONE = blank(Map.of());
 
-  /** Every drone holds all rows in memory. */
-  private static final int MAX_BYTES = Transport.MAX_BYTES;
+  /** The limit for all rows together, since every drone holds them in memory. */
+  public static final int MAX_BYTES = 16 * 1024 * 1024;
 
   private final Map<String, List<Row>> byFeeder;
   private final byte[] content;
@@ -74,7 +73,7 @@ public final class SetUpRows {
                   "%s, row %d: the rows from setUp exceed %d MiB; use fewer or shorter fields",
                   feeder,
                   count,
-                  Transport.MAX_BYTES >> 20));
+                  MAX_BYTES >> 20));
         }
       }
       counts.put(feeder.name(), count);

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.spi.Transport;
+import io.orcastrike.core.internal.load.SetUpRows;
+import io.orcastrike.core.loader.InlineBundle;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,6 +15,8 @@ import java.util.Map;
  * <p>Used by one thread at a time.
  */
 final class AttachmentDownload {
+  private static final int MAX_BYTES = Math.max(InlineBundle.MAX_BYTES, SetUpRows.MAX_BYTES);
+
   private final Deque<String> missing;
   private final Map<String, byte[]> complete = new HashMap<>();
   private ByteArrayOutputStream partial = new ByteArrayOutputStream();
@@ -37,7 +40,7 @@ final class AttachmentDownload {
   boolean add(Header from, Message.Piece piece) {
     if (!piece.digest().equals(missing.peekFirst())
         || piece.offset() != partial.size()
-        || piece.total() > Transport.MAX_BYTES) {
+        || piece.total() > MAX_BYTES) {
       return false;
     }
     byte[] content = new byte[piece.content().remaining()];
