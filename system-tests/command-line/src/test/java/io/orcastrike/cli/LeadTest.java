@@ -2,6 +2,7 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.redis.RedisServer;
 import io.orcastrike.report.file.ResultJson;
 import java.nio.file.Files;
@@ -10,10 +11,12 @@ import java.util.concurrent.FutureTask;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands {@code lead} and {@code drone} in this process, connected through a Redis. */
 @Timeout(180)
+@ExtendWith(OutputOnFailure.class)
 class LeadTest {
   /** The end of a test that copies its own jar, which a complete run removes. */
   private static final String KEEP_SENT_JAR =

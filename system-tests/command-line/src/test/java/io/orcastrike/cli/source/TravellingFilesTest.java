@@ -153,9 +153,11 @@ class TravellingFilesTest {
     Files.writeString(folder.resolve("set.json"), "{\"keys\":[{\"d\": \"AA\", \"kty\":\"EC\"}]}");
     Files.writeString(folder.resolve("public.json"), "{\"kty\":\"EC\",\"kid\":\"d\"}");
     Files.writeString(folder.resolve("putty"), "PuTTY-User-Key-File-3: ssh-ed25519\n");
-    for (String type : List.of("RSA", "Ed25519")) {
-      byte[] key = KeyPairGenerator.getInstance(type).generateKeyPair().getPrivate().getEncoded();
-      Files.write(folder.resolve(type), key);
+    KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA");
+    rsa.initialize(1_024); // the default size can take half a minute without the full JIT
+    for (KeyPairGenerator generator : List.of(rsa, KeyPairGenerator.getInstance("Ed25519"))) {
+      byte[] key = generator.generateKeyPair().getPrivate().getEncoded();
+      Files.write(folder.resolve(generator.getAlgorithm()), key);
     }
     for (String type : List.of("PKCS12", "JKS")) {
       KeyStore store = KeyStore.getInstance(type);
