@@ -24,7 +24,10 @@ class MovedInstallationTest {
     Files.move(made, now);
     Path test = Checkout.file("distribution/hosts/Visits.java");
     Result check = Programs.run(List.of(now + "/orca", "check", test.toString()));
-    assertThat(check.output()).startsWith("visits  Visits");
+    assertThat(check.output().lines().limit(2))
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("orca: compiling Visits.java"),
+            second -> assertThat(second).startsWith("visits  Visits"));
     assertThat(check.exitCode()).isZero();
   }
 }
