@@ -70,7 +70,16 @@ record SlowSeconds(
    * @param latency the p95 of the requests that were under way
    * @param waiting the average number of requests that waited for the target, by Little's law
    */
-  record Second(LoadSlot slot, double latency, double waiting) {}
+  record Second(LoadSlot slot, double latency, double waiting) {
+    /**
+     * Estimates how many of a slot's seconds were as slow as its slowest one: enough to explain the
+     * mean response time, and enough for one slow response.
+     */
+    double slowLength() {
+      double mean = slot.waited() / Math.max(1, slot.requests());
+      return Math.clamp(Math.max(slot.seconds() * mean / latency, latency), 1, slot.seconds());
+    }
+  }
 
   /**
    * Chooses the slow seconds. Usually they are the peaks: the seconds that are several times slower
@@ -221,17 +230,16 @@ record SlowSeconds(
    * @param share of the slow seconds that the pauses took
    */
   double explainedByPauses(double share) {
-    // A slow period fills only a part of its first and last slot. So the first is left out, and the
-    // last counts for as long as its responses took: at least a second, unless it is the only slot.
+    // A slow period fills only a part of its first and last second, so the first is left out. If
+    // that is its only second, the period was as long as its responses.
     IntPredicate isSlow = isSlow();
     ToDoubleFunction<Second> slowTime =
         second -> {
-          LoadSlot slot = second.slot;
-          boolean isFirst = !isSlow.test(slot.fromSecond() - 1);
-          if (isSlow.test(slot.toSecond())) {
-            return isFirst ? 0 : slot.seconds();
-          }
-          return Math.clamp(second.latency, isFirst ? 0 : 1, slot.seconds());
+          boolean isFirst = !isSlow.test(second.slot.fromSecond() - 1);
+          boolean isLast = !isSlow.test(second.slot.toSecond());
+          double length = isFirst || isLast ? second.slowLength() : second.slot.seconds();
+          double first = isLast ? Math.min(1, second.latency) : 0;
+          return length - 1 + (isFirst ? first : 1);
         };
     return share < MIN_PAUSES
         ? 0

@@ -96,26 +96,34 @@ class ConditionsTest {
 
   @Test
   void namesOnePauseInTheMergedSecondsOfALongRun() {
-    assertThat(findingsOfADay(5, 5)).extracting(Finding::kind).containsExactly(GARBAGE_COLLECTION);
-    assertThat(findingsOfADay(5, 2)).isEmpty();
+    assertThat(findingsOfADay(1, 5, 0.8, 5))
+        .extracting(Finding::kind)
+        .containsExactly(GARBAGE_COLLECTION);
+    assertThat(findingsOfADay(1, 5, 0.8, 2)).isEmpty();
   }
 
-  /** Returns the findings of a day in slots of 16 s, one of which has a stall and a pause. */
-  private static List<Finding> findingsOfADay(double stallSeconds, double pauseSeconds) {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void blamesNoShortPausesForMergedSecondsThatWereAllSlow(int slots) {
+    assertThat(findingsOfADay(slots, 0.8, 0.5, 2)).isEmpty();
+  }
+
+  /** Returns the findings of a day in slots of 16 s, of which some are slow and have pauses. */
+  private static List<Finding> findingsOfADay(
+      int slowSlots, double p95Seconds, double meanSeconds, double pausedSeconds) {
     List<LoadSlot> load = new ArrayList<>();
     List<Point> pauses = new ArrayList<>();
     for (int from = 0; from < 86_400; from += 16) {
-      boolean isStalled = from == 64_000;
-      double latency = isStalled ? stallSeconds : 0.01;
+      boolean isSlow = from >= 64_000 && from < 64_000 + 16 * slowSlots;
       load.add(
           LoadSlotDataBuilder.builder()
               .fromSecond(from)
               .toSecond(from + 16)
               .requests(1_600)
-              .latency(latency)
-              .waited(16 + 100 * latency * latency / 2)
+              .latency(isSlow ? p95Seconds : 0.01)
+              .waited(1_600 * (isSlow ? meanSeconds : 0.01))
               .build());
-      pauses.add(new Point(from, from + 16, isStalled ? pauseSeconds / 16 : 0, isStalled ? 1 : 0));
+      pauses.add(new Point(from, from + 16, isSlow ? pausedSeconds / 16 : 0, isSlow ? 1 : 0));
     }
     List<TargetSeries> series = List.of(new TargetSeries(PAUSES, pauses));
     return Diagnosis.of(load, series, List.of(), List.of(), Set.of()).findings();
