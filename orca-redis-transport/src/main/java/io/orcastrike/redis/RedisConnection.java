@@ -32,7 +32,7 @@ final class RedisConnection implements AutoCloseable {
   static final RedisCodec<String, byte[]> CODEC =
       RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE);
 
-  /** So many unacknowledged bytes may be slow to send. */
+  /** With this many bytes unacknowledged, a reply may be late. */
   private static final int BACKLOG_BYTES = 256 * 1024;
 
   private static final byte[] MASTER = "master".getBytes(StandardCharsets.US_ASCII);

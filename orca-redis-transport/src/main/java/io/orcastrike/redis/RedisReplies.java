@@ -171,8 +171,8 @@ final class RedisReplies {
 
   private String timedOut() {
     return place
-        + " timed out; it may be overloaded, or require TLS (rediss://), or the address may be"
-        + " wrong";
+        + " timed out; check the address, whether it needs TLS (rediss://), and whether it is"
+        + " overloaded";
   }
 
   private static boolean isConnectionClosed(String text) {

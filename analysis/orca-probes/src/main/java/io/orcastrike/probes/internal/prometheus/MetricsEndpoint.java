@@ -38,7 +38,7 @@ public final class MetricsEndpoint {
   private static final String ACCEPT =
       "text/plain;version=0.0.4,application/openmetrics-text;version=1.0.0;q=0.5,*/*;q=0.1";
   private static final String CHECK_PATH =
-      "check the path; Spring Boot serves "
+      "check the path; Quarkus serves /q/metrics, and Spring Boot serves "
           + ACTUATOR
           + " with micrometer-registry-prometheus and"
           + " management.endpoints.web.exposure.include=prometheus";
