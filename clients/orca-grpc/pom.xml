@@ -18,7 +18,8 @@
 
   <properties>
     <module.name>io.orcastrike.grpc</module.name>
-    <tests.unsafe>-Dsun.misc.unsafe.memory.access=allow</tests.unsafe>
+    <!-- Netty must still do without Unsafe, as it does on JDK 25 by default. -->
+    <tests.unsafe>-Dsun.misc.unsafe.memory.access=allow -Dio.grpc.netty.shaded.io.netty.noUnsafe=true</tests.unsafe>
     <!-- The one that grpc-services brings. -->
     <protobuf.version>3.25.9</protobuf.version>
   </properties>
