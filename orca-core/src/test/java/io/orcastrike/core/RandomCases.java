@@ -8,4 +8,9 @@ public final class RandomCases {
   public static int times(int cases) {
     return cases * Integer.getInteger("tests.cases", 1);
   }
+
+  /** Tells whether the build asks for more cases than the ordinary one, as -Pmachine does. */
+  public static boolean areIncreased() {
+    return times(1) > 1;
+  }
 }

@@ -175,7 +175,7 @@ class CapacitySearchTest {
 
   @Test
   void narrowsUsersToAdjacentNumbersOrThePrecision() {
-    int stride = RandomCases.times(1) > 1 ? 1 : 6; // -Pmachine tries every capacity
+    int stride = RandomCases.areIncreased() ? 1 : 6; // -Pmachine tries every capacity
     for (int from : new int[] {1, 3, 300, 1_234}) {
       CapacitySearch search = new CapacitySearch(LoadUnit.USERS, from, 1, 1e7, 0.01, 2, 40);
       for (int capacity = 1; capacity < 1_500; capacity += capacity < 100 ? 1 : stride) {

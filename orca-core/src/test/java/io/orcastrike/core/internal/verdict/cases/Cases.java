@@ -47,7 +47,7 @@ abstract class Cases {
   @interface Case {}
 
   static IntStream droneCounts() {
-    return RandomCases.times(1) > 1 ? IntStream.of(1, 3) : IntStream.of(3);
+    return RandomCases.areIncreased() ? IntStream.of(1, 3) : IntStream.of(3);
   }
 
   static ArrivalRate open(double rate, int seconds) {
