@@ -166,7 +166,10 @@ class SecretsTest {
               assertThat(name).endsWith(".csv");
               assertThat(text).contains("/orders?api_key=***");
             });
-    assertThat(List.of(printed, outputs.get("once"), outputs.get("again"), outputs.get("log")))
+    // The run's tables have no room for a successful request, unless it happens to be slow.
+    assertThat(printed).contains("GET /keys/***");
+    assertThat(List.of("out/result.json", "once", "again", "log"))
+        .map(outputs::get)
         .allSatisfy(output -> assertThat(output).contains("GET /orders?api_key=***"));
   }
 
