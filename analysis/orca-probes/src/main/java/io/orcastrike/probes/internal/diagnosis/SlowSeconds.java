@@ -72,12 +72,12 @@ record SlowSeconds(
    */
   record Second(LoadSlot slot, double latency, double waiting) {
     /**
-     * Estimates how many of a slot's seconds were as slow as its slowest one: enough to explain the
-     * mean response time, and enough for one slow response.
+     * Estimates from the mean response time how many of a slot's seconds were as slow as its
+     * slowest one. The estimate is too low if only a rare step was slow.
      */
-    double slowLength() {
+    double slowLength(double atLeast) {
       double mean = slot.waited() / Math.max(1, slot.requests());
-      return Math.clamp(Math.max(slot.seconds() * mean / latency, latency), 1, slot.seconds());
+      return Math.clamp(Math.max(slot.seconds() * mean / latency, atLeast), 1, slot.seconds());
     }
   }
 
@@ -237,9 +237,9 @@ record SlowSeconds(
         second -> {
           boolean isFirst = !isSlow.test(second.slot.fromSecond() - 1);
           boolean isLast = !isSlow.test(second.slot.toSecond());
-          double length = isFirst || isLast ? second.slowLength() : second.slot.seconds();
-          double first = isLast ? Math.min(1, second.latency) : 0;
-          return length - 1 + (isFirst ? first : 1);
+          double response = isLast ? second.latency : 0; // the slow responses end in the last slot
+          double length = isFirst || isLast ? second.slowLength(response) : second.slot.seconds();
+          return length - 1 + (isFirst ? Math.min(1, response) : 1);
         };
     return share < MIN_PAUSES
         ? 0

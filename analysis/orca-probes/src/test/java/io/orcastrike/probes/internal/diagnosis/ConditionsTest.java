@@ -99,6 +99,9 @@ class ConditionsTest {
     assertThat(findingsOfADay(1, 5, 0.8, 5))
         .extracting(Finding::kind)
         .containsExactly(GARBAGE_COLLECTION);
+    assertThat(findingsOfADay(1, 10, 3, 9))
+        .extracting(Finding::kind)
+        .containsExactly(GARBAGE_COLLECTION);
     assertThat(findingsOfADay(1, 5, 0.8, 2)).isEmpty();
   }
 
