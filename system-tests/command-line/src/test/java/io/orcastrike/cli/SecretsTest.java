@@ -114,7 +114,6 @@ class SecretsTest {
           .contains("elasticsearch", "metrics", "metricsquery", "otlp", "otlpquery");
       for (String name :
           List.of(
-              "lead.out",
               "out/result.json",
               "out/report.html",
               "out/kept-journal",
@@ -123,7 +122,8 @@ class SecretsTest {
               "otlp")) {
         assertThat(outputs.get(name)).as(name).contains("GET /orders?api_key=***");
       }
-      assertThat(outputs.get("lead.out")).contains("--metrics " + server.url() + "/metrics ");
+      assertThat(outputs.get("lead.out"))
+          .contains("--metrics " + server.url() + "/metrics ", "GET /keys/***");
       assertThat(outputs.get("drone.err")).contains(" DEBUG ");
       assertThat(outputs.get("out/result.json"))
           .containsPattern("closing the state of .* failed: IllegalStateException: with \\*{3}")
