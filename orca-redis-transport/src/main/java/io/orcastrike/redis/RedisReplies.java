@@ -171,7 +171,7 @@ final class RedisReplies {
 
   private String timedOut() {
     return place
-        + " timed out; check the address, whether it needs TLS (rediss://), and whether it is"
+        + " timed out; check the address, whether Redis needs TLS (rediss://), and whether it is"
         + " overloaded";
   }
 

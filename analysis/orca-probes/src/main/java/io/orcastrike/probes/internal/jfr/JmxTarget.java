@@ -162,7 +162,7 @@ public final class JmxTarget {
     Set<Long> found = Listeners.on(service.port());
     if (found.isEmpty()) {
       throw new IOException(
-          "no process of this user listens on port %s, so the port is wrong, or the service is down, in a container or another user's"
+          "no process of this user listens on port %s, so check the port, and whether the service is down, runs in a container or belongs to another user"
               .formatted(service.port()));
     }
     if (found.stream().noneMatch(JmxTarget::isJvm)) {
@@ -180,8 +180,8 @@ public final class JmxTarget {
 
   private static JmxPort attach(long pid, Consumer<String> remedy) throws IOException {
     remedy.accept(
-        "name a running JVM of the same user that allows attaching (jcmd lists them),"
-            + " its URL such as http://localhost:8080, or its JMX port as HOST:PORT");
+        "name a running JVM of the same user that allows attaching, by its URL or its process id"
+            + " (jcmd lists them); or name its JMX port as HOST:PORT");
     if (ProcessHandle.of(pid).isEmpty()) {
       throw new IOException("no such process");
     }

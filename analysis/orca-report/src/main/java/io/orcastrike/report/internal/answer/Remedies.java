@@ -27,8 +27,8 @@ final class Remedies {
       case LOCK -> "move slow work out of the locked block";
       case DEADLOCK -> "take the locks in the same order everywhere";
       case CONNECTION_POOL ->
-          "hold each connection for less time, and release it before other slow work. If that time"
-              + " is already short, enlarge the pool";
+          "release each connection before other slow work. If connections are already held only"
+              + " briefly, enlarge the pool";
       case CONNECTION_LEAK ->
           "find the code that keeps them. Close each connection or response with"
               + " try-with-resources";
