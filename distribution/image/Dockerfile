@@ -28,7 +28,7 @@ LABEL org.opencontainers.image.title="Orca" \
       org.opencontainers.image.revision="${REVISION}" \
       org.opencontainers.image.created="${CREATED}"
 
-# /opt/orca, and /runs, where all is written that lasts: results, what no leader took, the local Maven repository. Everybody may
+# /opt/orca, and /runs, where all is written that lasts: results and the local Maven repository. Everybody may
 # write there, so that any user's number may run it.
 COPY root /
 ENV HOME=/runs PATH=/opt/orca:/opt/orca/jre/bin:/usr/bin:/bin

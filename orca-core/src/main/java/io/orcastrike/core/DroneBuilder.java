@@ -9,7 +9,6 @@ import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
-import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.loader.LibraryResolver;
@@ -33,7 +32,6 @@ public final class DroneBuilder {
   private final String secret = UUID.randomUUID().toString();
   private String name = "drone-" + new Identity(secret).process().substring(0, 8);
   private Function<String, Optional<String>> secrets = secret -> Optional.empty();
-  private Optional<Path> folder = Optional.empty();
   private Optional<Path> requestLog = Optional.empty();
   private DroneLimits limits = DroneLimits.NONE;
   private Clock clock = Clock.system();
@@ -67,12 +65,6 @@ public final class DroneBuilder {
   /** Adds a function that looks up secrets by name. The first source that has a secret wins. */
   public DroneBuilder secrets(Function<String, Optional<String>> source) {
     secrets = TestEnvironment.firstOf(secrets, source);
-    return this;
-  }
-
-  /** Sets a folder for results that no leader acknowledged. By default they are discarded. */
-  public DroneBuilder folder(Path path) {
-    folder = Optional.of(path);
     return this;
   }
 
@@ -134,7 +126,6 @@ public final class DroneBuilder {
             .timing(ProtocolTiming.SWARM.scaled(swarm.timeScale()))
             .secrets(secrets)
             .warmUp(new DroneWarmUp(clock, jvmWarmUp))
-            .unsent(new UnsentBatches(folder))
             .requestLog(requestLog)
             .inline(inline)
             .limits(limits)

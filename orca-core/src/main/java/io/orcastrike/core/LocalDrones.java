@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
-import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
@@ -63,7 +62,6 @@ final class LocalDrones implements AutoCloseable {
         .secrets(leader::secret)
         .localRows(Optional.of(leader::rows))
         .warmUp(warmUp)
-        .unsent(new UnsentBatches(Optional.empty()))
         .requestLog(asked.requestLog)
         .limits(DroneLimits.NONE)
         .build();

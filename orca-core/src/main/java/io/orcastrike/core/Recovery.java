@@ -3,7 +3,6 @@ package io.orcastrike.core;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
-import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.leader.RunRecovery;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.protocol.RunSettings;
@@ -23,9 +22,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Recovers the report of a run whose leader died. It uses the data that the leader received, plus
- * any files of unacknowledged drone results copied into the run's folder. No load is generated, and
- * neither ledger readers nor final checks are called.
+ * Recovers the report of a run whose leader died, from the data that the leader received. No load
+ * is generated, and neither ledger readers nor final checks are called.
  *
  * <p>Used by one thread at a time.
  *
@@ -71,7 +69,7 @@ public final class Recovery {
     try (RunRecovery recovery = RunRecovery.of(folder)) {
       TestLifecycle test = load(recovery.settings());
       try {
-        RunReport report = recovery.report(test, UnsentBatches.in(folder), Clock.system());
+        RunReport report = recovery.report(test, Clock.system());
         deliveries = Optional.of(recovery.deliver(report, sinks));
         return report;
       } finally {

@@ -19,7 +19,7 @@ final class EarlierFiles {
       Pattern.compile(
           "private|journal-intervals|(result|comparison|capacity)\\.json|(report|history)\\.html"
               + "|junit\\.xml|summary\\.md"
-              + "|profile-(slow|fast)\\.collapsed|elasticsearch-refused\\.ndjson|unsent-.*|"
+              + "|profile-(slow|fast)\\.collapsed|elasticsearch-refused\\.ndjson|"
               + TRIAL);
 
   private EarlierFiles() {}

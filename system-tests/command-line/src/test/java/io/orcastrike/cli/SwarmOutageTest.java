@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -75,7 +74,7 @@ class SwarmOutageTest {
   }
 
   @Test
-  void includesDroneDataInReportAfterLeaderDies() throws Exception {
+  void recoversReportFromJournalAfterLeaderDies() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(2, "--param", "length=60s", "--out", "left");
     SwarmTarget target = swarm.target();
@@ -88,20 +87,14 @@ class SwarmOutageTest {
     }
     for (SwarmProcess drone : drones) {
       drone.awaitEnd();
-      assertThat(drone.err()).contains("were not acknowledged and have been saved to ");
+      assertThat(drone.err()).containsPattern("discarded [1-9]\\d* s of results of run ");
     }
     SwarmResult received = reported("left");
-    try (Stream<Path> kept = Files.list(swarm.folder().resolve("orca-unsent/private"))) {
-      for (Path file : kept.toList()) {
-        Files.move(file, swarm.folder().resolve("left").resolve(file.getFileName()));
-      }
-    }
-    SwarmResult all = reported("left");
 
-    assertThat(received.total("succeeded")).isPositive().isLessThan(all.total("succeeded"));
-    assertThat(all.verdict()).isEqualTo("NOT_COMPLETED");
-    all.assertBalanced();
-    drones.forEach(drone -> all.assertCounts(drone, target));
+    assertThat(received.total("succeeded")).isPositive().isLessThan(target.numbers().size());
+    assertThat(received.verdict()).isEqualTo("NOT_COMPLETED");
+    received.assertBalanced();
+    drones.forEach(drone -> received.assertAtMostSeen(drone, target));
   }
 
   private static String contentOf(Path file) {

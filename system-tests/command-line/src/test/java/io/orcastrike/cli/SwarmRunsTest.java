@@ -2,12 +2,9 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -117,7 +114,7 @@ class SwarmRunsTest {
     target = swarm.newTarget();
     SwarmResult next = SwarmResult.of(swarm.lead("--param", "length=1s"));
     next.assertUndisturbed(target, drones);
-    assertThat(unsent(swarm.folder())).as("what nobody took").isNotEmpty();
+    assertThat(drones).anySatisfy(drone -> assertThat(drone.err()).contains(" s of results of run "));
   }
 
   private static void assertStopped(
@@ -134,12 +131,6 @@ class SwarmRunsTest {
       } else {
         result.assertAtMostSeen(drone, target);
       }
-    }
-  }
-
-  private static List<Path> unsent(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve("orca-unsent/private"))) {
-      return files.toList();
     }
   }
 

@@ -99,7 +99,7 @@ class TwentyDronesTest {
   @ValueSource(booleans = {false, true})
   void countsEachNameAsNginxDoes(boolean restartsRedis, @TempDir Path folder) throws Exception {
     for (int i = 0; i < DRONES; i++) {
-      drones.add(Orca.drone(loader, connect()).folder(folder.resolve("drone-" + i)).start());
+      drones.add(Orca.drone(loader, connect()).start());
     }
     RunReport report;
     try (RunningServer nginx =

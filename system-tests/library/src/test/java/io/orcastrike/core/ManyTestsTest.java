@@ -11,7 +11,6 @@ import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneTestContext;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.Preparation;
-import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.protocol.EncodedOverrides;
 import io.orcastrike.core.internal.protocol.InvitationBuilder;
@@ -172,7 +171,6 @@ class ManyTestsTest {
         .timing(ProtocolTiming.IN_PROCESS)
         .secrets(secret -> Optional.empty())
         .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE))
-        .unsent(new UnsentBatches(Optional.empty()))
         .limits(DroneLimits.NONE)
         .build();
   }

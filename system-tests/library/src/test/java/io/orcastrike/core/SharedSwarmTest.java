@@ -219,7 +219,7 @@ class SharedSwarmTest {
           public void close() {}
         };
     Swarm ofDrone = Swarm.on(failingOnce).namespace("tests").timeScale(0.1);
-    start(Orca.drone(loader, ofDrone).name("a").clock(clock).folder(folder));
+    start(Orca.drone(loader, ofDrone).name("a").clock(clock));
     Run run = lead().parameter("length", "1h").start();
     loading.await();
 

@@ -295,7 +295,13 @@ public final class Drone implements Runnable, AutoCloseable {
         case Effect.Unfit unused -> becomeUnfit();
         case Effect.OfLeader unused -> {}
         case Effect.Follow follow -> onRun(current -> current.follow(follow));
-        case Effect.SaveUnsent keep -> settings.unsent().keep(keep.held());
+        case Effect.Discarded it ->
+            LOG.warn(
+                "drone {} discarded {} s of results of run {} (unacknowledged batches: {})",
+                name(),
+                it.seconds(),
+                it.run(),
+                it.batches());
       }
     }
   }

@@ -20,7 +20,6 @@ import java.util.function.Supplier;
  * @param namespace of the channels
  * @param secrets where the test's secrets come from, by name
  * @param warmUp warms the engine; drones of one process share it
- * @param unsent keeps what no leader acknowledged
  * @param requestLog the folder for files with every request; empty if it writes none
  * @param inline fetches the libraries of tests that leaders send; empty if it runs no such tests
  * @param localRows the rows from {@code setUp}, for a run's own drones; empty if leaders send them
@@ -37,7 +36,6 @@ public record DroneSettings(
     ProtocolTiming timing,
     Function<String, Optional<String>> secrets,
     DroneWarmUp warmUp,
-    UnsentBatches unsent,
     Optional<Path> requestLog,
     Optional<LibraryResolver> inline,
     Optional<Supplier<SetUpRows>> localRows,

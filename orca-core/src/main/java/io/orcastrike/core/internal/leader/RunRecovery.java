@@ -78,10 +78,9 @@ public final class RunRecovery implements AutoCloseable {
    * Replays the rest of the journal, and returns the report. Called once.
    *
    * @param test planned with the run's {@link #settings}
-   * @param unsent unacknowledged batches that drones saved
    * @throws IOException if the journal cannot be read, or the run's intervals cannot be written
    */
-  public RunReport report(TestLifecycle test, List<Envelope> unsent, Clock clock)
+  public RunReport report(TestLifecycle test, Clock clock)
       throws IOException, InterruptedException {
     test.use(SetUpRows.blank(started.rowCounts()));
     ReportAssembler reports =
@@ -95,7 +94,6 @@ public final class RunRecovery implements AutoCloseable {
           load.ifPresent(running -> running.results().add(probed.batch()));
         }
       }
-      unsent.forEach(batch -> replay(batch, machine, test, intervals));
       load.ifPresent(RunningLoad::end);
       intervals.sync();
     }

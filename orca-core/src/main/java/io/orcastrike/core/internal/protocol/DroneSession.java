@@ -225,7 +225,7 @@ final class DroneSession {
       }
       case OVER -> {
         if (holdsData() && now.nanos() - overAt >= timing.keep().toNanos()) {
-          giveUpData(now);
+          giveUpData();
         } else if (holdsData()) {
           sendStatus(now);
         }
@@ -524,23 +524,18 @@ final class DroneSession {
     }
   }
 
-  /** Requests that unacknowledged batches be saved to a file. */
-  void giveUpData(ClockReading now) {
+  /** Discards unacknowledged batches. */
+  void giveUpData() {
     if (holdsData()) {
-      effects.add(
-          new Effect.SaveUnsent(outbox.held().stream().map(held -> wrap(held, now)).toList()));
+      effects.add(new Effect.Discarded(run, outbox.size(), outbox.seconds()));
       outbox.clear();
     }
   }
 
   /** Sends a message to the leader, and returns its number. */
   private long send(Message message, ClockReading now) {
-    Envelope envelope = wrap(message, now);
+    Envelope envelope = envelopes.wrap(message, run, leader, now);
     effects.add(new Effect.Send(channels.leader(run), envelope));
     return envelope.header().number();
-  }
-
-  private Envelope wrap(Message message, ClockReading now) {
-    return envelopes.wrap(message, run, leader, now);
   }
 }

@@ -304,9 +304,9 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
-  /** Requests that unacknowledged batches be saved, as the drone exits. */
+  /** Discards unacknowledged batches, as the drone exits. */
   public List<Effect> giveUpData(ClockReading now) {
-    Stream.of(past, current).filter(Objects::nonNull).forEach(session -> session.giveUpData(now));
+    Stream.of(past, current).filter(Objects::nonNull).forEach(DroneSession::giveUpData);
     return taken(now);
   }
 
@@ -420,7 +420,7 @@ public final class DroneStateMachine {
     }
     if (current.isAdmitted()) {
       if (past != null) {
-        past.giveUpData(now);
+        past.giveUpData();
       }
       past = current;
       cleaningUp = true;

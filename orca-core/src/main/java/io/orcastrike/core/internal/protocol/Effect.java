@@ -75,13 +75,12 @@ public sealed interface Effect {
    */
   record Follow(String workload, long instant) implements OfDrone {}
 
-  /** Drone: save unacknowledged batches to a file. */
-  record SaveUnsent(List<Envelope> held) implements OfDrone {
-    /** Copies what is held. */
-    public SaveUnsent {
-      held = List.copyOf(held);
-    }
-  }
+  /**
+   * Drone: log that unacknowledged batches were discarded.
+   *
+   * @param seconds how much of the run they cover
+   */
+  record Discarded(String run, int batches, int seconds) implements OfDrone {}
 
   /** Drone: leave the run, and clean up where that was not done; then say cleaned up. */
   record Release(String reason) implements OfDrone {}

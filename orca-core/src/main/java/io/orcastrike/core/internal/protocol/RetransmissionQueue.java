@@ -101,9 +101,20 @@ final class RetransmissionQueue {
     held.clear();
   }
 
-  /** Returns what is not acknowledged. */
-  List<Message> held() {
-    return held.stream().map(item -> (Message) item.batch).toList();
+  int size() {
+    return held.size();
+  }
+
+  /** Returns how many seconds of the run the batches cover. */
+  int seconds() {
+    int seconds = 0;
+    for (PendingBatch item : held) {
+      MetricsSnapshot snapshot = item.batch.snapshot();
+      if (snapshot != null && item.batch.closes()) {
+        seconds += snapshot.to() - snapshot.from();
+      }
+    }
+    return seconds;
   }
 
   /**

@@ -24,7 +24,6 @@ public final class DroneFixture {
         .timing(ProtocolTiming.IN_PROCESS)
         .secrets(secret -> Optional.empty())
         .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE))
-        .unsent(new UnsentBatches(Optional.empty()))
         .limits(DroneLimits.NONE);
   }
 }

@@ -118,17 +118,16 @@ class DroneLeadersTest extends DroneFixture {
     assertThat(sent(pass(1), Message.Batch.class)).isNotEmpty();
     answered(3);
     assertThat(sent(passAlone(2), Message.Batch.class)).isEmpty();
-    assertThat(only(passAlone(700), Effect.SaveUnsent.class)).isEmpty();
+    assertThat(only(passAlone(700), Effect.Discarded.class)).isEmpty();
   }
 
   @Test
   void abandonsUnacknowledgedBatchesAfterTenMinutes() {
     leftWithData();
-    assertThat(only(passAlone(599), Effect.SaveUnsent.class)).isEmpty();
-    List<Effect.SaveUnsent> kept = only(passAlone(2), Effect.SaveUnsent.class);
-    assertThat(kept).hasSize(1);
-    assertThat(kept.getFirst().held()).hasSize(2);
-    assertThat(only(passAlone(700), Effect.SaveUnsent.class)).isEmpty();
+    assertThat(only(passAlone(599), Effect.Discarded.class)).isEmpty();
+    assertThat(only(passAlone(2), Effect.Discarded.class))
+        .containsExactly(new Effect.Discarded(run, 2, 33));
+    assertThat(only(passAlone(700), Effect.Discarded.class)).isEmpty();
   }
 
   @Test
@@ -137,7 +136,7 @@ class DroneLeadersTest extends DroneFixture {
     run = "second run";
     invited();
     drone.prepared(Times.PREPARED, times.now());
-    assertThat(only(answered(Membership.NOT_NEEDED, 1), Effect.SaveUnsent.class)).hasSize(1);
+    assertThat(only(answered(Membership.NOT_NEEDED, 1), Effect.Discarded.class)).hasSize(1);
     assertThat(drone.heard()).containsExactly("second run");
   }
 

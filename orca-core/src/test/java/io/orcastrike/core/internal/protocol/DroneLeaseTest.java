@@ -257,16 +257,14 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void savesUnacknowledgedBatchesOnceWhenItExits() {
+  void discardsUnacknowledgedBatchesOnceWhenItExits() {
     running();
     drone.recorded(Slices.of(0, 1, 5), times.now());
     drone.recorded(Slices.of(1, 2, 5), times.now());
     answered(2);
 
-    assertThat(only(drone.giveUpData(times.now()), Effect.SaveUnsent.class))
-        .flatMap(Effect.SaveUnsent::held)
-        .map(envelope -> ((Message.Batch) envelope.message()).number())
-        .containsExactly(2L);
+    assertThat(only(drone.giveUpData(times.now()), Effect.Discarded.class))
+        .containsExactly(new Effect.Discarded(run, 1, 1));
     assertThat(drone.giveUpData(times.now())).isEmpty();
   }
 

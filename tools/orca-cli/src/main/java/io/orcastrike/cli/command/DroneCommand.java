@@ -158,8 +158,7 @@ public final class DroneCommand implements Callable<Integer> {
               .secrets(new TestEnvironment(console.environment()))
               .clock(console.clock())
               .limits(limits)
-              .jvmWarmUp(JvmWarmUp.CODE_AND_HEAP)
-              .folder(console.directory().resolve("orca-unsent"));
+              .jvmWarmUp(JvmWarmUp.CODE_AND_HEAP);
       if (name != null) {
         builder.name(name);
       }

@@ -9,11 +9,8 @@ import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Recovery;
-import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
-import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.report.TextSummary;
-import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
@@ -21,7 +18,6 @@ import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +67,7 @@ public final class ReportCommand implements Callable<Integer> {
   public Integer call() throws CliException, InterruptedException {
     LogbackSetup.verbose(common.verbose);
     Path folder = console.directory().resolve(given);
-    if (isUnfinished(folder)) {
+    if (StoredResult.isPending(folder)) {
       finish(folder);
     }
     StoredResult result = StoredResult.read(console, given);
@@ -91,17 +87,7 @@ public final class ReportCommand implements Callable<Integer> {
         .build();
   }
 
-  /** Tells whether a run's folder has no result yet, or has unsent batches. */
-  private static boolean isUnfinished(Path folder) throws CliException {
-    try {
-      return Files.isDirectory(PrivateFolder.in(folder))
-          && (!Files.exists(folder.resolve(ResultJson.NAME)) || UnsentBatches.isIn(folder));
-    } catch (IOException e) {
-      throw unreadable(folder, e);
-    }
-  }
-
-  /** Builds the result from the leader's journal and the drones' unsent batches. */
+  /** Builds the result from the leader's journal. */
   private void finish(Path folder) throws CliException, InterruptedException {
     RunFiles files = new RunFiles(console, Optional.of(folder));
     try {

@@ -287,7 +287,7 @@ final class SimDrone extends Participant {
         }
         case Effect.Downloaded unused -> throw new AssertionError("no simulated run has rows");
         case Effect.Follow unused -> throw new AssertionError("no simulated workload waits");
-        case Effect.SaveUnsent keep -> world.counts.kept++;
+        case Effect.Discarded unused -> world.counts.discarded++;
         case Effect.OfLeader unused -> {}
       }
     }

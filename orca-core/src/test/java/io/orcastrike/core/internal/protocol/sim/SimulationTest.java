@@ -29,7 +29,7 @@ class SimulationTest {
     assertThat(counts.carriedOn).isGreaterThan(SEEDS / 25);
     assertThat(counts.recovered).isGreaterThan(SEEDS / 15);
     assertThat(counts.lapsed).isGreaterThan(SEEDS / 10);
-    assertThat(counts.kept).isGreaterThan(SEEDS / 25);
+    assertThat(counts.discarded).isGreaterThan(SEEDS / 25);
     assertThat(counts.ordered).isGreaterThan(SEEDS / 25);
     assertThat(counts.joinedSlices).isGreaterThan(SEEDS / 50);
     assertThat(counts.unfit).isGreaterThan(SEEDS / 50);

@@ -8,7 +8,7 @@ final class Tally {
   int losing;
   int carriedOn;
   int recovered;
-  int kept;
+  int discarded;
   int lapsed;
   int noQuorum;
   int ordered;
@@ -25,7 +25,7 @@ final class Tally {
   @Override
   public String toString() {
     return ("%s runs, %s went, %s complete, %s lost drones, "
-            + "%s carried on, %s recovered, %s lapsed, %s kept a remainder, %s without quorum, "
+            + "%s carried on, %s recovered, %s lapsed, %s discarded a remainder, %s without quorum, "
             + "%s ordered, "
             + "%s slices over the end of warm-up, %s pauses within a round, "
             + "%s stores caught losing writes, %s sound stores with unreported writes")
@@ -37,7 +37,7 @@ final class Tally {
             carriedOn,
             recovered,
             lapsed,
-            kept,
+            discarded,
             noQuorum,
             ordered,
             joinedSlices,
