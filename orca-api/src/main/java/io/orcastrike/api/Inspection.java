@@ -62,8 +62,7 @@ public final class Inspection {
           TARGET,
           COST,
           LEDGER,
-          FINAL_CHECK,
-          OTHER ->
+          FINAL_CHECK ->
           false;
     };
   }

@@ -80,9 +80,7 @@ public final class Threshold {
     /** The lost, duplicated or unexpected writes of a ledger. */
     LEDGER(Unit.NONE),
     /** The violations of a final check, 0 or 1. It occurs only in results. */
-    FINAL_CHECK(Unit.NONE),
-    /** A kind that only a later version knows. It occurs only in results read from files. */
-    OTHER(Unit.NONE);
+    FINAL_CHECK(Unit.NONE);
 
     private final Unit unit;
 
@@ -115,8 +113,7 @@ public final class Threshold {
             TARGET,
             COST,
             LEDGER,
-            FINAL_CHECK,
-            OTHER ->
+            FINAL_CHECK ->
             false;
       };
     }

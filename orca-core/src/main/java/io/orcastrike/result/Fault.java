@@ -476,10 +476,6 @@ public sealed interface Fault {
   @Experimental
   record Message(Notice.Kind topic, String text) implements Fault {}
 
-  /** A fault that only a later version knows. It occurs only in results read from files. */
-  @Experimental
-  record Unknown(String kind) implements Fault {}
-
   // The parts of faults
 
   /**

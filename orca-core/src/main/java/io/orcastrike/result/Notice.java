@@ -72,9 +72,7 @@ public record Notice(
     /** A probe had a problem, or found that the measurement was disturbed. */
     PROBE,
     /** The probes found a leak in the target, or nothing that explains a slow run. */
-    DIAGNOSIS,
-    /** A kind that only a later version knows. It occurs only in results read from files. */
-    OTHER
+    DIAGNOSIS
   }
 
   /** Returns a notice without a subject or an explanation. */

@@ -15,9 +15,7 @@ public enum Validity {
   /** The run ended early. */
   PARTIAL("partial run"),
   /** No load was generated. */
-  NO_LOAD("no load"),
-  /** Only another version can tell. It occurs only in results read from files. */
-  UNKNOWN("validity unknown");
+  NO_LOAD("no load");
 
   private final String text;
 

@@ -28,9 +28,7 @@ public enum Verdict {
   /** Stopped by Ctrl-C or on request, with the full result up to then. */
   INTERRUPTED(130),
   /** Stopped by a termination signal, with the result up to then. */
-  TERMINATED(143),
-  /** Only a later version can tell the verdict. It occurs only in results read from files. */
-  UNKNOWN(98);
+  TERMINATED(143);
 
   private final int exitCode;
 

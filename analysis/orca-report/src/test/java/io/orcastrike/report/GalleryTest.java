@@ -581,8 +581,7 @@ class GalleryTest {
         "INTERNAL_ERROR | PARTIAL | the run failed unexpectedly: java.lang.IllegalStateException",
         "INTERRUPTED | PARTIAL | stopped by Ctrl-C",
         "TERMINATED | PARTIAL | stopped by SIGTERM",
-        "INCONCLUSIVE | INCOMPLETE | the run continued without drone-2",
-        "UNKNOWN | UNKNOWN | the result has values that this version of Orca does not know"
+        "INCONCLUSIVE | INCOMPLETE | the run continued without drone-2"
       })
   void endsInAnotherWay(Verdict verdict, Validity validity, String reason) throws Exception {
     buyers().scenario("buy", this::buy);

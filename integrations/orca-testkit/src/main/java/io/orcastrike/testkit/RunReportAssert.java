@@ -66,8 +66,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
               NOT_PREPARED,
               NOT_COMPLETED,
               INTERRUPTED,
-              TERMINATED,
-              UNKNOWN ->
+              TERMINATED ->
               false;
         };
     rule(ended, "the run to start and finish normally").isComplete();

@@ -12,7 +12,6 @@ import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -249,8 +248,7 @@ public final class RunComparer {
       String why = run.reasons().isEmpty() ? "" : ": " + run.reasons().getFirst();
       return Stream.of("%s was %s%s".formatted(name, Formats.words(verdict), why));
     }
-    boolean isComplete = run.validity() != Validity.UNKNOWN && run.hasAllData();
-    return isComplete ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
+    return run.hasAllData() ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
   }
 
   /**

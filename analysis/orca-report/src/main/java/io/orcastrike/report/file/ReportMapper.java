@@ -142,8 +142,7 @@ final class ReportMapper {
   @JsonTypeInfo(
       use = JsonTypeInfo.Id.NAME,
       include = JsonTypeInfo.As.EXISTING_PROPERTY,
-      property = "kind",
-      visible = true)
+      property = "kind")
   private interface ByKind {}
 
   /** Returns the records of a sealed interface. */

@@ -4,9 +4,13 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
+import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.api.Experimental;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -36,6 +40,9 @@ public final class ResultJson implements OutcomeSink {
 
   /** About ten times the largest result. */
   static final long MAX_BYTES = 256L << 20;
+
+  /** How many characters of a value an error shows. */
+  private static final int MAX_SHOWN = 80;
 
   private final Path folder;
   private volatile boolean saved;
@@ -78,9 +85,7 @@ public final class ResultJson implements OutcomeSink {
   /**
    * Reads a result. It equals the written report, except that unpaired surrogates in names become
    * question marks. Unknown fields are ignored, and those that an earlier version did not write are
-   * empty. A constant that only a later version knows is replaced, never by a pass, and a warning
-   * names it. If a step, a threshold or a drone then cannot be judged, the validity is {@code
-   * UNKNOWN}, and a verdict of {@code PASSED} becomes {@code UNKNOWN}.
+   * empty. An unknown constant, or an unknown kind of fault or remark, is an error.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
    *     the version {@link #schema()}; the message says what is wrong, and where
@@ -114,19 +119,34 @@ public final class ResultJson implements OutcomeSink {
     }
     JsonNode document = document(bytes, file);
     try {
-      return new Contents(LaterConstants.read(document), deliveries(document));
+      return new Contents(ReportMapper.JSON.treeToValue(document, RunReport.class), deliveries(document));
     } catch (JsonMappingException e) {
       String path =
           e.getPath().stream()
               .map(step -> step.getFieldName() == null ? "[]" : step.getFieldName())
               .collect(Collectors.joining("."));
       throw new IOException(
-          "invalid result at \"%s\": %s; the file was modified or written"
-                  .formatted(path, firstLine(e.getOriginalMessage()))
-              + " by another Orca version: "
-              + file,
+          "invalid result at \"%s\": %s; read the unmodified file with %s: %s"
+              .formatted(path, problem(e), writer(document), file),
           e);
     }
+  }
+
+  private static String problem(JsonMappingException thrown) {
+    return switch (thrown) {
+      case InvalidTypeIdException e when e.getTypeId() != null -> "unknown kind " + shown(e.getTypeId());
+      case InvalidFormatException e when e.getTargetType().isEnum() -> "unknown value " + shown(String.valueOf(e.getValue()));
+      default -> firstLine(thrown.getOriginalMessage());
+    };
+  }
+
+  private static String writer(JsonNode document) {
+    String version = document.at("/info/orcaVersion").asText();
+    return version.isEmpty() ? "the Orca that wrote it" : "Orca %s, which wrote it".formatted(shown(version));
+  }
+
+  private static String shown(String text) {
+    return TerminalText.harmless(TextClipper.clip(text, MAX_SHOWN));
   }
 
   private static Deliveries deliveries(JsonNode document) throws IOException {

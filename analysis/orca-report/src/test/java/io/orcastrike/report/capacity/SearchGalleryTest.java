@@ -234,7 +234,7 @@ class SearchGalleryTest {
             .planned(evaluator.planned())
             .hold(HOLD)
             .build();
-    return new CapacityFinder.Result(result, Verdict.UNKNOWN, runs, List.of(), List.of());
+    return new CapacityFinder.Result(result, Verdict.INCONCLUSIVE, runs, List.of(), List.of());
   }
 
   private RunReport run(double load, int number) throws Exception {

@@ -324,7 +324,6 @@ final class RandomReports {
       case "OptionalLong" -> OptionalLong.of(whole());
       case "ThresholdResult" -> threshold(0);
       case "AffectedWrites" -> writes(OptionalLong.of(whole()));
-      case "Unknown" -> new Fault.Unknown("Later");
       default -> record(raw);
     };
   }

@@ -3,18 +3,13 @@ package io.orcastrike.report.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.orcastrike.report.TextSummary;
 import io.orcastrike.result.AffectedWrites;
-import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Validity;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.LedgerResultData;
 import io.orcastrike.result.internal.LoadPeriod;
@@ -36,6 +31,8 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A result can be read back as it was written, and what is none is refused with its reason. */
 class ResultJsonTest {
@@ -106,100 +103,37 @@ class ResultJsonTest {
   }
 
   @Test
-  void neverReadsConstantsOfLaterVersionAsPass() throws IOException {
-    ObjectNode later = document().put("verdict", "SPLENDID").put("mood", "good");
-    later
-        .get("thresholds")
-        .forEach(
-            each ->
-                ((ObjectNode) each)
-                    .put("state", "WAIVED")
-                    .put("kind", "APDEX")
-                    .put("unit", "WATTS"));
-    ((ObjectNode) later.at("/drones/0")).put("state", "RETIRED");
-    ((ObjectNode) later.at("/faults/2")).put("topic", "WEATHER");
-
-    RunReport report = read(later.toString());
-
-    assertThat(report.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(report.verdict().exitCode()).isNotZero();
-    assertThat(report.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(report.thresholds())
-        .hasSameSizeAs(Reports.full().thresholds())
-        .allMatch(each -> each.state() == ThresholdResult.State.INCONCLUSIVE);
-    assertThat(report.drones().getFirst().state()).isEqualTo(DroneResult.State.INCOMPLETE);
-    assertThat(report.warnings().getLast().text())
-        .contains(": APDEX, RETIRED, SPLENDID, WAIVED, WATTS, WEATHER;");
-    assertThat(TextSummary.of(report).text()).contains("UNKNOWN", "SPLENDID");
-  }
-
-  @Test
-  void guessesNoConstantOfAFaultOrRemark() throws IOException {
+  void ignoresFieldsOfALaterVersionAtAnyDepth() throws IOException {
     ObjectNode later = document();
-    later.withArray("faults").addObject().put("kind", "DroneShortage").put("resource", "GPU");
-    later
-        .withArray("faults")
-        .addObject()
-        .put("kind", "IterationsInterrupted")
-        .put("journey", "CRUISE");
-    ((ObjectNode) later.at("/thresholds/0"))
-        .putObject("remark")
-        .put("kind", "Writes")
-        .put("anomaly", "TORN");
+    for (String path : List.of("", "/thresholds/0", "/faults/2")) {
+      ((ObjectNode) later.at(path)).put("mood", "SPLENDID");
+    }
 
-    RunReport report = read(later.toString());
-
-    assertThat(report.faults())
-        .endsWith(
-            new Fault.Unknown("DroneShortage (GPU)"),
-            new Fault.Unknown("IterationsInterrupted (CRUISE)"));
-    assertThat(report.thresholds().getFirst().remark()).isEmpty();
+    assertThat(read(later.toString())).isEqualTo(read(document().toString()));
   }
 
-  @Test
-  void readsFaultsAndRemarksOfALaterVersion() throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "'', verdict, verdict, value",
+    "/thresholds/0, state, thresholds.[].state, value",
+    "/thresholds/0, kind, thresholds.[].kind, value",
+    "/drones/0, state, drones.[].state, value",
+    "/faults/2, topic, faults.[].topic, value",
+    "/faults/2, kind, faults.[], kind",
+    "/thresholds/0/remark, kind, thresholds.[].remark, kind"
+  })
+  void namesTheOrcaThatWroteAnUnknownConstantOrKind(
+      String parent, String field, String path, String what) throws IOException {
     ObjectNode later = document();
-    later.withArray("faults").addObject().put("kind", "Earthquake").put("magnitude", 7);
-    ((ObjectNode) later.at("/thresholds/0"))
-        .putObject("remark")
-        .put("kind", "Aftershock")
-        .put("count", 2);
+    later.withObject("/info").put("orcaVersion", "7.1.0");
+    later.withObject(JsonPointer.compile(parent)).put(field, "LATER");
 
-    RunReport report = read(later.toString());
-
-    assertThat(report.faults()).endsWith(new Fault.Unknown("Earthquake"));
-    assertThat(report.thresholds().getFirst().remark()).isEmpty();
-    assertThat(TextSummary.of(report).text()).contains("Earthquake");
-  }
-
-  @Test
-  void doesNotPassIfAPartCannotBeJudged() throws IOException {
-    assertThat(
-            List.of(
-                withUnknown("/measured/children/0/children/0", "kind"),
-                withUnknown("/thresholds/0", "state"),
-                withUnknown("/thresholds/0", "comparison"),
-                withUnknown("/drones/0", "state")))
-        .allMatch(
-            report -> report.validity() == Validity.UNKNOWN && report.verdict() == Verdict.UNKNOWN);
-    assertThat(withUnknown("/thresholds/0", "kind"))
-        .matches(
-            report -> report.validity() != Validity.UNKNOWN && report.verdict() == Verdict.PASSED);
-  }
-
-  private RunReport withUnknown(String path, String field) throws IOException {
-    ObjectNode later = document().put("validity", "AS_PLANNED").put("verdict", "PASSED");
-    ((ObjectNode) later.at(path)).put(field, "LATER");
-    return read(later.toString());
-  }
-
-  @Test
-  void countsNodeOfUnknownKindAsNeitherRequestNorIteration() throws IOException {
-    RunReport report = withUnknown("/measured/children/0/children/1", "kind");
-
-    assertThat(report.measured().requests()).isEmpty();
-    assertThat(report.measured().iterations()).isEqualTo(Reports.full().measured().iterations());
-    assertThat(report.warnings().getLast().text()).contains(": LATER;");
+    assertThatThrownBy(() -> read(later.toString()))
+        .isInstanceOf(IOException.class)
+        .hasMessage(
+            "invalid result at \"%s\": unknown %s LATER; read the unmodified file with Orca 7.1.0,"
+                + " which wrote it: %s",
+            path, what, folder.resolve("result.json"));
   }
 
   @Test

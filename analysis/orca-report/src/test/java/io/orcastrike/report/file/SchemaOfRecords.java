@@ -13,7 +13,6 @@ import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.report.internal.capacity.TrialData;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.ResultRecords;
@@ -144,11 +143,7 @@ final class SchemaOfRecords {
     ArrayNode kinds = node.putArray("anyOf");
     for (Class<?> kind : ReportMapper.kinds(sealed).toList()) {
       ObjectNode record = object(kind);
-      if (kind != Fault.Unknown.class) {
-        ((ObjectNode) record.get("properties"))
-            .putObject("kind")
-            .put("const", kind.getSimpleName());
-      }
+      ((ObjectNode) record.get("properties")).putObject("kind").put("const", kind.getSimpleName());
       kinds.add(record);
     }
     return node;

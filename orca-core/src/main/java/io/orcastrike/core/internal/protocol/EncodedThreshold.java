@@ -98,7 +98,7 @@ public record EncodedThreshold(
           isMax ? Metric.targetMax(required(subject)) : Metric.targetMean(required(subject));
       case COST -> Metric.perIteration(required(subject));
       case LEDGER -> required(anomaly).of(required(subject));
-      case FINAL_CHECK, OTHER -> throw new IllegalArgumentException("not a plan's kind: " + kind);
+      case FINAL_CHECK -> throw new IllegalArgumentException("not a plan's kind: " + kind);
     };
   }
 

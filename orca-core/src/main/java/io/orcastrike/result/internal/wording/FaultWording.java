@@ -324,8 +324,6 @@ public record FaultWording(int drones) {
               percent(it.share()));
       case Fault.CauseUnknown it -> say(Kind.DIAGNOSIS, "%s", it.reason());
       case Fault.Message it -> say(it.topic(), "%s", it.text());
-      case Fault.Unknown it ->
-          say(Kind.OTHER, "a fault that this version of Orca does not know: %s", it.kind());
     };
   }
 

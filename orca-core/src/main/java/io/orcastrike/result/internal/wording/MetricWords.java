@@ -63,7 +63,7 @@ public final class MetricWords {
           ((Metric.OfLedger) metric).anomaly().name().toLowerCase(Locale.ROOT)
               + " writes of "
               + name;
-      case FINAL_CHECK, OTHER -> metric.toString();
+      case FINAL_CHECK -> metric.toString();
     };
   }
 

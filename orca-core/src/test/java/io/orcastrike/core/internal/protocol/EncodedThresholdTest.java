@@ -48,7 +48,7 @@ class EncodedThresholdTest {
 
   @Test
   void roundTripsEveryKindInAMessage() throws CodecException {
-    assertThat(EnumSet.complementOf(EnumSet.of(Kind.FINAL_CHECK, Kind.OTHER)))
+    assertThat(EnumSet.complementOf(EnumSet.of(Kind.FINAL_CHECK)))
         .hasSameElementsAs(METRICS.stream().map(Metric::kind).toList());
     for (Metric metric : METRICS) {
       Threshold plain =
@@ -66,7 +66,7 @@ class EncodedThresholdTest {
     EncodedThreshold fine = EncodedThreshold.of(Metric.errorRate().below(0.1));
     List<UnaryOperator<EncodedThresholdBuilder>> mistakes =
         List.of(
-            each -> each.kind(Kind.OTHER),
+            each -> each.kind(Kind.FINAL_CHECK),
             each -> each.kind(Kind.LEDGER).subject("orders"),
             each -> each.scope(Selector.Scope.STEP),
             each -> each.kind(Kind.COUNTER),

@@ -90,8 +90,7 @@ class FaultWordingTest {
           new Fault.TargetMachineBusy("jvm", 0.6),
           new Fault.CauseUnknown("nothing stood out in the service while p95 was above 2 s"),
           new Fault.TargetPausedByDumps("jvm", 0.6),
-          new Fault.Message(Notice.Kind.PROBE, "the probe cannot connect"),
-          new Fault.Unknown("Earthquake"));
+          new Fault.Message(Notice.Kind.PROBE, "the probe cannot connect"));
 
   @Test
   void hasAnExampleOfEveryKindOfFault() {

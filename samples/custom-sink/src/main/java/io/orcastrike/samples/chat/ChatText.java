@@ -42,7 +42,7 @@ final class ChatText {
     return switch (verdict) {
       case PASSED -> "✅";
       case FAILED, NOT_COMPLETED, NO_QUORUM, NOT_PREPARED, USAGE, INTERNAL_ERROR -> "❌";
-      case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED, UNKNOWN -> "⚠️";
+      case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> "⚠️";
     };
   }
 

@@ -109,7 +109,6 @@ public final class RunAnswer {
       case NOT_PREPARED -> because(none, "the test could not be prepared");
       case USAGE -> because(none, "the test, or the way it was started, has a mistake");
       case INTERNAL_ERROR -> because(none, "Orca had an internal error");
-      case UNKNOWN -> none + ": only a later version of Orca can tell the verdict";
       case NOT_COMPLETED, INTERRUPTED, TERMINATED ->
           because(report.measured().count() > 0 ? partial : none, "the run ended early");
     };
@@ -247,7 +246,6 @@ public final class RunAnswer {
                   + " busy, wait longer with --quorum-within");
       case INTERRUPTED, TERMINATED -> steps.runAgain("run the test to its end");
       case INTERNAL_ERROR -> NextSteps.say("report this as a bug in Orca, with the run's log");
-      case UNKNOWN -> NextSteps.say("open the result with the version of Orca that wrote it");
     };
   }
 

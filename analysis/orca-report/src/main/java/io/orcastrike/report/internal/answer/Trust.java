@@ -59,7 +59,7 @@ record Trust(RunReport report) {
 
   boolean isUsable() {
     return switch (report.verdict()) {
-      case INVALID, INCONCLUSIVE, USAGE, INTERNAL_ERROR, UNKNOWN -> false;
+      case INVALID, INCONCLUSIVE, USAGE, INTERNAL_ERROR -> false;
       default -> report.validity() != Validity.NO_LOAD;
     };
   }
@@ -147,7 +147,6 @@ record Trust(RunReport report) {
       case INCOMPLETE -> "data is missing";
       case PARTIAL -> "the figures cover only part of the planned load";
       case NO_LOAD -> "no load was sent";
-      case UNKNOWN -> "this version of Orca cannot read the whole result";
     };
   }
 

@@ -89,8 +89,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
           NOT_PREPARED,
           NOT_COMPLETED,
           INTERRUPTED,
-          TERMINATED,
-          UNKNOWN ->
+          TERMINATED ->
           Optional.empty();
     };
   }

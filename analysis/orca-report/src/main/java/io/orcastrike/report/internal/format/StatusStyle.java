@@ -22,7 +22,7 @@ public enum StatusStyle {
     return switch (verdict) {
       case PASSED -> GOOD;
       case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, FAILED -> BAD;
-      case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED, UNKNOWN -> DOUBTFUL;
+      case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> DOUBTFUL;
     };
   }
 

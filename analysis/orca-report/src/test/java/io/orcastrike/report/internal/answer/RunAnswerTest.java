@@ -338,7 +338,7 @@ class RunAnswerTest {
 
   @Test
   void ticksNoLimitOfARunThatIsUnusable() throws IOException {
-    for (Verdict verdict : List.of(Verdict.INVALID, Verdict.INTERNAL_ERROR, Verdict.UNKNOWN)) {
+    for (Verdict verdict : List.of(Verdict.INVALID, Verdict.INTERNAL_ERROR)) {
       Map<String, String> outputs = outputs(passed().verdict(verdict).build());
 
       assertThat(outputs.values()).allMatch(text -> text.contains("not judged"));
