@@ -61,7 +61,8 @@ public final class Recovery {
    * Reads the run's journal, waits for the sinks, and returns a report with the verdict {@link
    * Verdict#NOT_COMPLETED}.
    *
-   * @throws IOException if the journal cannot be read, or the leader is still running
+   * @throws IOException if the journal cannot be read, the leader is still running, or the folder
+   *     already has this run's {@code result.json}
    * @throws TestNotFoundException if the run's test is not found, or its files have changed
    * @throws RuntimeException what {@link Orca.Builder#start} throws for a plan that is wrong
    */

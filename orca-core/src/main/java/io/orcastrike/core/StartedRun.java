@@ -108,7 +108,7 @@ final class StartedRun implements Run {
       local.start();
       RunReport report = leader.lead();
       Deliveries deliveries = sinks.end(report, leader.termination().begin(Stage.SINKS));
-      if (report.hasAllData() && !log.hasFailed() && !sinks.isResultUnsaved()) {
+      if (!sinks.isResultUnsaved()) {
         folder.removeRecoveryFiles();
       }
       return new Ended(report, deliveries);

@@ -6,12 +6,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.Recovery;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.Script;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
+import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
@@ -118,6 +125,42 @@ class EmbeddingTest {
                 assertThat(folder.resolve(name))
                     .content()
                     .contains("the result could not be saved"));
+  }
+
+  @Test
+  void recoveryNeverReplacesTheLeadersResult() throws Exception {
+    Recovery recovery = recoveryOfEndedRun();
+    String saved = Files.readString(folder.resolve(ResultJson.NAME));
+
+    assertThatIOException().isThrownBy(recovery::report).withMessageContaining("already has a result");
+
+    assertThat(folder.resolve(ResultJson.NAME)).hasContent(saved);
+  }
+
+  @Test
+  void recoversInAFolderWithTheResultOfAnEarlierRun() throws Exception {
+    Recovery recovery = recoveryOfEndedRun();
+    ResultJson.write(folder.resolve(ResultJson.NAME), SampleReports.passed());
+
+    recovery.report();
+
+    assertThat(ResultJson.read(folder.resolve(ResultJson.NAME)).verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+  }
+
+  /** Leaves the folder as a leader does that dies right after it has saved its result. */
+  private Recovery recoveryOfEndedRun() throws Exception {
+    Path journal = PrivateFolder.in(folder).resolve(JournalFile.NAME);
+    Path copy = folder.resolve("copy");
+    LoadTest test = parameters -> Plan.named("ended")
+        .load("once", LoadProfile.iterations(1))
+        .scenario("step", Script::step)
+        .finalCheck("copies the journal", run -> Files.copy(journal, copy))
+        .build();
+    ClassPathLoader loader = new ClassPathLoader(() -> test);
+    Orca.test(loader, loader.name()).clock(new FreezeProofClock()).jvmWarmUp(JvmWarmUp.NONE).folder(folder).sink(new ResultJson(folder)).start().await();
+    PrivateFolder.makeIn(folder);
+    Files.move(copy, journal);
+    return Orca.recover(loader, folder).sink(new ResultJson(folder));
   }
 
   @Test

@@ -220,7 +220,7 @@ class SharedSwarmTest {
         };
     Swarm ofDrone = Swarm.on(failingOnce).namespace("tests").timeScale(0.1);
     start(Orca.drone(loader, ofDrone).name("a").clock(clock));
-    Run run = lead().parameter("length", "1h").start();
+    Run run = lead().folder(folder).parameter("length", "1h").start();
     loading.await();
 
     CompletableFuture<Throwable> uncaught = new CompletableFuture<>();
@@ -236,6 +236,8 @@ class SharedSwarmTest {
     assertThat(run.await().toString())
         .contains("drone a was lost: internal error: IllegalStateException in io.orcastrike.")
         .doesNotContain("hunter2");
+    assertThat(run.await().hasAllData()).isFalse();
+    assertThat(folder.resolve("private")).as("the journal has nothing to add").doesNotExist();
   }
 
   @Test

@@ -7,7 +7,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * The owner-only subfolder of a run's folder. It holds the journal and anything else that may
- * contain secrets, until the run is complete. On Windows it inherits the permissions of the run's
+ * contain secrets, until the result is saved. On Windows it inherits the permissions of the run's
  * folder.
  */
 public final class PrivateFolder {

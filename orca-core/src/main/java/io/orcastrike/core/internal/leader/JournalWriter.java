@@ -101,11 +101,6 @@ public class JournalWriter implements AutoCloseable {
         : 0;
   }
 
-  /** Tells whether a write has failed. */
-  public boolean hasFailed() {
-    return failure != null;
-  }
-
   /** Adds an interval, or a part of one. */
   void record(JournalEntry interval) {
     if (intervals != null) {

@@ -32,7 +32,7 @@ public record RunFolder(Optional<Path> path, boolean temporary) implements AutoC
         : new RunFolder(Optional.empty(), false);
   }
 
-  /** Removes what only a recovery needs, once the report has everything. */
+  /** Removes what only a recovery needs, once the result is saved. */
   public void removeRecoveryFiles() throws IOException {
     if (path.isPresent()) {
       Path folder = PrivateFolder.in(path.get());
@@ -61,7 +61,7 @@ public record RunFolder(Optional<Path> path, boolean temporary) implements AutoC
     try {
       Files.deleteIfExists(PrivateFolder.in(path.get()));
     } catch (DirectoryNotEmptyException e) {
-      // The run is incomplete, or the files are not Orca's.
+      // The result is unsaved, or the files are not Orca's.
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.protocol.Channels;
@@ -21,6 +22,8 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -52,12 +55,27 @@ public final class RunRecovery implements AutoCloseable {
     } else {
       throw new IOException("no run found in the journal: " + folder);
     }
+    requireNoResult(folder.resolve("result.json"), started.run());
+  }
+
+  /**
+   * A leader can die after it has saved the result, while it waits for other sinks. A reused folder
+   * can also hold the result of an earlier run, which is no obstacle.
+   */
+  private static void requireNoResult(Path result, String run) throws IOException {
+    if (Files.isRegularFile(result)) {
+      try (InputStream in = Files.newInputStream(result)) {
+        if (new JsonMapper().reader().at("/info/runId").readTree(in).asText().equals(run)) {
+          throw new IOException("nothing to recover: the run already has a result: " + result);
+        }
+      }
+    }
   }
 
   /**
    * Reads the beginning of a run's journal.
    *
-   * @throws IOException if it cannot be read, is in use, or holds no run
+   * @throws IOException if it cannot be read, is in use, or holds no run, or if the run has a result
    */
   public static RunRecovery of(Path folder) throws IOException {
     JournalFile journal = JournalFile.open(PrivateFolder.in(folder).resolve(JournalFile.NAME));
