@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line each when
@@ -33,6 +34,9 @@ import java.util.function.Consumer;
 @Experimental
 public final class ProgressLog implements ResultSink {
   private static final long SECONDS = 10;
+
+  /** Two lines ahead, and less than the 30 s that every user gets to finish by default. */
+  private static final Duration NEAR = Duration.ofSeconds(2 * SECONDS);
 
   private final Consumer<String> lines;
   private TimeUnit unit = TimeUnit.SECONDS;
@@ -133,8 +137,16 @@ public final class ProgressLog implements ResultSink {
         progress.hasCurrentData()
             ? progress.invalid().stream().findFirst()
             : Optional.of(now.noCurrentData());
-    note.ifPresent(text -> line.add("note=" + quoted(text)));
+    Stream.concat(note.stream(), nearDeadline(now).stream())
+        .reduce((first, second) -> first + "; " + second)
+        .ifPresent(text -> line.add("note=" + quoted(text)));
     return line.toString();
+  }
+
+  private static Optional<String> nearDeadline(ProgressSummary now) {
+    return now.progress().graceLeft()
+        .filter(left -> now.inFlight() > 0 && left.isPositive() && left.compareTo(NEAR) <= 0)
+        .map(left -> "iterations that do not finish within %s s will be interrupted".formatted(Math.max(1, left.toSeconds())));
   }
 
   private static void addIfAny(StringJoiner line, String key, long count) {
@@ -150,13 +162,8 @@ public final class ProgressLog implements ResultSink {
       if (isCurrent && now.inFlight() == 0) {
         return "state=finishing"; // as during the test's cleanup
       }
-      Duration left = progress.graceLeft().get();
-      return "state=finishing %s %s"
-          .formatted(
-              "running=" + (isCurrent ? now.inFlight() : "-"),
-              left.isZero()
-                  ? "waiting_for=last_requests"
-                  : "interrupting_in=%ss".formatted(left.toSeconds()));
+      return "state=finishing running=" + (isCurrent ? now.inFlight() : "-")
+          + (progress.graceLeft().get().isZero() ? " waiting_for=last_requests" : "");
     }
     if (progress.hasOnlyUsers()) {
       return "users=" + (isCurrent ? now.users() : "-");

@@ -90,7 +90,19 @@ class ProgressLogTest {
     assertThat(lines)
         .singleElement()
         .asString()
-        .startsWith("t=306s state=finishing running=412 interrupting_in=594s requests=");
+        .startsWith("t=306s state=finishing running=412 requests=")
+        .doesNotContain("interrupt");
+  }
+
+  @Test
+  void mentionsTheDeadlineOnlyWhenItIsNear() {
+    assertThat(finishingWithin(29)).doesNotContain("interrupt");
+    assertThat(finishingWithin(20)).endsWith(" note=\"iterations that do not finish within 20 s will be interrupted\"");
+    assertThat(finishingWithin(0)).contains(" waiting_for=last_requests ").doesNotContain("interrupt");
+  }
+
+  private static String finishingWithin(int seconds) {
+    return line(ProgressData.toBuilder(Examples.finishing()).graceLeft(Optional.of(Duration.ofSeconds(seconds))).build());
   }
 
   @Test
