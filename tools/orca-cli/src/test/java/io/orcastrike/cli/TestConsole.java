@@ -42,6 +42,11 @@ public final class TestConsole {
     return this;
   }
 
+  public TestConsole on(Clock clock) {
+    clocks = () -> clock;
+    return this;
+  }
+
   /** Returns one of the same place, environment and clock, with nothing printed yet. */
   public TestConsole again() {
     TestConsole fresh = new TestConsole().in(directory);

@@ -15,6 +15,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.probes.PrometheusProbe;
 import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -158,11 +159,19 @@ public final class DemoCommand implements Callable<Integer> {
   private void guide(RunReport report, TextSummary summary, Next next) {
     if (report.verdict() == Verdict.PASSED || report.verdict() == Verdict.FAILED) {
       summary.nextStep(next.advice(), next.command());
+    } else if (report.verdict() == Verdict.INVALID && rate == null) {
+      // The demo's own load is light, so something else kept the machine busy.
+      summary.nextStep("Run the demo again, when the machine is less busy:",
+          "orca demo" + option("--stall", stall) + option("--pool", pool) + option("--duration", duration));
     }
     String explanation = stall == null ? "" : LatencyExplanation.text(report);
     if (!explanation.isEmpty()) {
       console.printSummary(explanation + System.lineSeparator());
     }
+  }
+
+  private static String option(String name, @Nullable Object value) {
+    return value == null ? "" : " " + name + " " + Commands.quote(value.toString());
   }
 
   private static void setParameter(
