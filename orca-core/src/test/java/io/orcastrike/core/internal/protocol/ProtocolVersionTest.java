@@ -35,7 +35,8 @@ class ProtocolVersionTest {
           entry(20, "aec70d5285bfa235"),
           entry(21, "e4f2b666d96451d3"),
           entry(22, "4db6b27efd8fd207"),
-          entry(23, "665fc7476ff4de5a"));
+          entry(23, "665fc7476ff4de5a"),
+          entry(24, "95768746650076d9"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
