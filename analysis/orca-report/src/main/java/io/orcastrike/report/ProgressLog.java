@@ -144,9 +144,13 @@ public final class ProgressLog implements ResultSink {
   }
 
   private static Optional<String> nearDeadline(ProgressSummary now) {
-    return now.progress().graceLeft()
+    return now.progress()
+        .graceLeft()
         .filter(left -> now.inFlight() > 0 && left.isPositive() && left.compareTo(NEAR) <= 0)
-        .map(left -> "iterations that do not finish within %s s will be interrupted".formatted(Math.max(1, left.toSeconds())));
+        .map(
+            left ->
+                "iterations that do not finish within %s s will be interrupted"
+                    .formatted(Math.max(1, left.toSeconds())));
   }
 
   private static void addIfAny(StringJoiner line, String key, long count) {
@@ -162,7 +166,8 @@ public final class ProgressLog implements ResultSink {
       if (isCurrent && now.inFlight() == 0) {
         return "state=finishing"; // as during the test's cleanup
       }
-      return "state=finishing running=" + (isCurrent ? now.inFlight() : "-")
+      return "state=finishing running="
+          + (isCurrent ? now.inFlight() : "-")
           + (progress.graceLeft().get().isZero() ? " waiting_for=last_requests" : "");
     }
     if (progress.hasOnlyUsers()) {

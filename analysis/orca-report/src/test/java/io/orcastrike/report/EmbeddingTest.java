@@ -132,7 +132,9 @@ class EmbeddingTest {
     Recovery recovery = recoveryOfEndedRun();
     String saved = Files.readString(folder.resolve(ResultJson.NAME));
 
-    assertThatIOException().isThrownBy(recovery::report).withMessageContaining("already has a result");
+    assertThatIOException()
+        .isThrownBy(recovery::report)
+        .withMessageContaining("already has a result");
 
     assertThat(folder.resolve(ResultJson.NAME)).hasContent(saved);
   }
@@ -144,20 +146,29 @@ class EmbeddingTest {
 
     recovery.report();
 
-    assertThat(ResultJson.read(folder.resolve(ResultJson.NAME)).verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(ResultJson.read(folder.resolve(ResultJson.NAME)).verdict())
+        .isEqualTo(Verdict.NOT_COMPLETED);
   }
 
   /** Leaves the folder as a leader does that dies right after it has saved its result. */
   private Recovery recoveryOfEndedRun() throws Exception {
     Path journal = PrivateFolder.in(folder).resolve(JournalFile.NAME);
     Path copy = folder.resolve("copy");
-    LoadTest test = parameters -> Plan.named("ended")
-        .load("once", LoadProfile.iterations(1))
-        .scenario("step", Script::step)
-        .finalCheck("copies the journal", run -> Files.copy(journal, copy))
-        .build();
+    LoadTest test =
+        parameters ->
+            Plan.named("ended")
+                .load("once", LoadProfile.iterations(1))
+                .scenario("step", Script::step)
+                .finalCheck("copies the journal", run -> Files.copy(journal, copy))
+                .build();
     ClassPathLoader loader = new ClassPathLoader(() -> test);
-    Orca.test(loader, loader.name()).clock(new FreezeProofClock()).jvmWarmUp(JvmWarmUp.NONE).folder(folder).sink(new ResultJson(folder)).start().await();
+    Orca.test(loader, loader.name())
+        .clock(new FreezeProofClock())
+        .jvmWarmUp(JvmWarmUp.NONE)
+        .folder(folder)
+        .sink(new ResultJson(folder))
+        .start()
+        .await();
     PrivateFolder.makeIn(folder);
     Files.move(copy, journal);
     return Orca.recover(loader, folder).sink(new ResultJson(folder));

@@ -114,7 +114,8 @@ class SwarmRunsTest {
     target = swarm.newTarget();
     SwarmResult next = SwarmResult.of(swarm.lead("--param", "length=1s"));
     next.assertUndisturbed(target, drones);
-    assertThat(drones).anySatisfy(drone -> assertThat(drone.err()).contains(" s of results of run "));
+    assertThat(drones)
+        .anySatisfy(drone -> assertThat(drone.err()).contains(" s of results of run "));
   }
 
   private static void assertStopped(

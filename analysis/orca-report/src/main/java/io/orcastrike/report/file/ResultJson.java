@@ -119,7 +119,8 @@ public final class ResultJson implements OutcomeSink {
     }
     JsonNode document = document(bytes, file);
     try {
-      return new Contents(ReportMapper.JSON.treeToValue(document, RunReport.class), deliveries(document));
+      return new Contents(
+          ReportMapper.JSON.treeToValue(document, RunReport.class), deliveries(document));
     } catch (JsonMappingException e) {
       String path =
           e.getPath().stream()
@@ -134,15 +135,19 @@ public final class ResultJson implements OutcomeSink {
 
   private static String problem(JsonMappingException thrown) {
     return switch (thrown) {
-      case InvalidTypeIdException e when e.getTypeId() != null -> "unknown kind " + shown(e.getTypeId());
-      case InvalidFormatException e when e.getTargetType().isEnum() -> "unknown value " + shown(String.valueOf(e.getValue()));
+      case InvalidTypeIdException e when e.getTypeId() != null ->
+          "unknown kind " + shown(e.getTypeId());
+      case InvalidFormatException e when e.getTargetType().isEnum() ->
+          "unknown value " + shown(String.valueOf(e.getValue()));
       default -> firstLine(thrown.getOriginalMessage());
     };
   }
 
   private static String writer(JsonNode document) {
     String version = document.at("/info/orcaVersion").asText();
-    return version.isEmpty() ? "the Orca that wrote it" : "Orca %s, which wrote it".formatted(shown(version));
+    return version.isEmpty()
+        ? "the Orca that wrote it"
+        : "Orca %s, which wrote it".formatted(shown(version));
   }
 
   private static String shown(String text) {

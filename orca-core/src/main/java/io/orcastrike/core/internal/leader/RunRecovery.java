@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.leader;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.protocol.Channels;
@@ -22,7 +21,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -63,19 +61,16 @@ public final class RunRecovery implements AutoCloseable {
    * can also hold the result of an earlier run, which is no obstacle.
    */
   private static void requireNoResult(Path result, String run) throws IOException {
-    if (Files.isRegularFile(result)) {
-      try (InputStream in = Files.newInputStream(result)) {
-        if (new JsonMapper().reader().at("/info/runId").readTree(in).asText().equals(run)) {
-          throw new IOException("nothing to recover: the run already has a result: " + result);
-        }
-      }
+    if (Files.isRegularFile(result) && Codec.runIdOf(result).equals(run)) {
+      throw new IOException("nothing to recover: the run already has a result: " + result);
     }
   }
 
   /**
    * Reads the beginning of a run's journal.
    *
-   * @throws IOException if it cannot be read, is in use, or holds no run, or if the run has a result
+   * @throws IOException if it cannot be read, is in use, or holds no run, or if the run has a
+   *     result
    */
   public static RunRecovery of(Path folder) throws IOException {
     JournalFile journal = JournalFile.open(PrivateFolder.in(folder).resolve(JournalFile.NAME));

@@ -25,7 +25,10 @@ import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.internal.ResultRecords;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.OptionalDouble;
@@ -237,6 +240,13 @@ public final class Codec {
       boolean isBare = part(bytes, "/type", String.class) != null;
       checkEntry(isBare ? Integer.valueOf(1) : part(bytes, "/version", Integer.class));
       throw new CodecException(reason(e), null, e);
+    }
+  }
+
+  /** Reads only the run's id from a {@code result.json}; empty if it has none. */
+  public static String runIdOf(Path result) throws IOException {
+    try (InputStream in = Files.newInputStream(result)) {
+      return new JsonMapper().reader().at("/info/runId").readTree(in).asText();
     }
   }
 

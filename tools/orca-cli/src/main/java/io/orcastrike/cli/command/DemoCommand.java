@@ -161,8 +161,12 @@ public final class DemoCommand implements Callable<Integer> {
       summary.nextStep(next.advice(), next.command());
     } else if (report.verdict() == Verdict.INVALID && rate == null) {
       // The demo's own load is light, so something else kept the machine busy.
-      summary.nextStep("Run the demo again, when the machine is less busy:",
-          "orca demo" + option("--stall", stall) + option("--pool", pool) + option("--duration", duration));
+      summary.nextStep(
+          "Run the demo again, when the machine is less busy:",
+          "orca demo"
+              + option("--stall", stall)
+              + option("--pool", pool)
+              + option("--duration", duration));
     }
     String explanation = stall == null ? "" : LatencyExplanation.text(report);
     if (!explanation.isEmpty()) {

@@ -97,12 +97,18 @@ class ProgressLogTest {
   @Test
   void mentionsTheDeadlineOnlyWhenItIsNear() {
     assertThat(finishingWithin(29)).doesNotContain("interrupt");
-    assertThat(finishingWithin(20)).endsWith(" note=\"iterations that do not finish within 20 s will be interrupted\"");
-    assertThat(finishingWithin(0)).contains(" waiting_for=last_requests ").doesNotContain("interrupt");
+    assertThat(finishingWithin(20))
+        .endsWith(" note=\"iterations that do not finish within 20 s will be interrupted\"");
+    assertThat(finishingWithin(0))
+        .contains(" waiting_for=last_requests ")
+        .doesNotContain("interrupt");
   }
 
   private static String finishingWithin(int seconds) {
-    return line(ProgressData.toBuilder(Examples.finishing()).graceLeft(Optional.of(Duration.ofSeconds(seconds))).build());
+    return line(
+        ProgressData.toBuilder(Examples.finishing())
+            .graceLeft(Optional.of(Duration.ofSeconds(seconds)))
+            .build());
   }
 
   @Test

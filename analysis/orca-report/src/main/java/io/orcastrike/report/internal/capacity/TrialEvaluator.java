@@ -83,13 +83,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
       case FAILED -> Optional.of(trial(load, report, Outcome.FAILED, report.reasons()));
       case INCONCLUSIVE, INVALID ->
           Optional.of(trial(load, report, Outcome.INVALID, report.reasons()));
-      case INTERNAL_ERROR,
-          USAGE,
-          NO_QUORUM,
-          NOT_PREPARED,
-          NOT_COMPLETED,
-          INTERRUPTED,
-          TERMINATED ->
+      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
           Optional.empty();
     };
   }
