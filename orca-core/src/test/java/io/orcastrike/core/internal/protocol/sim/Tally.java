@@ -25,9 +25,9 @@ final class Tally {
   @Override
   public String toString() {
     return ("%s runs, %s went, %s complete, %s lost drones, %s carried on, %s recovered, %s lapsed,"
-                + " %s discarded a remainder, %s without quorum, %s ordered, %s slices over the end"
-                + " of warm-up, %s pauses within a round, %s stores caught losing writes, %s sound"
-                + " stores with unreported writes")
+            + " %s discarded a remainder, %s without quorum, %s ordered, %s slices over the end"
+            + " of warm-up, %s pauses within a round, %s stores caught losing writes, %s sound"
+            + " stores with unreported writes")
         .formatted(
             runs,
             went,
