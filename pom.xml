@@ -90,8 +90,8 @@
     <japicmp.skip>true</japicmp.skip>
     <!-- Whether shading removes what it has copied from the POM, set by -Dpublish. -->
     <reduce.pom>false</reduce.pom>
-    <!-- Excluded tags. -Pmachine adds slow tests and those needing programs; -Plong runs all. -->
-    <tests.left.out>machine | long</tests.left.out>
+    <!-- Excluded tags. -Pslow adds the first, -Pmachine also the second, and -Plong runs all. -->
+    <tests.left.out>slow | machine | long</tests.left.out>
     <!-- The test classes to run, as patterns of file names separated by commas. -->
     <tests.included>**/*Test.java</tests.included>
     <!-- Skips what only -Pmachine and -Plong need: Elasticsearch (130 MB), and the tests of samples and benchmarks. -->
@@ -885,6 +885,9 @@
     <!-- Records what the tests cover, for the report of system-tests/coverage. -->
     <profile>
       <id>coverage</id>
+      <properties>
+        <tests.left.out>machine | long</tests.left.out>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -1166,6 +1169,20 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- Adds the tests that take seconds. It stands before the next two profiles, so that they override it. -->
+    <profile>
+      <id>slow</id>
+      <!-- A slow test that is named with -Dtest must run. -->
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.left.out>machine | long</tests.left.out>
+      </properties>
     </profile>
 
     <!-- Adds tests that are slow or need installed programs (they fail without them), except those tagged long. -->

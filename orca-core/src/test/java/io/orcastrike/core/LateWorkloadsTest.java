@@ -19,11 +19,13 @@ import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Whole runs whose workloads start later, on several drones. */
 @Timeout(60)
+@Tag("slow")
 class LateWorkloadsTest {
   private final List<Integer> turns = new CopyOnWriteArrayList<>();
 

@@ -19,11 +19,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs whose cleanup outlasts their load. The simulated clock has no drone that cleans up. */
 @Timeout(60)
+@Tag("slow")
 class SlowCleanupTest {
   private final CountDownLatch mayEnd = new CountDownLatch(1);
   private final BlockingQueue<Progress> updates = new LinkedBlockingQueue<>();

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a sink does, and says, while a server is not well, and that nothing is lost by it. */
 @Timeout(120)
+@Tag("slow")
 class FaultsTest {
   private static final RunReport REPORT = SampleReports.failed();
   private static final int MAX_PAUSES = 50;

@@ -6,9 +6,11 @@ import io.orcastrike.testkit.TestLoaderContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests in a repository, fetched by a machine that has nothing yet. */
+@Tag("slow")
 class MavenLoaderContractTest extends TestLoaderContract {
   @TempDir Path folder;
   private int offered;

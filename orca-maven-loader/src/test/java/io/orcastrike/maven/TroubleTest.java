@@ -29,12 +29,14 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What may go wrong, and what is said of it. */
 @Timeout(60)
+@Tag("slow")
 class TroubleTest {
   private static final String TEST = "com.acme:shop:1.2";
 

@@ -22,11 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a person reads when it does not connect. */
 @Timeout(60)
+@Tag("slow")
 class RedisErrorsTest {
 
   private static IOException failure(RedisAddress address) {

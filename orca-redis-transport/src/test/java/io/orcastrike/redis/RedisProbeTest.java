@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What is asked of a Redis that is there, by one who may ask all, and by one who may not. */
 @Timeout(60)
+@Tag("slow")
 class RedisProbeTest {
   private static final String PASSWORD = "s3cret";
 

@@ -3,6 +3,7 @@ package io.orcastrike.redis;
 import io.orcastrike.spi.Transport;
 import io.orcastrike.testkit.TransportContract;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** On each Redis that there is. */
 @ParameterizedClass
 @MethodSource("programs")
+@Tag("slow")
 class RedisTransportContractTest extends TransportContract {
   private static RedisServer server;
 

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The answers of the {@link Gallery} for comparisons and baselines, in simulated time. */
 @Timeout(120)
+@Tag("slow")
 class ComparisonGalleryTest {
   /** Equal settings give equal runs, so each is simulated once. */
   private static final Map<List<Integer>, RunReport> SIMULATED = new HashMap<>();

@@ -36,12 +36,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The calls that an application makes. */
 @Timeout(60)
+@Tag("slow")
 class EmbeddingTest {
   @TempDir Path folder;
 

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The answers of the {@link Gallery} for runs, most of them in simulated time. */
 @Timeout(120)
+@Tag("slow")
 class GalleryTest {
   private static final ArrivalRate ARRIVALS =
       LoadProfile.arrivalRate(perSecond(10)).hold(ofSeconds(30));

@@ -18,11 +18,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A name with three addresses, which DNS rotates with each answer. */
 @Timeout(60)
+@Tag("slow")
 class AddressesTest {
   private final List<EchoServer> pods =
       List.of(new EchoServer(), new EchoServer(), new EchoServer());

@@ -53,6 +53,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -61,6 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @ExtendWith(OutputOnFailure.class)
+@Tag("slow")
 class GrpcClientTest {
   private final EchoServer server;
   private final FakeIteration it = new FakeIteration();

@@ -60,6 +60,7 @@ class GrpcRunTest {
 
   /** The server answers nobody until all users are waiting, far more than there are carriers. */
   @Test
+  @Tag("slow")
   void slowCallsDoNotStallOtherUsers() throws Exception {
     try (EchoServer server = new EchoServer();
         Run run = start(local(EchoLoad::new), server, "hold")) {
@@ -76,6 +77,7 @@ class GrpcRunTest {
   }
 
   @Test
+  @Tag("slow")
   void namesTheServiceThatWasCalled() throws Exception {
     try (EchoServer server = new EchoServer();
         Run run = start(local(EchoLoad::new), server, "UNAVAILABLE")) {
@@ -85,6 +87,7 @@ class GrpcRunTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UNAVAILABLE", "a b UNAVAILABLE"}) // thrown, and never read
+  @Tag("slow")
   void countsEachFailureOnce(String words) throws Exception {
     try (EchoServer server = new EchoServer();
         Run run = start(local(EchoLoad::new), server, words)) {
@@ -105,6 +108,7 @@ class GrpcRunTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void timesTheFirstMessageFromWhenTheArrivalWasDue(boolean byStub) throws Exception {
     LoadProfile queue =
         LoadProfile.arrivalRate(Rate.perSecond(2))
@@ -128,6 +132,7 @@ class GrpcRunTest {
   }
 
   @Test
+  @Tag("slow")
   void logsTheAddressOfEveryKindOfCall() throws Exception {
     measure(
         LoadProfile.iterations(1),
@@ -205,6 +210,7 @@ class GrpcRunTest {
   }
 
   @Test
+  @Tag("slow")
   void masksSecretsInLoginsAndNames() throws Exception {
     try (EchoServer server = new EchoServer();
         Run run =

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Streams of stubs, and {@link GrpcStream}. */
 @Timeout(60)
+@Tag("slow")
 class StreamsTest {
   private static final String GAP = "t.Echo/Down > message gap";
   private static final String LARGE = "x".repeat(1 << 20);

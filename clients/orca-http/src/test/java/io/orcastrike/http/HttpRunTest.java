@@ -46,6 +46,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void namesTheServicesThatWereCalled() throws Exception {
     try (Target other = new Target()) {
       serve("/away", 302, "", "Location", other.url() + "/?key=s3cret");
@@ -79,6 +81,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void tellsApartTheMarksOfUsersWithTheSameNumberInTwoWorkloads() throws Exception {
     target.on("/first", exchange -> Target.answer(exchange, 200, target.asked().getFirst().path()));
     class Load implements LoadTest {
@@ -106,6 +109,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void countsTheLeaksOfAnAccountFromAnEarlierRunAsTheServerDoes() throws Exception {
     AtomicLong leaked = new AtomicLong();
     target.on(
@@ -186,6 +190,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void countsTheLoginsBeforeAndAfterA401AsRequestsOfTheirOwn() throws Exception {
     serve("/token", 200, "{\"access_token\": \"abcdefgh\"}");
     serve("/never", 401, "");
@@ -205,6 +210,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void listsOnlyTraceIdsThatTheServerSawAndSendsNoneWithOtherIterations() throws Exception {
     serve("/ok", 200, "");
     serve("/broken", 500, "");
@@ -231,6 +237,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void rejectsTraceUrlThatIsNoSafeLink() {
     for (String url : List.of("javascript:{traceId}", "http://a:b@c/{traceId}", "http://c/")) {
       assertThatIllegalArgumentException()
@@ -239,6 +246,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void countsSilenceAsATimeoutButNotARefusal() throws Exception {
     CountDownLatch ended = new CountDownLatch(1);
     target.on("/silent", exchange -> await(ended));
@@ -263,6 +271,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void goesOnAfterFailedDeleteInTheRecipeForCleaningUp(@TempDir Path folder) throws Exception {
     AtomicLong ids = new AtomicLong();
     Set<String> things = ConcurrentHashMap.newKeySet();
@@ -295,6 +304,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void countsEachRejectionInTheRecipeForRetriesAsFailed(@TempDir Path folder) throws Exception {
     AtomicLong attempts = new AtomicLong();
     target.on(
@@ -335,6 +345,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void countsEachCutStreamAsAFailedRequest() throws Exception {
     target.on(
         "/chat",
@@ -359,6 +370,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void reportsTheStatusAndAddressOfEachReconnect() throws Exception {
     target.on(
         "/news",
@@ -386,6 +398,7 @@ class HttpRunTest {
   }
 
   @Test
+  @Tag("slow")
   void timesEventsFromWhenTheArrivalWasDue() throws Exception {
     serve("/chat", 200, "data: token\n\n", "Content-Type", "text/event-stream");
     Map<Long, Duration> elapsed = new ConcurrentHashMap<>();

@@ -16,6 +16,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which handshakes the server sees. A resumed session keeps its creation time. */
 @Timeout(60)
+@Tag("slow")
 class TlsSessionsTest {
   @TempDir private static Path folder;
   private static Certificates certificates;

@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Against broken, hostile and unusual servers: a clear error, and nothing hangs. */
 @Timeout(30)
 @ExtendWith(OutputOnFailure.class)
+@Tag("slow")
 class Http2FaultsTest {
   private final FakeIteration it = new FakeIteration();
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A key store with several keys. */
+@Tag("slow")
 class UserCertificatesTest extends BothProviders {
   private static Path store;
 

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * </ol>
  */
 @Timeout(120)
+@Tag("slow")
 class EndingsTest {
   private static final String ENDINGS =
       """

@@ -56,6 +56,7 @@ class VerdictsTest {
   }
 
   @Test
+  @Tag("slow")
   void passesConnectionsThatAreHeldUntilTheLoadEnds() throws Exception {
     RunReport report =
         run(
@@ -98,6 +99,7 @@ class VerdictsTest {
     "SSE,       3,  4, FAILED",
     "GRPC,      3,  4, FAILED"
   })
+  @Tag("slow")
   void failsAboveFivePercentAndFromThreeLossesEvenIfNoIterationFails(
       Protocol protocol, long lost, long opened, Verdict verdict) throws Exception {
     Semaphore turn = new Semaphore(1); // so that the newest peer is the user's own
@@ -126,6 +128,7 @@ class VerdictsTest {
 
   @ParameterizedTest
   @CsvSource({"WEBSOCKET, true", "GRPC, true", "SSE, false"})
+  @Tag("slow")
   void warnsIfTheServerEndsHeldConnectionsNormally(Protocol protocol, boolean warns)
       throws Exception {
     Semaphore turn = new Semaphore(1); // so that the newest peer is the user's own

@@ -92,6 +92,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void scrapesMetrics() {
     EngineExecutionResults results = run(Examples.Watched.class);
 
@@ -100,6 +101,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void writesReportAndPublishesItsPath() {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     List<Map<String, String>> published = published(run(Examples.Good.class, printed));
@@ -138,6 +140,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void failureIsTheAnswerAndOneLinkToTheReport() throws Exception {
     Path folder = reports.resolve(Examples.Bad.class.getName()).resolve("fails");
 
@@ -154,6 +157,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void smokeRunChecksOnlyThatTestWorks() {
     EngineExecutionResults results = run(Examples.Small.class);
 
@@ -165,6 +169,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void smokeRunLinksToItsReportOnlyIfItFails() {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
@@ -175,6 +180,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void smokeSettingAppliesToEveryRun() throws Exception {
     settings.put("orca.smoke", "true");
     settings.put("orca.smoke.scale", "0.2");
@@ -187,6 +193,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void requiresOneSuccessRegardlessOfFailureLimit() {
     settings.put("orca.smoke", "true");
     settings.put("orca.smoke.failures", "1");
@@ -196,6 +203,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void rejectsEmptySmokeSetting() {
     settings.put("orca.smoke", "");
 
@@ -204,6 +212,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void reportsInvalidSetting() {
     settings.put("orca.smoke.duration", "soon");
 
@@ -213,12 +222,14 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void reportsInvalidParameter() {
     assertThat(failure(run(Examples.Wrong.class), "hasAParameterWithoutValue"))
         .hasMessage("@OrcaTest parameter must be name=value, such as \"rate=20\", was \"rate\"");
   }
 
   @Test
+  @Tag("slow")
   void failsIfAnotherExtensionTakesOverTheMethod() {
     EngineExecutionResults results = run(Examples.TakenOver.class);
 
@@ -229,6 +240,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void orcaRunnerWorksIfAnotherExtensionTakesOverTheMethod() {
     EngineExecutionResults results = run(Examples.TakenOverWithRunner.class);
 
@@ -237,22 +249,26 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void failsIfAnotherExtensionSuppressesTheFailure() {
     run(Examples.Suppressed.class).testEvents().assertStatistics(stats -> stats.failed(2));
   }
 
   @Test
+  @Tag("slow")
   void blamesNoExtensionForAnUnknownArgument() {
     assertThat(failure(run(Examples.Wrong.class), "takesAnUnknownArgument"))
         .isInstanceOf(ParameterResolutionException.class);
   }
 
   @Test
+  @Tag("slow")
   void isSkippedByAnAssumption() {
     run(Examples.Assuming.class).testEvents().assertStatistics(stats -> stats.aborted(1));
   }
 
   @Test
+  @Tag("slow")
   void readsLagLimitFromConfiguration() {
     settings.put("orca.max-lag", "never");
 
@@ -261,6 +277,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void appliesExternalParameter() {
     System.setProperty("orca.param.fails", "true");
     try {
@@ -271,6 +288,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void timeoutStopsRun() {
     EngineExecutionResults results = run(Examples.Stuck.class);
 
@@ -281,6 +299,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void orcaRunnerUsesSameFilesAndSettings() throws Exception {
     EngineExecutionResults results = run(Examples.Own.class);
 
@@ -298,6 +317,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void requiresExpectedVerdict() {
     EngineExecutionResults results = run(Examples.Expecting.class);
 
@@ -307,6 +327,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void acceptsFailedDeliveryOnlyIfExpected() {
     EngineExecutionResults results = run(Examples.Undelivered.class);
 
@@ -315,6 +336,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void keepsBothReportsOfAReusedBuilder() throws Exception {
     run(Examples.Reusing.class).testEvents().assertStatistics(stats -> stats.succeeded(1));
 
@@ -327,6 +349,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void smokeRunNeedNotFailAsExpected() {
     settings.put("orca.smoke", "true");
     EngineExecutionResults results = run(Examples.Expecting.class);
@@ -370,6 +393,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void orcaRunnerHonorsSmokeSetting() {
     settings.put("orca.smoke", "true");
 
@@ -379,6 +403,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void refusesReadOnlyWithoutBaseline() {
     settings.put("orca.baselineReadOnly", "");
 
@@ -387,6 +412,7 @@ class OrcaTestTest {
   }
 
   @Test
+  @Tag("slow")
   void takesBaselineFromSettings() {
     settings.put("orca.baseline", reports.resolve("kept").toString());
     ByteArrayOutputStream printed = new ByteArrayOutputStream();

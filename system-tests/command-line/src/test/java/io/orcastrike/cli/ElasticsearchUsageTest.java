@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Command lines about Elasticsearch and Kibana, where no Elasticsearch is needed. */
 @Timeout(60)
+@Tag("slow")
 public class ElasticsearchUsageTest {
   private static final String SECRET = "s3cret";
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code orca find} in one process. */
 @Timeout(120)
+@Tag("slow")
 class FindTest {
   private static final String PLAN =
       """

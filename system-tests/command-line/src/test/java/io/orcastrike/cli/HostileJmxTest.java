@@ -54,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A JMX server without TLS that answers with an object of the test's choice. */
 @Timeout(120)
 @ExtendWith(OutputOnFailure.class)
+@Tag("slow")
 class HostileJmxTest {
   private static final AtomicInteger DESERIALIZED = new AtomicInteger();
 

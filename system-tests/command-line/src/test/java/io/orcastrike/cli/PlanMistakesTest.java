@@ -8,12 +8,14 @@ import io.orcastrike.result.IterationTotals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What goes wrong in a run by its plan alone is told by {@code orca check}, in the same words. */
 @ExtendWith(OutputOnFailure.class)
+@Tag("slow")
 class PlanMistakesTest {
   @TempDir Path folder;
   private TestConsole console;

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class RunCoordinatesTest {
   }
 
   @Test
+  @Tag("slow")
   void resolvesDependenciesOfSourceFile() throws Exception {
     repository.deploy(PublishedCalls.words("hello"));
     repository.deploy(Artifact.of("org.lib:speech:1").needing("org.lib:words:1"));
@@ -74,6 +76,7 @@ class RunCoordinatesTest {
         "//DEPS org.lib:marks:1, org.lib:speech:1 org.lib:words:1",
         "//DEPS org.lib:speech:1 org.lib:marks:1\n//FILES rows.csv"
       })
+  @Tag("slow")
   void resolvesMultipleDependenciesOfSourceFile(String header) throws Exception {
     repository.deploy(PublishedCalls.words("hello"));
     repository.deploy(Artifact.of("org.lib:speech:1").needing("org.lib:words:1"));
@@ -91,6 +94,7 @@ class RunCoordinatesTest {
   }
 
   @Test
+  @Tag("slow")
   void checksPublishedTestWithoutRunningIt() {
     assertThat(console.run(there("check", TEST + ":com.acme.ShopTest"))).as(console.err()).isZero();
     assertThat(console.out()).contains("shop 1", "browse 100%");
@@ -98,6 +102,7 @@ class RunCoordinatesTest {
   }
 
   @Test
+  @Tag("slow")
   void runsSnapshotWhenAllowed() throws Exception {
     refused("option: --snapshots", there("run", "com.acme:shop:2-SNAPSHOT"));
     console = console.again();
@@ -109,6 +114,7 @@ class RunCoordinatesTest {
   }
 
   @Test
+  @Tag("slow")
   void listsSearchedRepositoriesForMissingArtifact() {
     refused("com.acme:shop:9 cannot be found", there("run", "com.acme:shop:9"));
     refused("acme (" + repository.url(), there("check", "com.acme:shop:9"));
@@ -116,6 +122,7 @@ class RunCoordinatesTest {
   }
 
   @Test
+  @Tag("slow")
   void rejectsInvalidCoordinates() {
     refused("version ranges are not supported: \"[1,2)\"", there("run", "com.acme:shop:[1,2)"));
     refused("LATEST is not a fixed version", there("check", "com.acme:shop:LATEST"));
@@ -123,6 +130,7 @@ class RunCoordinatesTest {
   }
 
   @Test
+  @Tag("slow")
   void rejectsInvalidRepository() {
     refused(
         "option '--repository' should be ID=URL but was acme", "run", TEST, "--repository", "acme");
@@ -133,6 +141,7 @@ class RunCoordinatesTest {
   }
 
   @Test
+  @Tag("slow")
   void reportsMissingSettingsFile() {
     refused("settings file not found", "run", TEST, "--settings", "gone.xml");
   }

@@ -18,10 +18,12 @@ import java.util.List;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the summary of real runs whose figures are known in advance. */
+@Tag("slow")
 class SummaryFiguresTest {
   @TempDir Path folder;
   private TestConsole console;

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Command lines of leaders and drones that are wrong, on a Redis that is there. */
 @Timeout(60)
+@Tag("slow")
 class SwarmUsageTest {
   private static RedisServer redis;
 

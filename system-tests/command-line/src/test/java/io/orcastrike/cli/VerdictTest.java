@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a run is called, whose disaster, or health, anybody sees who looks at its numbers. */
+@Tag("slow")
 class VerdictTest {
   @TempDir Path folder;
   private TestConsole console;

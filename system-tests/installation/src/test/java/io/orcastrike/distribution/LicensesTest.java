@@ -14,10 +14,12 @@ import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the folder {@code licenses} with the jars that are really in {@code lib}. */
+@Tag("slow")
 class LicensesTest {
   private static final Path BUILD = Checkout.file("distribution/target");
 

@@ -6,10 +6,12 @@ import io.orcastrike.fixtures.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code orca new}, which needs the libraries that the build puts beside the program. */
+@Tag("slow")
 class NewProjectTest {
   @Test
   void hasOrcasMavenWrapper(@TempDir Path folder) throws Exception {

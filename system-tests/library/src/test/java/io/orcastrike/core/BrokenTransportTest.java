@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The reason of a run whose transport does not work. */
 @Timeout(30)
+@Tag("slow")
 class BrokenTransportTest {
   private record Broken(IOException failure) implements Transport {
     @Override

@@ -14,10 +14,12 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ConnectionResultData;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@Tag("slow")
 class ConnectionsRunTest {
   @Test
   void failsForLossesAfterLastIteration() throws Exception {

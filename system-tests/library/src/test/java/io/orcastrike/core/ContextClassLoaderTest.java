@@ -16,12 +16,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every code of a test runs with the test's class loader in the context of its thread. */
 @Timeout(60)
+@Tag("slow")
 class ContextClassLoaderTest {
   private static final String KEY = "orca.tests.context";
   private static final String SOURCE =

@@ -21,11 +21,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Drones that are to end, but gently. */
 @Timeout(60)
+@Tag("slow")
 class DrainedDroneTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a program that embeds runs counts on. */
 @Timeout(60)
+@Tag("slow")
 class EmbeddedRunTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 

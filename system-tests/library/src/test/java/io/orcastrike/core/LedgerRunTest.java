@@ -35,12 +35,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs with ledgers and final checks, against a store that is a queue. */
 @Timeout(60)
+@Tag("slow")
 class LedgerRunTest {
   private static final Ledger ORDERS = Ledger.named("orders");
   private static final Ledger REFUNDS = Ledger.named("refunds");

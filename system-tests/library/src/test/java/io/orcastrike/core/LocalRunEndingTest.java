@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs that end before their time. */
 @Timeout(60)
+@Tag("slow")
 class LocalRunEndingTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 

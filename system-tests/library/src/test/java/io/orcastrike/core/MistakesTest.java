@@ -40,11 +40,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The mistakes of a new user, none of which may pass silently. */
 @Timeout(60)
+@Tag("slow")
 class MistakesTest {
   private static final Duration LONG = Duration.ofHours(1);
 

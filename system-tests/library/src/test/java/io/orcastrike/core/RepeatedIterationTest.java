@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A repeated iteration gets the inputs that the test's own code saw in a real run. */
 @Timeout(60)
+@Tag("slow")
 class RepeatedIterationTest {
 
   private static final String OPEN = "open: all day";

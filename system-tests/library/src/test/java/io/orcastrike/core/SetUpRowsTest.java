@@ -35,12 +35,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rows that a test makes in its {@code setUp}. */
 @Timeout(120)
+@Tag("slow")
 class SetUpRowsTest {
   private final Queue<Row> used = new ConcurrentLinkedQueue<>();
   private final Queue<Row> listed = new ConcurrentLinkedQueue<>();

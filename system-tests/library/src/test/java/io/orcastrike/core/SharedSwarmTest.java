@@ -64,6 +64,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drones that several teams share: no run can block them, and an operator sees who has them. */
 @Timeout(90)
+@Tag("slow")
 class SharedSwarmTest {
   private final Clock clock = new FreezeProofClock();
   private final OwnClock own = new OwnClock(clock, new AtomicLong(), 0);

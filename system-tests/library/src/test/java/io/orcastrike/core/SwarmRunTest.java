@@ -31,12 +31,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drones that wait for runs, and leaders that find them: on a bus within this process. */
 @Timeout(60)
+@Tag("slow")
 class SwarmRunTest {
   private final Clock clock = new FreezeProofClock();
   private final InProcessTransport transport = new InProcessTransport();

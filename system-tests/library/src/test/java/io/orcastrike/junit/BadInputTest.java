@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What authors do by mistake, answered well. */
 @Timeout(120)
+@Tag("slow")
 class BadInputTest {
 
   @Test

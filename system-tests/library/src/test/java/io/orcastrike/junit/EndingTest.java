@@ -14,6 +14,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** How runs end before their time, by the target's log. */
 @Timeout(120)
 @ExtendWith(OutputOnFailure.class)
+@Tag("slow")
 class EndingTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

@@ -18,12 +18,14 @@ import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A journey with groups that outlasts its load, against the counts of two servers. */
 @Timeout(60)
+@Tag("slow")
 class JourneyTest {
   private static final long VISITORS = 20;
 

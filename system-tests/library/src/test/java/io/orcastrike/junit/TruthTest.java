@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Numbers of a report against the log of a server whose latency is programmed. */
 @Timeout(120)
 @ExtendWith(OutputOnFailure.class)
+@Tag("slow")
 class TruthTest {
   private static final int RATE = 400;
   private static final Duration LENGTH = Duration.ofSeconds(3);

@@ -99,7 +99,15 @@ class FaultOracleTest {
   @ParameterizedTest
   // 76 slows down by barely a factor of 2. In 169, a freeze delays a lone call before the slowdown.
   // In 229, one workload fails while another warms up.
-  @ValueSource(longs = {1, 14, 71, 76, 169, 229})
+  @ValueSource(longs = {71, 76, 169, 229})
+  @Tag("slow")
+  void faultsOfDifficultPlansAgreeWithTheRequestLog(long seed, @TempDir Path logs)
+      throws Exception {
+    faultsAgreeWithTheRequestLog(seed, logs);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 14})
   void faultsAgreeWithTheRequestLog(long seed, @TempDir Path logs) throws Exception {
     TroubledPlan drawn = new TroubledPlan(seed);
     RULES.forEach(rule -> drawn.plan.threshold(rule.threshold));

@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a recording contains must stay text in the generated test. */
+@Tag("slow")
 class HostileRecordingTest {
   /**
    * The text is {@code $T}. It is escaped for JSON in {@code $J}, for HTML in {@code $H} and for a

@@ -21,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A server's own record shows that hostile text arrives unchanged, or else the import has reported
  * the difference. {@link #encodings} defines the placeholders.
  */
+@Tag("slow")
 class HostileReplayTest {
   private static final String FIELDS =
       """

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Records a {@link Dialogue} with one session, id and password, and replays it with others: the
  * test must send what a browser would send then.
  */
+@Tag("slow")
 class ReplayTest {
   @TempDir Path folder;
 

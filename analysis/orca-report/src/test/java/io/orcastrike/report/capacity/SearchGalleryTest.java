@@ -46,11 +46,13 @@ import java.util.Set;
 import java.util.function.DoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Whole searches, whose trials run in simulated time. */
 @Timeout(120)
+@Tag("slow")
 class SearchGalleryTest {
   private static final Duration HOLD = ofSeconds(10);
   private static final Finding LOCK =

@@ -26,10 +26,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class CostComparisonTest {
   private static final List<ProbeResult> BOTH =
       List.of(new ProbeResult("JvmProbe", true), new ProbeResult("PrometheusProbe", true));

@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class StatementComparisonTest {
   private static final RunReport PLAIN = new SimulatedRun(1).report();
   private static final String PETS = "select a from pets";

@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the recorded intervals of a run on two drones in which 8 of 20 iterations hang. */
+@Tag("slow")
 class HungStepTest {
   private static final NotedRecordSink SINK = new NotedRecordSink();
 

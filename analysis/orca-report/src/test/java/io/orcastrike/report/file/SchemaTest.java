@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The published schemas are those of the records; {@code -Dgolden=write} writes them anew. */
+@Tag("slow")
 class SchemaTest {
   private static final Path DOCS = Checkout.file("docs/reference");
 

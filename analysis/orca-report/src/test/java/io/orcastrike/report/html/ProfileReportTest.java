@@ -20,9 +20,11 @@ import io.orcastrike.result.internal.RunReportData;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ProfileReportTest {
   private static final RunReport REPORT = ProfiledRun.of();
 

@@ -51,6 +51,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
+@Tag("slow")
 class ReportPageTest {
   private static final RunReport REPORT = MadeUpRun.of(60);
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * A server that sends given bytes together with its handshake, and then neither reads nor writes.
  */
+@Tag("slow")
 class BrokenServerTest {
   private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
   private final List<Socket> accepted = new CopyOnWriteArrayList<>();

@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** Classes in memory, with the libraries and the data of their source. */
+@Tag("slow")
 class CompiledSourceContractTest extends TestLoaderContract {
   private final Map<String, SampleTestFiles> offers = new HashMap<>();
 

@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 
 /** Tests that a leader sends, as its drones get them. */
+@Tag("slow")
 class InlineBundleLoaderContractTest extends TestLoaderContract {
   private final Map<InlineAddress, byte[]> sent = new ConcurrentHashMap<>();
 

@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * announces or acknowledges them. The exception is the order to stop, which it sends at once.
  */
 @Timeout(60)
+@Tag("slow")
 class LeaderJournalTest {
   private static final String NAMESPACE = "journalled";
   private static final int DRONES = 2;

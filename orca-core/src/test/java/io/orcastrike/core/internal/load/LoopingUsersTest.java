@@ -26,12 +26,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Pacing, failures, loops and sessions of users, on a clock that the test sets. */
 @Timeout(30)
 @SuppressWarnings("NullAway.Init") // each test starts its own bench
+@Tag("slow")
 class LoopingUsersTest {
   private final List<Long> starts = new CopyOnWriteArrayList<>();
   private final List<String> calls = new CopyOnWriteArrayList<>();

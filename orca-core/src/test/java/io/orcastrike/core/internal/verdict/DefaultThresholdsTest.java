@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -55,6 +56,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The table of defaults in docs/reference/verdict.md, row by row. Scenario "a" is broken, and "c"
  * is not.
  */
+@Tag("slow")
 class DefaultThresholdsTest {
   private static final ArrivalRate ARRIVALS = arrivalRate(perSecond(10)).hold(ofSeconds(60));
   private static final LoadProfile USERS = users(10).hold(ofSeconds(60));

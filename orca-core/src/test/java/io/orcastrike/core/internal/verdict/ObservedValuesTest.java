@@ -35,9 +35,11 @@ import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A threshold observes the figure that the report prints, however it is narrowed. */
+@Tag("slow")
 class ObservedValuesTest {
   private static final List<String> STEPS =
       List.of("cart", "card", "checkout", "cart > first byte");

@@ -11,12 +11,14 @@ import io.orcastrike.redis.RedisServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code orca doctor}, with servers that are there, and some that are not. */
 @Timeout(60)
+@Tag("slow")
 class DoctorCommandTest {
   @TempDir Path folder;
   private TestConsole console = new TestConsole();

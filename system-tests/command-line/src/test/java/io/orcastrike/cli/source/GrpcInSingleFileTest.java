@@ -11,9 +11,11 @@ import io.orcastrike.spi.TestBundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class GrpcInSingleFileTest {
   private static final String SOURCE =
       """

@@ -34,12 +34,14 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test's annotations apply whichever Jackson it brings. The build copies the other Jacksons. */
 @Timeout(120)
+@Tag("slow")
 class JacksonAnnotationsTest {
   private static final String SOURCE =
       """

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
 /** Which files travel with a test of one source file. */
 @Timeout(60)
 @ExtendWith(OutputOnFailure.class)
+@Tag("slow")
 class TravellingFilesTest {
   private static final String SOURCE =
       """

@@ -11,10 +11,12 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.result.RunReport;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is printed for the runs of the verdict's model, and how they compare. */
+@Tag("slow")
 class ModelSummaryTest {
   static LongStream seeds() {
     return LongStream.range(1_000, 1_000 + Math.min(320, RandomCases.times(14)));

@@ -29,12 +29,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drones that have nothing run a test that their leader sends. */
 @Timeout(60)
+@Tag("slow")
 class InlineRunTest {
   private final Clock clock = new FreezeProofClock();
   private final InProcessTransport transport = new InProcessTransport();

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real JVMs behind a forwarded port. */
 @Timeout(120)
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class JmxPortTest {
   private static final String JMX = " -Dcom.sun.management.jmxremote.";
   private static final String OPEN =

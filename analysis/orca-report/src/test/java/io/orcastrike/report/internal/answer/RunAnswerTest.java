@@ -56,12 +56,14 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the gallery cannot show: that all outputs agree, and the edges of the rules. */
+@Tag("slow")
 class RunAnswerTest {
   private static final String LOAD = "300 users for 10 minutes, after a warm-up of 1 minute";
 

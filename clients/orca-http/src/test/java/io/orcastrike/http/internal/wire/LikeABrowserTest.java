@@ -13,12 +13,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole client against servers that do what browsers put up with. */
 @Timeout(60)
+@Tag("slow")
 class LikeABrowserTest {
   /** The last chunk comes when the client has had all before it. */
   @Test

@@ -21,11 +21,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What may happen on a connection that was used before, where a poller waits for the bytes. */
 @Timeout(60)
+@Tag("slow")
 class ReusedConnectionTest {
   private static final Path OPEN_FILES = Path.of("/proc/self/fd");
   private static final Duration SHORT = Duration.ofMillis(60);

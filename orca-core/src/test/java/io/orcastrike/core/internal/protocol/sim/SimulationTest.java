@@ -19,7 +19,15 @@ class SimulationTest {
   /** Seeds in which a mistake shows soon enough. */
   private static final int MAX_SEEDS = 500;
 
+  /** A quick sample, of seeds that the slow tests do not reach. */
   @Test
+  void preservesInvariantsInAFewRunsAndPools() {
+    assertThat(Simulation.run(SEEDS, 10).went).isPositive();
+    assertThat(Simulation.runPool(POOLS, 3).went).isPositive();
+  }
+
+  @Test
+  @Tag("slow")
   void preservesInvariantsUnderFaults() {
     Tally counts = Simulation.run(0, SEEDS);
     // Enough must have happened, or nothing was tried.
@@ -39,6 +47,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void keepsAPoolFairUnderRefusalsAndRestarts() {
     Tally counts = Simulation.runPool(0, POOLS);
 

@@ -17,8 +17,10 @@ import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 
 /** Runs that must not pass unnoticed. */
+@Tag("slow")
 class BrokenTargetsTest extends Cases {
   @Case
   void failsWhenTheOnlyRequestFails(int drones) throws Exception {

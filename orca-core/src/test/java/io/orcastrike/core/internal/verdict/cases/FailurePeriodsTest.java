@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 
 /** A failure has the period in which the service was in trouble, and says if it recovered. */
+@Tag("slow")
 class FailurePeriodsTest extends Cases {
   private static final Threshold TIME =
       p95().eachRequest().below(ofMillis(500)).over(ofSeconds(10));

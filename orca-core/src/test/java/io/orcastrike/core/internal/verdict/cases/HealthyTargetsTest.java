@@ -18,10 +18,12 @@ import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.result.Notice;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that an overeager rule would fail. */
+@Tag("slow")
 class HealthyTargetsTest extends Cases {
   @Case
   void passesDownloadsThatAlwaysTakeLong(int drones) throws Exception {

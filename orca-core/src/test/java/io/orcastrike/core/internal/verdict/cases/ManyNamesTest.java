@@ -17,8 +17,10 @@ import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.function.LongPredicate;
+import org.junit.jupiter.api.Tag;
 
 /** A large API, of which a few operations are slow or broken. */
+@Tag("slow")
 class ManyNamesTest extends Cases {
   private static final Threshold EACH_QUICK = p95().eachRequest().below(ofSeconds(1));
 

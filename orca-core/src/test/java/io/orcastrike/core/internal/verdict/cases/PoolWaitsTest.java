@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Tag;
 
 /** Requests that wait for the test's own connections, because of the pool or of the service. */
+@Tag("slow")
 class PoolWaitsTest extends Cases {
   private static final Threshold FAST = p95().eachRequest().below(ofMillis(500));
   private static final LongUnaryOperator HEALTHY = start -> 100;

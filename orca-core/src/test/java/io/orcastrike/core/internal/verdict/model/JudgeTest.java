@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.RandomCases;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,11 +15,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JudgeTest {
   /** The benchmark {@code VerdictErrors} tries many more, of which a few are judged wrongly. */
   static LongStream seeds() {
-    return LongStream.range(0, Math.min(160, RandomCases.times(20)));
+    return LongStream.range(4, Math.min(160, RandomCases.times(20)));
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
+  void givesTheRightVerdictOnMoreSeeds(long seed) {
+    givesTheRightVerdict(seed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1, 2, 3})
   void givesTheRightVerdict(long seed) {
     Judge.Finding finding = Judge.of(seed);
 
@@ -27,6 +35,7 @@ class JudgeTest {
 
   @ParameterizedTest
   @ValueSource(longs = {88, 1077})
+  @Tag("slow")
   void warnsOfAPollThatTimesOutAlthoughItsRequestsSucceed(long seed) {
     assertThat(notices(ModelRun.of(seed).report()))
         .anyMatch(each -> each.text().matches(".* group. failed [\\d,]+ of [\\d,]+ times"));
@@ -34,6 +43,7 @@ class JudgeTest {
 
   @ParameterizedTest
   @ValueSource(longs = {845, 1188})
+  @Tag("slow")
   void noticesAStallWhoseRequestsEndOneByOne(long seed) {
     Judge.Finding finding = Judge.of(seed);
 
@@ -42,6 +52,7 @@ class JudgeTest {
   }
 
   @Test
+  @Tag("slow")
   void detectsTheReportOfAnotherTarget() {
     Stream<ModelRun> broken =
         LongStream.range(0, 20).mapToObj(ModelRun::of).filter(ModelRun::isBroken);
