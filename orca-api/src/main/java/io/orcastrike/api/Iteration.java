@@ -218,7 +218,8 @@ public interface Iteration {
       throws Exception;
 
   /**
-   * Counts an assertion, which does not fail the iteration.
+   * Counts an assertion, which does not fail the iteration. By default, the run fails if over 30%
+   * of the checks with one name fail; a threshold on {@link Metric#checkRate} replaces that limit.
    *
    * @return {@code passed}
    */

@@ -105,13 +105,11 @@ public sealed interface Fault {
   record ThresholdNotPassed(ThresholdResult threshold) implements Decisive {}
 
   /**
-   * A default threshold failed. That is only a warning, because the plan has a limit of its own on
-   * that subject.
-   *
-   * @param isOfIterations whether it judges whole iterations
+   * A default threshold failed. That is only a warning, because a threshold of the plan softens it,
+   * or because the same errors have already failed the run.
    */
   @Experimental
-  record DefaultExceeded(ThresholdResult threshold, boolean isOfIterations) implements Fault {}
+  record DefaultExceeded(ThresholdResult threshold) implements Fault {}
 
   /**
    * Thresholds were left out, because only part of the plan ran.
@@ -199,14 +197,17 @@ public sealed interface Fault {
   record Stall(String workload, Place place, Duration since, Duration length) implements Fault {}
 
   /**
-   * The users of a workload stalled, and none of their requests succeeded again. That fails a
-   * default threshold, which has this as its fault.
+   * Requests stopped getting responses, and never succeeded again. That fails a default threshold,
+   * which has this as its fault. If the plan replaces that default, a request that hung alone is a
+   * warning.
    *
    * @param place a request that waited in vain
-   * @param since when the last one succeeded, rounded up
+   * @param since when the last response arrived, rounded up
+   * @param isOfWorkload whether all requests of the workload hung, and not only those of this place
    */
   @Experimental
-  record Hang(String workload, Place place, Duration since) implements Fault {}
+  record Hang(String workload, Place place, Duration since, boolean isOfWorkload)
+      implements Fault {}
 
   /** Sockets or streams were lost. */
   @Experimental

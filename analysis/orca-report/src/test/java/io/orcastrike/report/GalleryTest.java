@@ -2,6 +2,7 @@ package io.orcastrike.report;
 
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Metric.failedTime;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
@@ -131,7 +132,7 @@ class GalleryTest {
                 call(it, "pay", 90, it.number() % 100 < 60 ? 500 : 200);
               }
             })
-        .threshold(errorRate().below(0.05));
+        .threshold(errorRate().below(0.1));
 
     assertAnswer("passed-with-errors", report());
   }
@@ -186,7 +187,7 @@ class GalleryTest {
               }
             });
     if (hasLimit) {
-      plan.threshold(FEW_ERRORS);
+      plan.threshold(failedTime("buyers").atMost(0.5));
     }
 
     assertAnswer(name, report());
@@ -485,6 +486,42 @@ class GalleryTest {
             });
 
     assertAnswer("failed-cut-off", report());
+  }
+
+  @Test
+  void failsOnOneRequestThatHangs() throws Exception {
+    plan.load("buyers", users(3).hold(ofSeconds(60)))
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "catalog", 40);
+              it.step(
+                  "pay",
+                  () -> {
+                    boolean hangs = run.millis() >= 35_000;
+                    run.sleep(hangs ? 10_000 : 90);
+                    if (hangs) {
+                      throw new SocketTimeoutException("no response within 10 s");
+                    }
+                  });
+            })
+        .threshold(FEW_ERRORS);
+
+    assertAnswer("failed-one-request-hangs", report());
+  }
+
+  @Test
+  void namesTheThresholdThatReplacesADefault() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "catalog", 40);
+              it.check("has items", it.number() % 2 == 0);
+            })
+        .threshold(FEW_ERRORS);
+
+    assertAnswer("failed-default-beside-limit", report());
   }
 
   @Test

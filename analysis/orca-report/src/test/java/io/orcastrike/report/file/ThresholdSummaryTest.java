@@ -72,7 +72,7 @@ class ThresholdSummaryTest {
     String advice = "o fail such a run";
     RunReport report =
         RunReportData.toBuilder(SampleReports.passed())
-            .faults(List.of(new Fault.DefaultExceeded(exceeded, false)))
+            .faults(List.of(new Fault.DefaultExceeded(exceeded)))
             .build();
 
     assertThat(TextSummary.of(report).brief()).startsWith(headline).containsOnlyOnce(text);

@@ -20,15 +20,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
  * The thresholds on the load that apply without being in the plan; docs/reference/verdict.md has
  * them as a table. Each default has a constant limit, and is independent of the other defaults. A
- * threshold in the plan can replace a default or turn it into a warning. Only the metric of that
- * threshold matters, never its limit.
+ * threshold in the plan can replace a default or turn it into a warning.
  *
  * <p>Used by one thread at a time.
  */
@@ -36,7 +37,7 @@ final class DefaultThresholds {
   /** The share of a scenario's requests, iterations or connections that may fail. */
   static final double MAX_ERRORS = 0.05;
 
-  /** The share of the requests of one name that may fail. */
+  /** The share of the requests or checks of one name that may fail. */
   static final double MAX_ERRORS_OF_NAME = 0.3;
 
   private static final double MAX_FAILED_TIME = 0.2;
@@ -59,23 +60,19 @@ final class DefaultThresholds {
   /** The requests and checks that already have rules. Rules are added at their first failure. */
   private final Set<Object> watched = new HashSet<>();
 
-  /**
-   * A default threshold.
-   *
-   * @param scenarios the scenarios that it covers
-   * @param softenedBy the rule is only a warning if the plan has a threshold of one of these kinds
-   *     on those scenarios
-   */
-  private record Rule(
-      Threshold threshold,
-      ThresholdEvaluator evaluator,
-      List<String> scenarios,
-      Set<Kind> softenedBy) {}
+  /** Whether a threshold of the plan can turn a default into a warning. */
+  private enum Strength {
+    SOFT,
+    HARD
+  }
+
+  /** A default threshold. */
+  private record Rule(Threshold threshold, ThresholdEvaluator evaluator, Strength strength) {}
 
   /**
    * A threshold that did not pass.
    *
-   * @param isWarning whether it is a default, and the plan has a limit of its own on that subject
+   * @param isWarning whether it is a default that does not decide the verdict
    */
   record Breach(Threshold threshold, ThresholdResult result, boolean isWarning) {
     /** Tells whether this says all that another says. Error rates overlap within a scenario. */
@@ -102,20 +99,18 @@ final class DefaultThresholds {
   }
 
   private void addScenario(String name) {
-    List<String> its = List.of(name);
     Metric.ErrorRate errors = Metric.errorRate().scenario(name);
-    add(Metric.lostConnections().scenario(name).atMost(MAX_ERRORS), its, ON_ERRORS);
-    add(errors.atMost(MAX_ERRORS), its, ON_ERRORS);
-    add(errors.iterations().atMost(MAX_ERRORS), its, ON_ERRORS);
-    add(Metric.slowdown().scenario(name).atMost(MAX_SLOWDOWN), its, ON_TIME);
+    add(Metric.lostConnections().scenario(name).atMost(MAX_ERRORS), Strength.SOFT);
+    add(errors.atMost(MAX_ERRORS), Strength.SOFT);
+    add(errors.iterations().atMost(MAX_ERRORS), Strength.SOFT);
+    add(Metric.slowdown().scenario(name).atMost(MAX_SLOWDOWN), Strength.SOFT);
     if (!limits(errors::equals) && !limits(errors.iterations()::equals)) {
       Metric.ErrorRate whole = errors.iterations();
-      add(whole.below(1), new ShareReader.Errors(Inspection.selector(whole), true), its, Set.of());
+      add(whole.below(1), new ShareReader.Errors(Inspection.selector(whole), true), Strength.HARD);
     }
   }
 
   private void addWorkload(Workload workload) {
-    List<String> its = Selection.scenarios(workload);
     Metric.WithMaximum dropped = Metric.dropped(workload.name());
     Metric.WithMaximum failedTime = Metric.failedTime(workload.name());
     double maxCutOff = MAX_USER_TIME_CUT_OFF;
@@ -123,20 +118,20 @@ final class DefaultThresholds {
       boolean hasGrace = rate.bounds().grace().isPresent();
       maxCutOff = hasGrace ? MAX_ARRIVALS_CUT_OFF_BY_GRACE : MAX_ARRIVALS_CUT_OFF;
       if (rate.maxInFlight() > 0 && !limits(dropped::equals) && !limits(Metric.dropped()::equals)) {
-        add(dropped.atMost(MAX_DROPPED), its, Set.of());
+        add(dropped.atMost(MAX_DROPPED), Strength.HARD);
       }
     } else {
-      add(failedTime.atMost(MAX_FAILED_TIME), its, ON_ERRORS);
+      add(failedTime.atMost(MAX_FAILED_TIME), Strength.SOFT);
       if (!limits(failedTime::equals)) {
-        add(failedTime.atMost(MAX_FAILED_TIME_AT_ALL), its, Set.of());
+        add(failedTime.atMost(MAX_FAILED_TIME_AT_ALL), Strength.HARD);
       }
     }
-    for (String scenario : its) {
+    for (String scenario : Selection.scenarios(workload)) {
       Metric.OfScenarios cutOff = Metric.interrupted().scenario(scenario);
       if (!limits(cutOff::equals) && !limits(Metric.interrupted()::equals)) {
         MetricReader reader =
             new ShareReader.Interrupted(Inspection.selector(cutOff), workload.name()::equals);
-        add(cutOff.atMost(maxCutOff), reader, its, Set.of());
+        add(cutOff.atMost(maxCutOff), reader, Strength.HARD);
       }
     }
   }
@@ -145,26 +140,20 @@ final class DefaultThresholds {
     Metric.ErrorRate errors = Metric.errorRate().scenario(scenario).step(name);
     Selector of =
         new Selector(Optional.of(scenario), Selector.Scope.EACH_REQUEST, Optional.of(name));
-    List<String> its = List.of(scenario);
-    add(errors.atMost(MAX_ERRORS_OF_NAME), new ShareReader.Errors(of, false), its, ON_ERRORS);
-    if (!limitsByName(errors, name)) {
-      add(errors.below(1), new ShareReader.Errors(of, true), its, Set.of());
+    add(errors.atMost(MAX_ERRORS_OF_NAME), new ShareReader.Errors(of, false), Strength.SOFT);
+    if (!limitsByName(scenario, name)) {
+      add(errors.below(1), new ShareReader.Errors(of, true), Strength.HARD);
     }
   }
 
-  private void add(Threshold threshold, List<String> scenarios, Set<Kind> softenedBy) {
-    rules.add(new Rule(threshold, evaluators.of(threshold, Origin.DEFAULT), scenarios, softenedBy));
+  private void add(Threshold threshold, Strength strength) {
+    rules.add(new Rule(threshold, evaluators.of(threshold, Origin.DEFAULT), strength));
   }
 
-  private void add(
-      Threshold threshold, MetricReader reader, List<String> scenarios, Set<Kind> softenedBy) {
+  private void add(Threshold threshold, MetricReader reader, Strength strength) {
+    Selector of = Inspection.selector(threshold.metric());
     rules.add(
-        new Rule(
-            threshold,
-            new ThresholdTracker(
-                threshold, Origin.DEFAULT, Inspection.selector(threshold.metric()), reader),
-            scenarios,
-            softenedBy));
+        new Rule(threshold, new ThresholdTracker(threshold, Origin.DEFAULT, of, reader), strength));
   }
 
   /** Tells whether the plan has a threshold on such a metric. */
@@ -173,8 +162,9 @@ final class DefaultThresholds {
   }
 
   /** Tells whether the plan limits the errors of a request, in its scenario or in all. */
-  private boolean limitsByName(Metric.ErrorRate inScenario, String request) {
-    return limits(inScenario::equals) || limits(Metric.errorRate().step(request)::equals);
+  private boolean limitsByName(String scenario, String request) {
+    return limits(Metric.errorRate().scenario(scenario).step(request)::equals)
+        || limits(Metric.errorRate().step(request)::equals);
   }
 
   /** Adds a second. Call once for each, in order. */
@@ -189,7 +179,8 @@ final class DefaultThresholds {
     for (CheckResult check : lag.second().counts().checks()) {
       Metric.WithMinimum rate = Metric.checkRate(check.name());
       if (check.failed() > 0 && watched.add(rate) && !limits(rate::equals)) {
-        add(rate.above(0), List.of(), Set.of());
+        add(rate.atLeast(1 - MAX_ERRORS_OF_NAME), Strength.SOFT);
+        add(rate.above(0), Strength.HARD);
       }
     }
     rules.forEach(rule -> rule.evaluator.add(periods, lag));
@@ -200,15 +191,20 @@ final class DefaultThresholds {
    * most severe is returned, or the first of equally severe ones.
    *
    * @param missing iterations that may have ended without being reported
+   * @param others the results of the plan's thresholds, and of hangs
    */
-  List<Breach> breaches(Measurements run, long missing, FailurePeriods periods) {
+  List<Breach> breaches(
+      Measurements run, long missing, FailurePeriods periods, List<ThresholdResult> others) {
     List<Breach> all = new ArrayList<>();
     for (Rule rule : rules) {
       ThresholdResult result = rule.evaluator.result(run, missing, periods);
       if (result.state() == State.PASSED || result.state() == State.NO_DATA) {
         continue;
       }
-      boolean isWarning = isSoftened(rule.scenarios, rule.softenedBy, run);
+      boolean isWarning =
+          isSoftened(rule, run)
+              || (rule.strength == Strength.SOFT
+                  && others.stream().anyMatch(each -> repeats(result, each)));
       if (!isWarning || result.state() == State.FAILED) {
         all.add(new Breach(rule.threshold, result, isWarning));
       }
@@ -223,34 +219,52 @@ final class DefaultThresholds {
     return distinct;
   }
 
-  /**
-   * Returns the default that a hang breaks: from then on, the waiting request must succeed once. It
-   * is empty if the plan limits the errors of that request by name, or its users' failedTime.
-   */
-  Optional<ThresholdResult> breach(Fault.Hang hang, FailurePeriods periods) {
-    String step = hang.place().step();
-    Metric.ErrorRate ofScenario = Metric.errorRate().scenario(hang.place().scenario());
-    Metric.ErrorRate errors = ofScenario.step(step);
-    if (limitsByName(errors, step) || limits(Metric.failedTime(hang.workload())::equals)) {
-      return Optional.empty();
+  /** Tells whether a default failed on errors that already fail the run by another threshold. */
+  private static boolean repeats(ThresholdResult result, ThresholdResult other) {
+    if (other.state() != State.FAILED || other.faults().isEmpty() || result.faults().isEmpty()) {
+      return false;
     }
-    Threshold threshold = (step.isEmpty() ? ofScenario : errors).below(1).from(hang.since());
+    return other.faults().getFirst() instanceof Fault.Hang hang
+        ? result.kind() == Kind.FAILED_TIME && result.subject().equals(Optional.of(hang.workload()))
+        : other.faults().containsAll(result.faults());
+  }
+
+  /** Returns the defaults that some hangs break: for each workload, only that of the first. */
+  List<ThresholdResult> ofHangs(List<Fault.Hang> hangs, FailurePeriods periods) {
+    Map<String, ThresholdResult> first = new TreeMap<>();
+    hangs.stream()
+        .filter(hang -> !isLeftToPlan(hang))
+        .forEach(hang -> first.computeIfAbsent(hang.workload(), any -> ofHang(hang, periods)));
+    return List.copyOf(first.values());
+  }
+
+  /**
+   * Tells whether the plan limits the errors of a hung request by name, or its users' failedTime.
+   */
+  boolean isLeftToPlan(Fault.Hang hang) {
+    return limitsByName(hang.place().scenario(), hang.place().step())
+        || limits(Metric.failedTime(hang.workload())::equals);
+  }
+
+  /**
+   * Returns the default that a hang breaks: from then on, the waiting request must succeed once.
+   */
+  private static ThresholdResult ofHang(Fault.Hang hang, FailurePeriods periods) {
+    String step = hang.place().step();
+    Metric.ErrorRate errors = Metric.errorRate().scenario(hang.place().scenario());
+    Threshold threshold = (step.isEmpty() ? errors : errors.step(step)).below(1).from(hang.since());
     LoadPeriods load = periods.load();
     int end = (int) Math.ceil(load.end(load.plan().schedule(hang.workload())));
-    return Optional.of(
-        ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
-            .observed(1)
-            .period(periods.of(new Stretch((int) hang.since().toSeconds(), end), false))
-            .faults(List.of(hang))
-            .build());
+    return ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
+        .observed(1)
+        .period(periods.of(new Stretch((int) hang.since().toSeconds(), end), false))
+        .faults(List.of(hang))
+        .build();
   }
 
   /** Tells whether the defaults that can fail the run held in the {@link LastSeconds}. */
   boolean heldAtEnd(Measurements run) {
-    return rules.stream()
-        .allMatch(
-            rule ->
-                rule.evaluator.heldAtEnd(run) || isSoftened(rule.scenarios, rule.softenedBy, run));
+    return rules.stream().allMatch(rule -> rule.evaluator.heldAtEnd(run) || isSoftened(rule, run));
   }
 
   /**
@@ -270,24 +284,67 @@ final class DefaultThresholds {
                     || tooSlow.stream()
                         .map(ThresholdResult::scenario)
                         .noneMatch(name -> name.isEmpty() || name.equals(breach.result.scenario())))
-        .map(DefaultThresholds::warning)
+        .<Fault>map(breach -> new Fault.DefaultExceeded(breach.result))
         .toList();
   }
 
-  private static Fault warning(Breach breach) {
-    Selector of = Inspection.selector(breach.threshold.metric());
-    return new Fault.DefaultExceeded(breach.result, of.scope() == Selector.Scope.ITERATIONS);
+  /** Tells whether a threshold of the plan turns a default into a warning. */
+  private boolean isSoftened(Rule rule, Measurements run) {
+    Metric metric = rule.threshold.metric();
+    return rule.strength == Strength.SOFT
+        && plan.thresholds().stream()
+            .filter(own -> softens(own, metric))
+            .anyMatch(
+                own ->
+                    scenarios(metric, run).stream()
+                        .anyMatch(
+                            name -> covers(own.metric(), name, run) && runsDuring(own, name, run)));
   }
 
-  /** Tells whether the plan has a threshold of some kinds on any request of some scenarios. */
-  private boolean isSoftened(List<String> scenarios, Set<Kind> kinds, Measurements run) {
-    return plan.thresholds().stream()
-        .filter(each -> kinds.contains(each.metric().kind()))
-        .anyMatch(
-            each ->
-                scenarios.stream()
-                    .anyMatch(
-                        name -> covers(each.metric(), name, run) && runsDuring(each, name, run)));
+  /** Tells whether a threshold softens a default, provided that they share a scenario. */
+  private static boolean softens(Threshold own, Metric ofDefault) {
+    Metric metric = own.metric();
+    return switch (ofDefault.kind()) {
+      case SLOWDOWN -> ON_TIME.contains(metric.kind());
+      case ERROR_RATE ->
+          expectsErrors(own)
+              || (metric.kind() == Kind.ERROR_RATE
+                  && Inspection.selector(ofDefault)
+                      .step()
+                      .map(name -> judgesSeparately(Inspection.selector(metric), name))
+                      .orElse(true));
+      case LOST_CONNECTIONS -> expectsErrors(own) || metric.kind() == Kind.LOST_CONNECTIONS;
+      default -> expectsErrors(own) || metric.equals(ofDefault);
+    };
+  }
+
+  /**
+   * Tells whether a threshold allows more errors than the defaults do, or any number of them in a
+   * part of the run. One that aborts the run is only a safety stop.
+   */
+  private static boolean expectsErrors(Threshold own) {
+    return ON_ERRORS.contains(own.metric().kind())
+        && !own.aborts()
+        && (own.bound() > MAX_ERRORS || Selection.hasPeriod(own));
+  }
+
+  private static boolean judgesSeparately(Selector of, String request) {
+    return of.scope() == Selector.Scope.EACH_REQUEST || of.step().equals(Optional.of(request));
+  }
+
+  /** Returns the scenarios of a default. For a check, that is the one in which it failed most. */
+  private static List<String> scenarios(Metric metric, Measurements run) {
+    String subject = metric.subject().orElse("");
+    return switch (metric.kind()) {
+      case FAILED_TIME -> Selection.scenarios(run.plan().schedule(subject).workload());
+      case CHECK_RATE ->
+          run.whole().checks().stream()
+              .filter(check -> check.name().equals(subject))
+              .max(Comparator.comparingLong(CheckResult::failed))
+              .map(check -> List.of(check.scenario()))
+              .orElse(List.of());
+      default -> Inspection.selector(metric).scenario().stream().toList();
+    };
   }
 
   private static boolean runsDuring(Threshold threshold, String scenario, Measurements run) {
@@ -298,8 +355,7 @@ final class DefaultThresholds {
 
   private static boolean covers(Metric metric, String scenario, Measurements run) {
     if (metric.kind() == Kind.FAILED_TIME) {
-      return Selection.scenarios(run.plan().schedule(metric.subject().orElseThrow()).workload())
-          .contains(scenario);
+      return scenarios(metric, run).contains(scenario);
     }
     Selector of = Inspection.selector(metric);
     return of.covers(scenario)

@@ -199,9 +199,13 @@ final class GeneratorLag {
     return wakeUps(delay, mostPerUser);
   }
 
-  /** Returns the longest single freeze of a drone while something of this length ran. */
-  long longestFreezeMicros(long micros) {
-    return during(micros).wakeUp();
+  /**
+   * Tells whether one freeze of a drone explains half of the silence since a second. Short delays
+   * do not add up, since a drone reads its responses between them.
+   */
+  boolean explainsSilenceSince(int from) {
+    long silentMicros = (second.number() - from) * 1_000_000L;
+    return during(silentMicros).wakeUp() >= silentMicros / 2;
   }
 
   /**

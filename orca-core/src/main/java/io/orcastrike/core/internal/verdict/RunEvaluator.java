@@ -22,6 +22,7 @@ public final class RunEvaluator {
   private final RunThresholds thresholds;
 
   private final StallDetector stalls = new StallDetector();
+  private final HungRequests hungRequests = new HungRequests();
   private final InflatedTimes inflated = new InflatedTimes();
 
   /**
@@ -39,6 +40,7 @@ public final class RunEvaluator {
     GeneratorLag lag = new GeneratorLag(second, maxLag);
     thresholds.add(periods, lag);
     stalls.add(periods, lag.all());
+    hungRequests.add(lag.all());
     inflated.add(lag.all());
   }
 
@@ -74,7 +76,7 @@ public final class RunEvaluator {
   public Evaluation evaluate(Measurements run, RunEnd end, List<String> mergedNames) {
     ValidityCheck check = new ValidityCheck(run, maxLag);
     // Without the load, a silence may be the drones' own.
-    List<Fault.Hang> hangs = check.faults().isEmpty() ? stalls.hangs(run) : List.of();
+    List<Fault.Hang> hangs = check.faults().isEmpty() ? hangs(run) : List.of();
     RunThresholds.Judged judged = thresholds.atEnd(run, end, hangs);
     VerdictRules rules = new VerdictRules(check, end, judged.results());
     List<Fault> faults = new ArrayList<>(rules.faults());
@@ -93,5 +95,16 @@ public final class RunEvaluator {
     faults.addAll(rules.ignoredLag());
     inflated.fault(run, judged.results()).ifPresent(faults::add);
     return new Evaluation(rules.verdict(), rules.validity(faults), faults, judged.results());
+  }
+
+  /** Returns the workloads that hung as a whole, and the requests that hung in the others. */
+  private List<Fault.Hang> hangs(Measurements run) {
+    List<Fault.Hang> hangs = new ArrayList<>(stalls.hangs(run));
+    List<String> workloads = hangs.stream().map(Fault.Hang::workload).toList();
+    hungRequests
+        .hangs(run)
+        .filter(each -> !workloads.contains(each.workload()))
+        .forEach(hangs::add);
+    return hangs;
   }
 }

@@ -104,14 +104,14 @@ final class RunThresholds {
         }
       }
     }
-    List<Breach> breaches = defaults.breaches(run, missing, periods);
+    results.addAll(defaults.ofHangs(hangs, periods));
+    List<Breach> breaches = defaults.breaches(run, missing, periods, results);
     for (Breach each : breaches) {
       if (!each.isWarning()) {
         results.add(each.result());
         unmet.add(each);
       }
     }
-    hangs.forEach(each -> defaults.breach(each, periods).ifPresent(results::add));
     for (ThresholdResult each : verified) {
       if (isUnwritten(each, run)) {
         omitted.add(each.expression());
@@ -121,6 +121,11 @@ final class RunThresholds {
     }
 
     List<Fault> warnings = new ArrayList<>(defaults.warnings(breaches, results));
+    // A workload that hung as a whole already has the warning of its stall.
+    hangs.stream()
+        .filter(each -> !each.isOfWorkload() && defaults.isLeftToPlan(each))
+        .findFirst()
+        .ifPresent(warnings::add);
     if (!omitted.isEmpty()) {
       warnings.addFirst(new Fault.ThresholdsOmitted(omitted));
     }

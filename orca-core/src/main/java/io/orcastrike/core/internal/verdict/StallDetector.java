@@ -27,7 +27,7 @@ import java.util.function.BinaryOperator;
  * <p>Used by one thread at a time.
  */
 final class StallDetector {
-  private static final int MIN_SECONDS = 5;
+  static final int MIN_SECONDS = 5;
 
   /** A stall is this many times longer than p5 of its step; otherwise the call is just slow. */
   private static final int UNUSUAL = 10;
@@ -102,7 +102,7 @@ final class StallDetector {
           Math.max(lastFinished.getOrDefault(key.workload(), 0), second.start(series.maxMicros()));
       int until = (int) Math.min(second.number(), Math.rint(periods.end(workload)));
       if (until - Math.max(from, LoadPeriods.start(workload)) >= MIN_SECONDS
-          && !wasFrozen(lag, from)) {
+          && !lag.explainsSilenceSince(from)) {
         // The request's own time tells the length, unless the end of the load cut the stall short.
         int most = until - from + (until == second.number() ? 1 : 0);
         long length = Math.clamp(Math.round(series.maxMicros() / 1e6), until - from, most);
@@ -133,20 +133,11 @@ final class StallDetector {
                 .stall
                 .filter(stall -> stall.isUnusual(run))
                 .map(stall -> stall.place(run))
-                .map(place -> new Fault.Hang(name, place, Duration.ofSeconds(outage.from)))
+                .map(place -> new Fault.Hang(name, place, Duration.ofSeconds(outage.from), true))
                 .ifPresent(hangs::add);
           }
         });
     return hangs;
-  }
-
-  /**
-   * Tells whether one freeze of a drone explains half of the silence since a second. Short delays
-   * do not add up, since a drone reads its responses between them.
-   */
-  private static boolean wasFrozen(GeneratorLag lag, int from) {
-    long silentMicros = (lag.second().number() - from) * 1_000_000L;
-    return lag.longestFreezeMicros(silentMicros) >= silentMicros / 2;
   }
 
   boolean hasStalled(Measurements run) {

@@ -222,19 +222,23 @@ record Warnings(Measurements run) {
             .map(new Causes(run)::ofInterrupted));
   }
 
-  /** Returns a warning for each check without a threshold that often failed, but not always. */
+  /**
+   * Returns a warning for each check without a threshold that often failed in one scenario, but met
+   * its default because it passed in others.
+   */
   private List<Fault> failingChecks() {
     List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
     return run.whole().checks().stream()
-        .filter(check -> check.failed() >= Measurements.MIN_CASES)
-        .filter(
-            check ->
-                check.failed()
-                    > DefaultThresholds.MAX_ERRORS_OF_NAME * (check.failed() + check.passed()))
-        .filter(check -> run.whole().check(check.name()).passed() > 0)
+        .filter(check -> oftenFailed(check) && !oftenFailed(run.whole().check(check.name())))
         .filter(check -> !limited.contains(Metric.checkRate(check.name())))
         .map(new Causes(run)::ofCheck)
         .toList();
+  }
+
+  private static boolean oftenFailed(CheckResult check) {
+    return check.failed() >= Measurements.MIN_CASES
+        && check.failed()
+            > DefaultThresholds.MAX_ERRORS_OF_NAME * (check.failed() + check.passed());
   }
 
   /**

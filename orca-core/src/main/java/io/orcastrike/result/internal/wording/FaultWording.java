@@ -162,6 +162,12 @@ public record FaultWording(int drones) {
               time(it.length()),
               clock(it.since()),
               place(it.place()));
+      case Fault.Hang it when !it.isOfWorkload() ->
+          say(
+              Kind.TARGET,
+              "every call of %s timed out after %s",
+              place(it.place()),
+              clock(it.since()));
       case Fault.Hang it ->
           say(
                   Kind.TARGET,

@@ -14,6 +14,7 @@ import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -92,7 +93,7 @@ public final class ThresholdWording {
         exceeded.threshold().expression(),
         FaultWording.text(faults),
         describe(exceeded.threshold()),
-        advises ? Optional.of(advice(exceeded)) : Optional.empty(),
+        advises ? Optional.of(advice(exceeded.threshold())) : Optional.empty(),
         faults);
   }
 
@@ -277,21 +278,49 @@ public final class ThresholdWording {
   }
 
   /** Gives the line that would make a default fail the run. */
-  private static String advice(Fault.DefaultExceeded exceeded) {
-    ThresholdResult result = exceeded.threshold();
+  private static String advice(ThresholdResult result) {
+    return "to fail such a run, add " + source(result, Formats.exact(result.bound()));
+  }
+
+  /**
+   * Names the thresholds that replace some defaults. It does not suggest tolerating faulty writes,
+   * and a final check cannot be replaced.
+   */
+  public static Optional<String> replacements(List<ThresholdResult> defaults) {
+    List<String> lines =
+        defaults.stream()
+            .filter(each -> each.kind() != Kind.LEDGER && each.kind() != Kind.FINAL_CHECK)
+            .map(each -> source(each, "…"))
+            .distinct()
+            .toList();
+    if (lines.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Orca's default limits apply beside yours; if this failure is acceptable, add "
+            + FaultWording.list(lines, ", ", MAX_THRESHOLDS));
+  }
+
+  /** Returns the Java code that adds a threshold on the metric of a default. */
+  private static String source(ThresholdResult result, String bound) {
+    String subject = literal(result.subject().orElse(""));
     String function =
         switch (result.kind()) {
           case ERROR_RATE -> "errorRate()";
           case LOST_CONNECTIONS -> "lostConnections()";
-          case FAILED_TIME -> "failedTime(%s)".formatted(literal(result.subject().orElse("")));
+          case INTERRUPTED -> "interrupted()";
+          case FAILED_TIME -> "failedTime(%s)".formatted(subject);
+          case DROPPED -> "dropped(%s)".formatted(subject);
+          case CHECK_RATE -> "checkRate(%s)".formatted(subject);
           default -> "slowdown()";
         };
-    return "to fail such a run, add .threshold(%s%s%s.atMost(%s))"
+    return ".threshold(%s%s%s.%s(%s))"
         .formatted(
             function + result.scenario().map(name -> ".scenario(" + literal(name) + ")").orElse(""),
             result.step().map(name -> ".step(" + literal(name) + ")").orElse(""),
-            exceeded.isOfIterations() ? ".iterations()" : "",
-            Formats.exact(result.bound()));
+            ((ThresholdResultData) result).ofIterations() ? ".iterations()" : "",
+            result.comparison().isMinimum() ? "atLeast" : "atMost",
+            bound);
   }
 
   private static String literal(String name) {

@@ -272,11 +272,12 @@ class DefaultThresholdsTest {
   @Test
   void failsACheckThatNeverPassedUnlessAThresholdNamesIt() {
     checks(0, 2).passes();
-    checks(1, 99).passes();
-    assertThat(checks(0, 3).fails())
+    checks(1, 99).warns(ON_ERRORS);
+    assertThat(checks(0, 3).fails(ON_ERRORS))
         .isEqualTo(
             "check \"ok\" of \"a\" failed 3 of 3 times; threshold failed: checkRate(ok) was 0% (by"
                 + " default, it must succeed at least once)");
+    checks(0, 3).fails();
     checks(0, 3).fails(errorRate().atMost(1));
     checks(0, 3).passes(checkRate("ok").atLeast(0));
   }
@@ -396,6 +397,45 @@ class DefaultThresholdsTest {
   }
 
   @Test
+  void limitsTheFailedChecksOfOneName() {
+    checks(70, 30).passes();
+    checks(1, 2).passes();
+    checks(69, 31).passes(checkRate("ok").atLeast(0.5));
+    checks(69, 31)
+        .offers(ON_ERRORS, checkRate("ok").atLeast(0.7), "checkRate(\"ok\").atLeast(0.7)");
+  }
+
+  @Test
+  void softensTheDefaultsOnOtherMetricsOnlyIfThePlanExpectsErrors() {
+    for (Story story :
+        List.of(connections(10, 20), timeLost(3, 126), payments(5, 5), checks(5, 5))) {
+      story.fails(errorRate().below(0.01));
+      story.fails(errorRate().atMost(0.05), errorRate().iterations().below(0.01));
+      story.fails(errorRate().below(0.5).abort());
+      story.warns(errorRate().below(0.06));
+      story.warns(errorRate().below(0.01).until(ofSeconds(30)));
+      story.warns(errorRate().below(0.01).from(ofSeconds(30)));
+    }
+  }
+
+  @Test
+  void neverOverrulesALimitOnTheSameMetric() {
+    requests(94, 6).warns(errorRate().below(0.01));
+    journeys(94, 6).warns(errorRate().below(0.01));
+    payments(5, 5).warns(errorRate().step("pay").below(0.6).abort());
+    payments(5, 5).warns(errorRate().eachRequest().below(0.6).abort());
+    payments(5, 5).fails(errorRate().step("page").below(0.01));
+  }
+
+  @Test
+  void addsNoDefaultToALimitThatFailedOnTheSameErrors() {
+    RunReport report = payments(5, 5).with(errorRate().atMost(0)).report();
+
+    assertThat(report.verdict()).isEqualTo(FAILED);
+    assertThat(report.thresholds()).hasSize(1);
+  }
+
+  @Test
   void limitsFailedTime() {
     timeLost(3, 120).passes();
     timeLost(2, 126).passes();
@@ -454,7 +494,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void doesNotDependOnTheValueOfThePlansThreshold() {
+  void doesNotDependOnHowManyErrorsThePlanExpects() {
     for (Story story :
         List.of(
             payments(0, 3),
@@ -468,9 +508,9 @@ class DefaultThresholdsTest {
             slowingDown(USERS, 10, 3_000),
             stall(18_400, 3))) {
       List<String> reasons =
-          story.with(errorRate().atMost(0.01), p50().below(ofMillis(6))).notices();
+          story.with(errorRate().atMost(0.051), p50().below(ofMillis(6))).notices();
       assertThat(reasons).isNotEmpty();
-      for (double bound : new double[] {0.05, 0.06, 0.3, 0.99, 1}) {
+      for (double bound : new double[] {0.06, 0.3, 0.99, 1}) {
         assertThat(
                 story
                     .with(errorRate().atMost(bound), p50().below(ofMillis((long) (bound * 50_000))))

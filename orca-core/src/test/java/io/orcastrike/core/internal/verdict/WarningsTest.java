@@ -140,8 +140,9 @@ class WarningsTest {
   }
 
   @Test
-  void warnsOfACheckThatMostlyFailsUnlessThePlanLimitsIt() {
-    UnaryOperator<Slices> mostly = s -> s.iterations(10, 0, 5).check("a", "ok", 4, 6);
+  void warnsOfACheckThatMostlyFailsInOneScenarioUnlessThePlanLimitsIt() {
+    UnaryOperator<Slices> mostly =
+        s -> s.iterations(10, 0, 5).check("a", "ok", 4, 6).check("b", "ok", 90, 0);
     assertThat(ScriptedRun.of(USERS).second(mostly).notices())
         .containsExactly("check \"ok\" failed 6 of 10 times");
     assertThat(ScriptedRun.of(USERS, Metric.checkRate("ok").atLeast(0.1)).second(mostly).notices())

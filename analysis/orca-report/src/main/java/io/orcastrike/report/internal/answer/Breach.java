@@ -10,8 +10,10 @@ import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.ThresholdWording;
 import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Comparator;
 import java.util.List;
@@ -79,6 +81,20 @@ public record Breach(RunReport report, ThresholdResult limit) {
             .findFirst()
             .map(each -> ", and " + each.clause());
     return first.lead() + ": " + first.clause() + second.orElse("");
+  }
+
+  /**
+   * Names the thresholds that would replace the defaults that failed. It leaves out a default if a
+   * limit of the plan failed on the same topic, since replacing it would not change the verdict.
+   */
+  static Optional<String> replacements(List<Breach> all) {
+    List<Breach> own = all.stream().filter(each -> each.limit.origin() == Origin.PLAN).toList();
+    return ThresholdWording.replacements(
+        all.stream()
+            .filter(each -> each.hasFailed() && each.limit.origin() == Origin.DEFAULT)
+            .filter(each -> own.stream().noneMatch(it -> it.hasFailed(each.topic())))
+            .map(Breach::limit)
+            .toList());
   }
 
   /** Only the time of requests is examined for a wait for the test's own connections. */
@@ -183,8 +199,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
                       it.place().scenario().isEmpty() ? "" : " of " + quote(it.place().scenario()));
           case Fault.ArrivalsDropped it ->
               FaultWording.of(it.dropped(), it.planned()) + " arrivals could not start";
-
-          case Fault.Hang it ->
+          case Fault.Hang it when it.isOfWorkload() ->
               "no request of %s succeeded after %s"
                   .formatted(quote(it.workload()), Period.clock(it.since()));
           case Fault.ConnectionsLost it ->

@@ -383,6 +383,7 @@ final class Cause {
           it.since();
       case Fault.Slowdown it -> Optional.of(it.since());
       case Fault.Stall it -> Optional.of(it.since());
+      case Fault.Hang it -> Optional.of(it.since());
       default -> Optional.empty();
     };
   }

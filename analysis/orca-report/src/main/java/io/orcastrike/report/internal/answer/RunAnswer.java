@@ -73,7 +73,10 @@ public final class RunAnswer {
         Stream.of(
                 deliveries.failures().stream(),
                 reasons.stream().map(Notice::text),
-                breaches.stream().map(Breach::explanation))
+                breaches.stream().map(Breach::explanation),
+                Breach.replacements(breaches)
+                    .filter(any -> hasOwnLimits() && report.measured().succeeded() > 0)
+                    .stream())
             .flatMap(texts -> texts);
     return new Answer(
         StatusStyle.of(outcome),

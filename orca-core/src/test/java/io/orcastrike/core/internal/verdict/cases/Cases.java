@@ -22,6 +22,7 @@ import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -76,6 +77,16 @@ abstract class Cases {
 
   void refuse(Iteration it, String step, long millis) throws Exception {
     call(it, step, millis, true);
+  }
+
+  /** Makes a call that gets no response. */
+  void timeOut(Iteration it, String step, long millis) throws Exception {
+    it.step(
+        step,
+        () -> {
+          run.sleep(millis);
+          throw new SocketTimeoutException("no response");
+        });
   }
 
   /** Calls a target whose workers take the requests in turn. */

@@ -118,7 +118,7 @@ class ReasonsTest extends Cases {
 
   @Case
   void warnsOfBothScenariosThatFailAlike(int drones) throws Exception {
-    loseSockets().threshold(errorRate().below(0.01));
+    loseSockets().threshold(errorRate().below(0.1));
 
     assertThat(reasons(assertPasses(drones, Notice.Kind.DEFAULT_THRESHOLD)))
         .contains("chat", "alerts");

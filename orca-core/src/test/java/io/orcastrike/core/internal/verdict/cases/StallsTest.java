@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
@@ -83,7 +85,8 @@ class StallsTest extends Cases {
         .returns(Optional.of(ofSeconds(21)), it -> it.period().map(FailurePeriod::from))
         .returns(
             List.of(
-                new Fault.Hang("shoppers", new Fault.Place("buy", "pay", false), ofSeconds(21))),
+                new Fault.Hang(
+                    "shoppers", new Fault.Place("buy", "pay", false), ofSeconds(21), true)),
             ThresholdResult::faults);
     assertThat(report.faults(Fault.Stall.class)).isEmpty();
   }
@@ -117,12 +120,22 @@ class StallsTest extends Cases {
   }
 
   @Case
-  void onlyWarnsOfTimeoutsIfRequestsSucceedAgain(int drones) throws Exception {
-    plan.load("shoppers", users(6).hold(ofSeconds(80)))
-        .scenario("buy", it -> pay(it, now() > 20 && now() < 25))
-        .threshold(FEW_ERRORS);
+  void onlyWarnsOfExpectedTimeoutsIfRequestsSucceedAgain(int drones) throws Exception {
+    loseThirtySeconds().threshold(FEW_ERRORS.from(ofSeconds(60)));
 
     assertThat(assertVerdict(drones, Verdict.PASSED).faults(Fault.Stall.class)).hasSize(1);
+  }
+
+  @Case
+  void failsUsersWhoLostMuchTimeToAFewTimeouts(int drones) throws Exception {
+    loseThirtySeconds().threshold(FEW_ERRORS);
+
+    assertFails(drones, Threshold.Kind.FAILED_TIME);
+  }
+
+  private Plan.Builder loseThirtySeconds() {
+    return plan.load("shoppers", users(6).hold(ofSeconds(80)))
+        .scenario("buy", it -> pay(it, now() > 20 && now() < 25));
   }
 
   @Case

@@ -97,6 +97,26 @@ record Limit(
         });
   }
 
+  /** Returns the three thresholds that the guides recommend, with a time that suits the target. */
+  static List<Limit> recommended(Design design, History healthy) {
+    Limit time =
+        new Limit(Figure.P95, Scope.EACH_REQUEST, design.loads().getFirst(), "", "", 0, 0, 10, 0);
+    double usual = new Truth(design, healthy, List.of()).value(time).orElse(1);
+    return List.of(
+        time.with(Math.ceil(4 * usual) / 2),
+        fewErrors(design, Scope.REQUESTS),
+        fewErrors(design, Scope.ITERATIONS));
+  }
+
+  /** Returns a limit of 1% on the errors of all scenarios. */
+  private static Limit fewErrors(Design design, Scope scope) {
+    return new Limit(Figure.ERROR_RATE, scope, design.loads().getFirst(), "", "", 0, 0, 0, 0.01);
+  }
+
+  boolean hasPeriod() {
+    return from > 0 || until > 0;
+  }
+
   private Limit with(double other) {
     return new Limit(figure, scope, load, scenario, step, from, until, window, other);
   }

@@ -354,7 +354,10 @@ final class Truth {
         boolean isLimited = hasLimit(Figure.FAILED_TIME, load);
         double share = isEnough ? failedTime(load) : 0;
         rule(load.name() + " failedTime 50%", share > 0.5 * slack && !isLimited, false);
-        rule(load.name() + " failedTime 20%", share > 0.2 * slack, limitsErrors(load.journeys()));
+        rule(
+            load.name() + " failedTime 20%",
+            share > 0.2 * slack,
+            isLimited || expectsErrors(load.journeys()));
         rule(load.name() + " hung", hasHung(load) && !isLimited, false);
       }
       if (!load.hasUsers() && !hasLimit(Figure.DROPPED, load) && drops(load) >= min) {
@@ -386,13 +389,34 @@ final class Truth {
           && only(requests, Call::succeeded).stream().allMatch(call -> call.took() < 0.5);
     }
 
+    /** Tells whether a request once succeeded, and then only timed out until the load ended. */
+    private boolean hasHung(Load load, String step) {
+      List<Call> calls =
+          calls(
+              call -> call.type() == Type.REQUEST && call.name().equals(step) && isRecorded(call));
+      double answered =
+          only(calls, call -> !call.timedOut()).stream().mapToDouble(Call::end).max().orElse(0);
+      // Orca sees whole seconds.
+      double blur = isHarsh ? -2 : 2;
+      List<Call> later = only(calls, call -> call.timedOut() && call.begin() > answered + blur);
+      if (later.size() < MIN_CASES || calls.stream().noneMatch(Call::succeeded)) {
+        return false;
+      }
+      double from = later.stream().mapToDouble(Call::begin).min().orElseThrow();
+      double to = Math.min(load.end(), later.getLast().end());
+      return to - from >= Math.max(5, load.end() - to) + 2 * blur;
+    }
+
     private void judge(Load load, Journey journey) {
       String name = journey.name();
       List<Call> all = calls(call -> isOf(name, call));
       int min = minCases(all);
       List<Call> counted = only(all, Truth::isCounted);
       List<Call> iterations = only(counted, call -> call.type() == Type.ITERATION);
-      boolean limitsErrors = limitsErrors(List.of(journey));
+      boolean expectsErrors = expectsErrors(List.of(journey));
+      Predicate<Limit> onErrors =
+          limit -> limit.figure() == Figure.ERROR_RATE && covers(limit, List.of(journey));
+      boolean limitsErrors = expectsErrors || hasLimit(onErrors);
       rule(
           name + " never succeeded",
           onlyFail(iterations, min) && !namesInErrorRate(name, ""),
@@ -406,11 +430,18 @@ final class Truth {
             step + " never succeeded",
             onlyFail(calls, min) && !namesInErrorRate(name, step),
             false);
-        rule(step + " calls failed", fail(calls, 0.3, min), limitsErrors);
+        boolean isLimited =
+            hasLimit(
+                onErrors.and(it -> it.scope() == Scope.EACH_REQUEST || it.step().equals(step)));
+        rule(step + " calls failed", fail(calls, 0.3, min), expectsErrors || isLimited);
+        boolean mayHang = namesInErrorRate(name, step) || hasLimit(Figure.FAILED_TIME, load);
+        rule(step + " hung", !mayHang && hasHung(load, step), false);
       }
       for (List<Call> checks : byName(only(all, Call::isChecked))) {
-        boolean neverPassed = checks.stream().allMatch(call -> call.harm() == Harm.WRONG);
-        rule(checks.getFirst().name() + " check", neverPassed && checks.size() >= min, false);
+        String check = checks.getFirst().name() + " check";
+        int wrong = only(checks, call -> call.harm() == Harm.WRONG).size();
+        rule(check + " never passed", wrong >= min && wrong == checks.size(), false);
+        rule(check + " failed", wrong >= min && wrong > 0.3 * slack * checks.size(), expectsErrors);
       }
       for (List<Call> calls : byName(only(all, Call::succeeded))) {
         rule(calls.getFirst().name() + " slowed", hasSlowed(calls), limitsTime(List.of(journey)));
@@ -460,12 +491,13 @@ final class Truth {
     return hasLimit(limit -> limit.figure() == figure && limit.load() == load);
   }
 
-  private boolean limitsErrors(List<Journey> journeys) {
-    return hasLimit(
+  private boolean expectsErrors(List<Journey> journeys) {
+    Predicate<Limit> onErrors =
         limit ->
             limit.figure() == Figure.FAILED_TIME
                 ? journeys.stream().anyMatch(limit.load().journeys()::contains)
-                : limit.figure() == Figure.ERROR_RATE && covers(limit, journeys));
+                : limit.figure() == Figure.ERROR_RATE && covers(limit, journeys);
+    return hasLimit(onErrors.and(limit -> limit.bound() > 0.05 || limit.hasPeriod()));
   }
 
   private boolean limitsTime(List<Journey> journeys) {
