@@ -1,11 +1,13 @@
 package io.orcastrike.core.internal.verdict.model;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** A plan, a target and drones that are drawn from a seed, and what happens when they meet. */
 public final class ModelRun {
@@ -28,11 +30,18 @@ public final class ModelRun {
     for (int i = Design.pick(random, 0, 0, 1, 2, 4); i > 0; i--) {
       limits.add(Limit.draw(random, design, healthy));
     }
+    if (random.nextInt(3) == 0) {
+      limits.clear();
+      limits.addAll(Limit.recommended(design, healthy).subList(0, Design.pick(random, 2, 3)));
+    }
     undisturbed = hasFault() ? Simulation.run(design, fault, Disturbance.NONE, seed) : healthy;
     history = isDisturbed() ? Simulation.run(design, fault, generator, seed) : undisturbed;
   }
 
-  /** Draws a run. Three in five have a fault, and one in five has a disturbed drone. */
+  /**
+   * Draws a run. Three in five have a fault, one in five has a disturbed drone, and one in three
+   * has the thresholds that the guides recommend.
+   */
   public static ModelRun of(long seed) {
     return new ModelRun(seed);
   }
@@ -47,8 +56,32 @@ public final class ModelRun {
     return new Replay(plan(), design, healthy, Disturbance.NONE).report();
   }
 
-  private RunPlan plan() {
-    return design.plan(limits.stream().map(Limit::threshold).distinct().toList());
+  /** Returns Orca's report if the target had another fault, and the plan any further thresholds. */
+  RunReport reportWith(Fault other, Threshold... added) {
+    return replay(other, added).report();
+  }
+
+  /** Returns Orca's report if the target had another fault, and a drone was lost as that began. */
+  RunReport reportWithLostDrone(Fault other) {
+    return replay(other).report(other.from());
+  }
+
+  private Replay replay(Fault other, Threshold... added) {
+    return new Replay(
+        plan(added), design, Simulation.run(design, other, generator, seed), generator);
+  }
+
+  Design design() {
+    return design;
+  }
+
+  boolean hasPeriod() {
+    return limits.stream().anyMatch(Limit::hasPeriod);
+  }
+
+  private RunPlan plan(Threshold... added) {
+    return design.plan(
+        Stream.concat(limits.stream().map(Limit::threshold), Stream.of(added)).distinct().toList());
   }
 
   /** Tells whether the fault did so much harm that the target is clearly broken. */

@@ -24,6 +24,7 @@ import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
@@ -75,6 +76,12 @@ final class Replay {
   }
 
   RunReport report() {
+    return report(Double.POSITIVE_INFINITY);
+  }
+
+  /** Returns the report if the first drone sends nothing more after some time of the load. */
+  RunReport report(double lostAt) {
+    boolean isLost = lostAt < design.end();
     int drones = design.drones();
     List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "drone-" + i).toList();
     RunResults results = new RunResults(() -> plan, names, Duration.ZERO, second -> {});
@@ -84,7 +91,7 @@ final class Replay {
     while (!inbox.isEmpty()) {
       Sent sent = inbox.poll();
       results.aggregation().add(sent.drone, sent.snapshot, true);
-      if (sent.isLast) {
+      if (sent.isLast || (sent.drone == 0 && sent.time >= lostAt)) {
         results.aggregation().finish(sent.drone);
       } else {
         inbox.add(team.get(sent.drone).next());
@@ -95,16 +102,9 @@ final class Replay {
     Map<String, IterationTotals> workloads = new LinkedHashMap<>();
 
     for (Load load : design.loads()) {
-      workloads.put(load.name(), results.aggregation().whole().totals(load.name()::equals, true));
+      workloads.put(
+          load.name(), settled(results.aggregation().whole().totals(load.name()::equals, true)));
     }
-    RunEnd end =
-        RunEndBuilder.builder()
-            .verified(Verified.NOTHING)
-            .ending(Optional.empty())
-            .failure(Optional.empty())
-            .complete(true)
-            .workloads(workloads)
-            .build();
     List<DroneResult> each =
         IntStream.range(0, drones)
             .<DroneResult>mapToObj(
@@ -112,16 +112,41 @@ final class Replay {
                     results
                         .drone(i)
                         .process("process")
-                        .state(DroneResult.State.COMPLETE)
+                        .state(
+                            isLost && i == 0
+                                ? DroneResult.State.INCOMPLETE
+                                : DroneResult.State.COMPLETE)
                         .iterationTotals(
-                            results.aggregation().drones().get(i).sums().totals(name -> true, true))
+                            settled(
+                                results
+                                    .aggregation()
+                                    .drones()
+                                    .get(i)
+                                    .sums()
+                                    .totals(name -> true, true)))
                         .build())
             .toList();
+    RunEnd end =
+        RunEndBuilder.builder()
+            .verified(Verified.NOTHING)
+            .ending(Optional.empty())
+            .failure(Optional.empty())
+            .complete(!isLost)
+            .lost(isLost ? List.of(each.getFirst()) : List.of())
+            .workloads(workloads)
+            .build();
     RunInfo info =
         RunInfoData.builder("run", "model").planned(plan.duration()).drones(names).build();
     return RunReportData.toBuilder(results.report(info, end, each))
         .elapsed(
             Duration.ofNanos(nanos(team.stream().mapToDouble(drone -> drone.end).max().orElse(0))))
+        .build();
+  }
+
+  /** Counts the iterations that a lost drone left running as interrupted. */
+  private static IterationTotals settled(IterationTotals totals) {
+    return IterationTotalsBuilder.builder(totals)
+        .interrupted(totals.started() - totals.succeeded() - totals.failed())
         .build();
   }
 
