@@ -209,6 +209,17 @@ public sealed interface Fault {
   record Hang(String workload, Place place, Duration since, boolean isOfWorkload)
       implements Fault {}
 
+  /**
+   * Only some requests of a name were redirected, and the test did not expect it.
+   *
+   * @param path where most of them ended; empty if there is no such path
+   * @param redirected how many ended there or, without a path, were redirected at all
+   * @param succeeded how many succeeded, with or without a redirect
+   */
+  @Experimental
+  record RequestsRedirected(Place place, String path, long redirected, long succeeded)
+      implements Fault {}
+
   /** Sockets or streams were lost. */
   @Experimental
   record ConnectionsLost(

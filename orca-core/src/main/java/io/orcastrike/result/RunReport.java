@@ -117,6 +117,10 @@ public interface RunReport {
   @Experimental
   List<ConnectionResult> connections();
 
+  /** Returns the requests that were redirected, by scenario and name, excluding warm-up. */
+  @Experimental
+  List<RedirectResult> redirects();
+
   /** Returns the custom counters, summed over the swarm, excluding warm-up. */
   Map<String, Long> counters();
 

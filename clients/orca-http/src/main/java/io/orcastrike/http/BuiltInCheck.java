@@ -21,6 +21,9 @@ record BuiltInCheck(
     Function<Response, String> actual,
     List<Integer> statuses)
     implements HttpCheck {
+  /** The name of {@link HttpCheck#redirectedTo}. */
+  static final String REDIRECTED = "redirected";
+
   /** Longer than any output keeps, so that a secret at the cut-off can still be masked. */
   private static final int MAX_CHARACTERS = 4_000;
 
@@ -54,6 +57,16 @@ record BuiltInCheck(
       case BuiltInCheck builtIn -> builtIn.statuses();
       case NamedCheck named -> statuses(named.check());
       default -> List.of();
+    };
+  }
+
+  /** Tells whether a check is {@link HttpCheck#redirectedTo}. A custom one has no expected text. */
+  static boolean isRedirectedTo(HttpCheck check) {
+    return switch (check) {
+      case BuiltInCheck builtIn ->
+          builtIn.name().equals(REDIRECTED) && !builtIn.expected().isEmpty();
+      case NamedCheck named -> isRedirectedTo(named.check());
+      default -> false;
     };
   }
 

@@ -2,11 +2,13 @@ package io.orcastrike.http;
 
 import io.orcastrike.http.internal.call.Checks;
 import io.orcastrike.http.internal.call.HttpRequirementException;
+import io.orcastrike.http.internal.exchange.RedirectStep;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.session.HttpSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,16 @@ record CallChecks(
   @Override
   public boolean expectsRedirect(int status) {
     return expects(status) || hasStatus(checks, status);
+  }
+
+  @Override
+  public boolean expectsRedirect(Reply reply) {
+    return IntStream.range(300, 309)
+            .filter(RedirectStep::isRedirect)
+            .anyMatch(this::expectsRedirect)
+        || Stream.concat(requirements.stream(), checks.stream())
+            .filter(BuiltInCheck::isRedirectedTo)
+            .anyMatch(each -> each.passes(new Response(reply, codec, null)));
   }
 
   private static boolean hasStatus(List<HttpCheck> all, int status) {

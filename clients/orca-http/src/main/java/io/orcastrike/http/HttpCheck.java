@@ -53,7 +53,7 @@ public interface HttpCheck {
   static HttpCheck redirectedTo(String path) {
     AddressPattern pattern = new AddressPattern(path);
     return new BuiltInCheck(
-        "redirected",
+        BuiltInCheck.REDIRECTED,
         path,
         response -> response.redirect().filter(to -> pattern.matches(to.target())).isPresent(),
         BuiltInCheck::redirect);

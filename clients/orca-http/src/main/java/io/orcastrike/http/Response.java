@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
-import io.orcastrike.http.internal.exchange.RedirectStep;
 import io.orcastrike.http.internal.exchange.Reply;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.util.List;
@@ -100,15 +98,7 @@ public final class Response extends JsonText implements ResponseDetails {
 
   /** Returns where the call was redirected to, or would be next; empty if it was not redirected. */
   Optional<RequestAddress> redirect() {
-    RedirectStep hop = reply.hop();
-    try {
-      RedirectStep next = hop.next(status(), header("Location").orElse(null));
-      return Optional.of(next == null ? hop : next)
-          .filter(RedirectStep::isRedirected)
-          .map(RedirectStep::address);
-    } catch (IOException e) {
-      return Optional.empty(); // an invalid Location leads nowhere
-    }
+    return received().redirect();
   }
 
   /**

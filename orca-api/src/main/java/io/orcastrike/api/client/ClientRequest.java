@@ -87,6 +87,15 @@ public interface ClientRequest {
   void responded(String status, long sentBytes, long receivedBytes);
 
   /**
+   * Reports that the request was redirected. If it succeeds, results count it under the path, with
+   * secrets masked and ids replaced by a placeholder. The last call counts.
+   *
+   * @param path where it ended, without the query or any token that the client has sent
+   * @param expected false if Orca should warn when other requests of this name are not redirected
+   */
+  void redirected(String path, boolean expected);
+
+  /**
    * Dates back the end of a running request to when the last byte of its response was read,
    * provided that it succeeds. The times of outer steps and of the scenario do not change.
    *

@@ -17,6 +17,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Rates;
+import io.orcastrike.result.RedirectResult;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -60,6 +61,7 @@ public record RunReportData(
     List<SlowIteration> slowestTraced,
     List<CheckResult> checks,
     List<ConnectionResult> connections,
+    List<RedirectResult> redirects,
     Map<String, Long> counters,
     Map<String, CustomValues> distributions,
     List<DroneResult> drones,
@@ -84,6 +86,7 @@ public record RunReportData(
     slowestTraced = List.copyOf(slowestTraced);
     checks = List.copyOf(checks);
     connections = List.copyOf(connections);
+    redirects = List.copyOf(redirects);
     counters = inOrder(counters);
     distributions = inOrder(distributions);
     drones = List.copyOf(drones);

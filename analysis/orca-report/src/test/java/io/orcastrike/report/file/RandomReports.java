@@ -17,6 +17,7 @@ import io.orcastrike.result.Launch;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.LockedFile;
+import io.orcastrike.result.RedirectResult;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -121,6 +122,15 @@ final class RandomReports {
                         whole(),
                         whole(),
                         list(() -> new Reason(true, text(), whole())))))
+        .redirects(
+            list(
+                () ->
+                    new RedirectResult(
+                        text(),
+                        text(),
+                        whole(),
+                        whole(),
+                        list(() -> new RedirectResult.Destination(text(), whole(), whole())))))
         .checks(list(() -> new CheckResult(text(), text(), whole(), whole())))
         .counters(map(random::nextLong))
         .distributions(map(() -> new CustomValuesData(random.nextBoolean(), distribution())))

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.StepRecorder;
@@ -107,7 +108,16 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   @Override
   public void responded(String status, long sentBytes, long receivedBytes) {
     requireUnrecorded();
-    reply = new Reply(status, sentBytes, receivedBytes, false);
+    Redirect to = reply.redirect();
+    reply = new Reply(status, sentBytes, receivedBytes, false, to);
+  }
+
+  @Override
+  public void redirected(String path, boolean expected) {
+    requireUnrecorded();
+    Reply known = reply;
+    Redirect to = new Redirect(path, expected);
+    reply = new Reply(known.status(), known.sentBytes(), known.receivedBytes(), false, to);
   }
 
   @Override

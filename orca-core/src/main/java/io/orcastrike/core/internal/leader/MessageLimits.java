@@ -114,6 +114,7 @@ final class MessageLimits {
       text("reason", connections.event().reason(), MAX_NAME_LENGTH);
       count("connections", connections.count());
     }
+    snapshot.redirects().forEach(this::check);
     snapshot.counters().forEach(counter -> text("counter name", counter.name(), MAX_NAME_LENGTH));
     snapshot
         .distributions()
@@ -182,6 +183,13 @@ final class MessageLimits {
 
   private static void part(String what, long part, long all) {
     rule(part >= 0 && part <= all, what, all, part);
+  }
+
+  private void check(MetricsSnapshot.Redirects redirects) {
+    names.requireScenario(redirects.scenario());
+    text("step name", redirects.request(), MAX_NAME_LENGTH);
+    text("path", redirects.to().path(), MAX_NAME_LENGTH);
+    count("redirects", redirects.count());
   }
 
   private void check(Unfinished unfinished) {

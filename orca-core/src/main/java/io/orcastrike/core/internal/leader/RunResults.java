@@ -240,6 +240,7 @@ public final class RunResults {
         .slowestTraced(aggregation.slowestTraced())
         .checks(order().checks(aggregation.checks()))
         .connections(run.whole().connections())
+        .redirects(run.whole().redirects(run.measured()))
         .counters(aggregation.counters())
         .distributions(aggregation.distributions())
         .drones(drones)

@@ -7,7 +7,9 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.RedirectResult;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,6 +45,7 @@ public final class MetricsAggregator {
   private final Set<String> shares = new HashSet<>();
   private final ErrorAggregator errors = new ErrorAggregator();
   private final ConnectionAggregator connections = new ConnectionAggregator();
+  private final RedirectAggregator redirects = new RedirectAggregator();
   private final SlowIterationAggregator slow = new SlowIterationAggregator();
   private final Map<ScenarioKey, Long> longest = new HashMap<>();
   private final Map<ScenarioKey, Unfinished> unfinished = new HashMap<>();
@@ -89,6 +92,7 @@ public final class MetricsAggregator {
         .forEach(counter -> counters.merge(counter.name(), counter.amount(), Long::sum));
     snapshot.distributions().forEach(this::add);
     snapshot.connections().forEach(connections::add);
+    snapshot.redirects().forEach(redirects::add);
     errors.add(snapshot);
     snapshot.slowest().forEach(slow::add);
     snapshot
@@ -184,6 +188,7 @@ public final class MetricsAggregator {
                             value.getValue().build()))
                 .toList())
         .connections(connections.sums())
+        .redirects(redirects.sums())
         .errors(errors.failures())
         .slowest(slow.slowest())
         .drone(MetricsSnapshot.DroneStats.inFlight(inFlight))
@@ -276,6 +281,11 @@ public final class MetricsAggregator {
   /** Returns the sockets and streams, by scenario and protocol. */
   public List<ConnectionResult> connections() {
     return connections.results();
+  }
+
+  /** Returns the redirects of the run that has these figures. */
+  public List<RedirectResult> redirects(Stats measured) {
+    return redirects.results(measured);
   }
 
   /** Returns the custom counters. */

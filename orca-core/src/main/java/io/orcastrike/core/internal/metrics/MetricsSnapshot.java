@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param journeys the order of the steps, for each scenario that has new ones
  * @param checks check results, excluding warm-up
  * @param connections sockets and streams, excluding those that ended within the warm-up
+ * @param redirects successful requests that were redirected, excluding warm-up
  * @param counters custom counters, excluding warm-up
  * @param distributions custom distributions, excluding warm-up
  * @param errors by group
@@ -52,6 +53,7 @@ public record MetricsSnapshot(
     List<Journey> journeys,
     List<CheckResult> checks,
     List<Connections> connections,
+    List<Redirects> redirects,
     List<Counter> counters,
     List<CustomDistribution> distributions,
     List<Failures> errors,
@@ -79,6 +81,7 @@ public record MetricsSnapshot(
     journeys = List.copyOf(journeys);
     checks = List.copyOf(checks);
     connections = List.copyOf(connections);
+    redirects = List.copyOf(redirects);
     counters = List.copyOf(counters);
     distributions = List.copyOf(distributions);
     errors = List.copyOf(errors);
@@ -107,6 +110,9 @@ public record MetricsSnapshot(
 
   /** How often the same happened to a scenario's sockets or streams. */
   public record Connections(String scenario, IterationEvent.Connection event, long count) {}
+
+  /** How often the requests of a name were redirected in the same way. */
+  public record Redirects(String scenario, String request, Redirect to, long count) {}
 
   /** What was added to a counter. */
   public record Counter(String name, long amount) {}
@@ -258,6 +264,7 @@ public record MetricsSnapshot(
             journeys,
             checks,
             connections,
+            redirects,
             counters,
             distributions,
             errors,
@@ -279,6 +286,7 @@ public record MetricsSnapshot(
             .journeys(first(journeys))
             .checks(first(checks))
             .connections(first(connections))
+            .redirects(first(redirects))
             .counters(first(counters))
             .distributions(first(distributions))
             .errors(first(errors))
@@ -296,6 +304,7 @@ public record MetricsSnapshot(
             .journeys(second(journeys))
             .checks(second(checks))
             .connections(second(connections))
+            .redirects(second(redirects))
             .counters(second(counters))
             .distributions(second(distributions))
             .errors(second(errors))

@@ -31,6 +31,7 @@ final class TeamNameLimit {
   private final NameLimit values;
   private final NameLimit statuses;
   private final ConnectionLimit connections;
+  private final RedirectLimit redirects;
   private final FairQuota<ErrorKey> errors;
   private final DistributionQuota<Sum> distributions;
 
@@ -66,6 +67,7 @@ final class TeamNameLimit {
     values = new NameLimit(names, team, reserved);
     statuses = new NameLimit(SeriesStats.MAX_STATUSES, team, Set.of());
     connections = new ConnectionLimit(team);
+    redirects = new RedirectLimit(team);
     errors = new FairQuota<>(MetricLimits.MAX_ERROR_GROUPS, team);
     distributions = new DistributionQuota<>(memory / SHARE, team);
     phases = new DistributionQuota<>(memory / SHARE / 2, team);
@@ -106,6 +108,7 @@ final class TeamNameLimit {
                 .toList())
         .distributions(snapshot.distributions().stream().map(part -> limited(drone, part)).toList())
         .connections(snapshot.connections().stream().map(part -> limited(drone, part)).toList())
+        .redirects(snapshot.redirects().stream().map(part -> limited(drone, part)).toList())
         .errors(limited(drone, snapshot.errors()))
         .slowest(snapshot.slowest())
         .drone(snapshot.drone())
@@ -115,6 +118,13 @@ final class TeamNameLimit {
   private MetricsSnapshot.Connections limited(int drone, MetricsSnapshot.Connections part) {
     return new MetricsSnapshot.Connections(
         part.scenario(), connections.admit(drone, part.event()), part.count());
+  }
+
+  private MetricsSnapshot.Redirects limited(int drone, MetricsSnapshot.Redirects part) {
+    String name = steps.step(drone, "", part.request()).step();
+    String request = overflowing.contains(new DroneStep(drone, name)) ? Stats.OTHER : name;
+    return new MetricsSnapshot.Redirects(
+        part.scenario(), request, redirects.admit(drone, request, part.to()), part.count());
   }
 
   private SeriesStats limited(int drone, SeriesStats part) {

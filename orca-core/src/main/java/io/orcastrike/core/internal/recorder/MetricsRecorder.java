@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.metrics.ConnectionAggregator;
 import io.orcastrike.core.internal.metrics.ConnectionLimit;
@@ -10,6 +11,9 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.NameLimit;
 import io.orcastrike.core.internal.metrics.PauseSums;
+import io.orcastrike.core.internal.metrics.Redirect;
+import io.orcastrike.core.internal.metrics.RedirectAggregator;
+import io.orcastrike.core.internal.metrics.RedirectLimit;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
@@ -63,6 +67,8 @@ public final class MetricsRecorder {
   private final UnsentSteps unsent = new UnsentSteps();
   private final ConnectionLimit connectionNames = new ConnectionLimit(1);
   private final ConnectionAggregator connections = new ConnectionAggregator();
+  private final RedirectLimit redirectPaths = new RedirectLimit(1);
+  private final RedirectAggregator redirects = new RedirectAggregator();
   private final ErrorReader reader;
   private final ErrorRecorder errors;
   private final ExchangeLog exchanges;
@@ -225,6 +231,7 @@ public final class MetricsRecorder {
             .journeys(cut(ScenarioRecorder::cutJourney))
             .checks(cutChecks())
             .connections(connections.cut())
+            .redirects(redirects.cut())
             .counters(cutCounters())
             .distributions(cutValues(second))
             .errors(errors.cut())
@@ -326,6 +333,13 @@ public final class MetricsRecorder {
         new Connection(
             withoutSecrets(event.protocol()), event.state(), reader.clipped(event.reason()));
     connections.add(new MetricsSnapshot.Connections(scenario, connectionNames.admit(0, masked), 1));
+  }
+
+  void redirect(String scenario, String request, Redirect to) {
+    Redirect masked = new Redirect(PathIds.fold(reader.clipped(to.path())), to.expected());
+    redirects.add(
+        new MetricsSnapshot.Redirects(
+            scenario, request, redirectPaths.admit(0, request, masked), 1));
   }
 
   /** Returns the microseconds from the start of the run to an instant. */

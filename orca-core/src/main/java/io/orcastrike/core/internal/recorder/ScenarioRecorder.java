@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesKey.Kind;
@@ -237,6 +238,13 @@ public final class ScenarioRecorder {
         call,
         0,
         reply);
+    Redirect to = reported.redirect();
+    if (to != null
+        && step != null
+        && call.outcome == IterationOutcome.SUCCEEDED
+        && !isWarmUp(call)) {
+      recorder.redirect(scenario, step.name(), to);
+    }
     return reply;
   }
 

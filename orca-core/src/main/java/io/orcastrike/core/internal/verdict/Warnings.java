@@ -18,10 +18,13 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.RedirectResult;
+import io.orcastrike.result.RedirectResult.Destination;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +59,11 @@ record Warnings(Measurements run) {
   private static final int MIN_RARE_CHECKS = 10;
 
   /**
+   * A smaller share of redirects, such as one for each user's first visit, barely moves a figure.
+   */
+  private static final double MIN_REDIRECTED = 0.01;
+
+  /**
    * Returns all warnings.
    *
    * @param isValid whether the drones generated the load
@@ -68,6 +76,9 @@ record Warnings(Measurements run) {
       faults.addAll(usedUpShares());
       faults.addAll(withoutSteps());
       faults.addAll(neverRan());
+    }
+    if (end.complete()) { // a request and its redirect may be in different snapshots
+      someRedirected().ifPresent(faults::add);
     }
     faults.addAll(failingGroups());
     faults.addAll(failingChecks());
@@ -320,6 +331,35 @@ record Warnings(Measurements run) {
         .filter(scenario -> !names.hasSteps(scenario))
         .<Fault>map(Fault.NoSteps::new)
         .toList();
+  }
+
+  /**
+   * Returns a warning if only some requests of a name were redirected. An expired session does that
+   * to every page, so only the name with the most unexpected redirects is reported.
+   */
+  private Optional<Fault> someRedirected() {
+    return run.whole().redirects(run.measured()).stream()
+        .filter(each -> each.redirected() < each.succeeded() && !each.request().equals(Stats.OTHER))
+        .filter(
+            each ->
+                unexpected(each)
+                    >= Math.max(Measurements.MIN_CASES, MIN_REDIRECTED * each.succeeded()))
+        .max(Comparator.comparingLong(Warnings::unexpected))
+        .map(this::redirected);
+  }
+
+  private Fault redirected(RedirectResult result) {
+    Fault.Place place = run.place(result.scenario(), result.request());
+    for (Destination to : result.destinations()) {
+      if (2 * to.unexpected() > unexpected(result) && !to.path().equals(Stats.OTHER)) {
+        return new Fault.RequestsRedirected(place, to.path(), to.count(), result.succeeded());
+      }
+    }
+    return new Fault.RequestsRedirected(place, "", result.redirected(), result.succeeded());
+  }
+
+  private static long unexpected(RedirectResult result) {
+    return result.destinations().stream().mapToLong(Destination::unexpected).sum();
   }
 
   /** Returns a warning if one drone has nearly all the errors. */

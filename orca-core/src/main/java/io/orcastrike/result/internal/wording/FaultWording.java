@@ -178,6 +178,16 @@ public record FaultWording(int drones) {
               .advising(
                   "if timeouts of %s are expected, add an errorRate() threshold that names the step"
                       .formatted(place(it.place())));
+      case Fault.RequestsRedirected it ->
+          say(
+                  Kind.TARGET,
+                  "%s successful calls of %s %s",
+                  of(it.redirected(), it.succeeded()),
+                  place(it.place()),
+                  it.path().isEmpty() ? "were redirected" : "ended at " + it.path())
+              .advising(
+                  "add require(HttpCheck.notRedirected()) to %s or, if its redirects are intended, acceptStatus(302)"
+                      .formatted(place(it.place())));
       case Fault.ConnectionsLost it ->
           say(
               Kind.TARGET,

@@ -42,6 +42,7 @@ public final class Slices {
   private final List<Unfinished> unfinished = new ArrayList<>();
   private final List<CheckResult> checks = new ArrayList<>();
   private final List<MetricsSnapshot.Connections> connections = new ArrayList<>();
+  private final List<MetricsSnapshot.Redirects> redirects = new ArrayList<>();
   private final List<MetricsSnapshot.Counter> counters = new ArrayList<>();
   private final List<MetricsSnapshot.CustomDistribution> values = new ArrayList<>();
   private final List<MetricsSnapshot.Failures> errors = new ArrayList<>();
@@ -145,6 +146,12 @@ public final class Slices {
   /** Adds calls of a request of scenario "a". */
   public Slices requests(String name, long succeeded, long failed, long millis) {
     return step(name, succeeded, failed, millis);
+  }
+
+  /** Says that some calls of a request of scenario "a" were redirected. */
+  public Slices redirected(String name, String path, boolean expected, long count) {
+    redirects.add(new MetricsSnapshot.Redirects("a", name, new Redirect(path, expected), count));
+    return this;
   }
 
   /** Adds calls of a step of scenario "a". */
@@ -323,6 +330,7 @@ public final class Slices {
         .unfinished(unfinished)
         .checks(checks)
         .connections(connections)
+        .redirects(redirects)
         .counters(counters)
         .distributions(values)
         .errors(errors)

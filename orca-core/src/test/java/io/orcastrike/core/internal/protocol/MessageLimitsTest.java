@@ -14,6 +14,7 @@ import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
@@ -265,5 +266,22 @@ class MessageLimitsTest {
     return batch(
         snapshot ->
             snapshot.connections(List.of(new MetricsSnapshot.Connections(scenario, loss, count))));
+  }
+
+  @Test
+  void rejectsImpossibleRedirects() {
+    assertRejected(redirected("steal", "cart", "/", 1), "unknown scenario");
+    assertRejected(redirected("pay", "x".repeat(501), "/", 1), "length of step name");
+    assertRejected(redirected("pay", "cart", "x".repeat(501), 1), "length of path");
+    assertRejected(redirected("pay", "cart", "/", -1), "redirects");
+  }
+
+  private static Message.Batch redirected(
+      String scenario, String request, String path, long count) {
+    Redirect to = new Redirect(path, false);
+    return batch(
+        snapshot ->
+            snapshot.redirects(
+                List.of(new MetricsSnapshot.Redirects(scenario, request, to, count))));
   }
 }

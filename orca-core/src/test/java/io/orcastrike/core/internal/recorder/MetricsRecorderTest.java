@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Slices;
@@ -326,5 +327,41 @@ class MetricsRecorderTest {
     scenarioOf(masking).connection(new Connection("sse", State.LOST, "x".repeat(99_000)));
 
     assertThat(scanned).isNotEmpty().allMatch(length -> length <= 16_000);
+  }
+
+  private static void redirect(ScenarioRecorder to, String name, String path, Call call) {
+    to.recordRequest(
+        to.step(null, name, null), call, new Reply("200", 0, 0, false, new Redirect(path, false)));
+  }
+
+  @Test
+  void countsRedirectsOfMeasuredSuccessesOnce() {
+    ScenarioRecorder warmed = recorder.scenario("load", "b", new MeasuredPeriod(at(100), at(900)));
+    redirect(warmed, "cart", "/warm", new Call(null, at(1), at(2), 1));
+    redirect(warmed, "cart", "/failed", new Call(new IOException(), at(200), at(201), 1));
+    redirect(warmed, "cart", "/login", new Call(null, at(200), at(201), 1));
+
+    assertThat(cut(1).redirects())
+        .containsExactly(
+            new MetricsSnapshot.Redirects("b", "cart", new Redirect("/login", false), 1));
+    assertThat(cut(2).redirects()).isEmpty();
+  }
+
+  @Test
+  void limitsPathsOfRedirectsWithoutLosingCounts() {
+    for (int request = 0; request < 120; request++) {
+      for (int i = 0; i < 25; i++) {
+        redirect(
+            scenario,
+            "r" + request,
+            "/" + "x".repeat(i) + "y".repeat(300),
+            new Call(null, at(1), at(2), 1));
+      }
+    }
+
+    List<MetricsSnapshot.Redirects> cut = cut(1).redirects();
+    assertThat(cut).hasSize(2_000 + 120).allMatch(each -> each.to().path().length() <= 200);
+    assertThat(cut).filteredOn(each -> each.request().equals("r1")).hasSize(20 + 1);
+    assertThat(cut.stream().mapToLong(MetricsSnapshot.Redirects::count).sum()).isEqualTo(3_000);
   }
 }

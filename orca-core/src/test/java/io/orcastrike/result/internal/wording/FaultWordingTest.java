@@ -59,6 +59,8 @@ class FaultWordingTest {
           new Fault.Slowdown(PAY, Duration.ofMillis(20), TIME, SINCE),
           new Fault.Stall("load", PAY, SINCE, TIME),
           new Fault.Hang("load", PAY, SINCE, true),
+          new Fault.RequestsRedirected(
+              new Fault.Place("buy", "settings", false), "/user/login", 62, 91),
           new Fault.ConnectionsLost("a", "websocket", 9, 15, RESET),
           new Fault.ConnectionsEnded("websocket", 9, 15),
           new Fault.RequestsRetried(9, 15),

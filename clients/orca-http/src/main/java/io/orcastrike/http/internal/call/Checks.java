@@ -18,6 +18,9 @@ public interface Checks {
   /** Tells whether the call accepts, requires or checks for the status of a redirect. */
   boolean expectsRedirect(int status);
 
+  /** Tells whether the call expects the status of any redirect, or checks for where it ended. */
+  boolean expectsRedirect(Reply reply);
+
   /** Tells whether a status lets the call succeed. */
   default boolean accepts(int status) {
     return status < 400 || expects(status);

@@ -4,6 +4,8 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.exchange.RedirectStep;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.exchange.StepTimings;
@@ -99,6 +101,7 @@ public final class HttpStep {
       if (call.options().loadsResources().test(received)) {
         loadResources(received);
       }
+      reportRedirect(received);
     } catch (LeakException e) {
       reply = e.reply();
       throw e;
@@ -120,6 +123,20 @@ public final class HttpStep {
       throw notRethrown(e);
     }
     iteration.count("http retries after 401", 1);
+  }
+
+  private void reportRedirect(Reply received) {
+    RequestAddress to = received.redirect().orElse(null);
+    if (to == null) {
+      return;
+    }
+    RedirectStep first = call.request().hop();
+    boolean isExpected =
+        !first.method().equals("GET")
+            || to.isPageOf(first.address())
+            || call.checks().expectsRedirect(received);
+    String path = session.client().destination(to.plainPath(), received.request().mask());
+    request.redirected(path, isExpected);
   }
 
   private static IllegalStateException notRethrown(Exception other) {

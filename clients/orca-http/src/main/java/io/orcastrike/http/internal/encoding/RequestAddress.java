@@ -119,6 +119,22 @@ public record RequestAddress(Origin origin, String target) {
     return withoutQuery(target).replaceAll(";[^/]*", "");
   }
 
+  /**
+   * Tells whether this is the page that was asked for, as after a single sign-on. It may have
+   * gained TLS, a final slash or more parameters.
+   */
+  public boolean isPageOf(RequestAddress asked) {
+    String path = plainPath();
+    String wanted = asked.plainPath();
+    return (origin.equals(asked.origin) || origin.isUpgradeOf(asked.origin))
+        && (path.equals(wanted) || path.equals(wanted + "/"))
+        && query().startsWith(asked.query());
+  }
+
+  private String query() {
+    return target.substring(withoutQuery(target).length());
+  }
+
   /** Returns a path with more parameters in its query. */
   public static String withQuery(String target, CharSequence parameters) {
     return target + (target.indexOf('?') < 0 ? '?' : '&') + parameters;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.PageSummary;
+import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import java.io.IOException;
@@ -41,6 +42,20 @@ public record Reply(
 
   public RedirectStep hop() {
     return request.hop();
+  }
+
+  /** Returns where the call was redirected to, or would be next; empty if it was not redirected. */
+  public Optional<RequestAddress> redirect() {
+    try {
+      RedirectStep next =
+          RedirectStep.isRedirect(status)
+              ? hop().next(status, header("Location").orElse(null))
+              : null;
+      RedirectStep last = next == null ? hop() : next;
+      return last.isRedirected() ? Optional.of(last.address()) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // an invalid Location leads nowhere
+    }
   }
 
   /** Returns the first value of a header. */

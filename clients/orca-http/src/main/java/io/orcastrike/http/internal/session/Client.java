@@ -2,10 +2,12 @@ package io.orcastrike.http.internal.session;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.Traffic;
+import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.BodyFiles;
 import io.orcastrike.http.internal.exchange.Route;
+import io.orcastrike.http.internal.exchange.TokenMask;
 import io.orcastrike.http.internal.session.HttpSettings.Owner;
 import io.orcastrike.http.internal.tls.TlsOptions;
 import io.orcastrike.http.internal.token.ClientTokens;
@@ -13,6 +15,8 @@ import io.orcastrike.http.internal.wire.Connections;
 import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireClient;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -32,6 +36,7 @@ public final class Client implements AutoCloseable {
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
   private final BoundedCache<Route.Key, Route> routes = new BoundedCache<>(this::newRoute);
+  private final Map<String, String> destinations = new ConcurrentHashMap<>();
 
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
@@ -77,6 +82,22 @@ public final class Client implements AutoCloseable {
   /** Returns a new session outside the load. Closing the client closes its connections. */
   public Session unmeasured() {
     return new Session(this, null, newState(TlsOptions.CLIENT_ALIAS));
+  }
+
+  /**
+   * Returns the masked path at which a call ended. Searching a call for its tokens costs more than
+   * sending it, so the first path stands for all that differ from it only in their ids.
+   */
+  public String destination(String path, TokenMask mask) {
+    String key = PathIds.fold(path);
+    String masked = destinations.get(key);
+    if (masked == null) {
+      masked = mask.apply(path);
+      if (path.length() <= MAX_CACHED && destinations.size() < BoundedCache.MAX_ENTRIES) {
+        destinations.put(key, masked);
+      }
+    }
+    return masked;
   }
 
   /** Returns the state of an iteration's user, and creates it on first use. */

@@ -1,0 +1,33 @@
+package io.orcastrike.api.internal;
+
+import java.util.regex.Pattern;
+
+/** Recognises ids in the path of a URL. */
+public final class PathIds {
+  private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
+
+  /** Such as v1, oauth2 or 2fa. */
+  private static final Pattern WORD_WITH_DIGIT = Pattern.compile("[a-z]{1,8}\\d|\\d[a-z]{1,8}");
+
+  /** A random token may have no digit, but has more capitals than a page's name. */
+  private static final int MAX_CAPITALS = 4;
+
+  private PathIds() {}
+
+  /** Replaces each segment that looks like an id. Mask secrets first: one may span segments. */
+  public static String fold(String path) {
+    String[] segments = path.split("/", -1);
+    for (int i = 0; i < segments.length; i++) {
+      if (isId(ESCAPE.matcher(segments[i]).replaceAll(""))) {
+        segments[i] = "{id}";
+      }
+    }
+    return String.join("/", segments);
+  }
+
+  private static boolean isId(String segment) {
+    return segment.chars().anyMatch(Character::isDigit)
+        ? !WORD_WITH_DIGIT.matcher(segment).matches()
+        : segment.chars().filter(Character::isUpperCase).count() > MAX_CAPITALS;
+  }
+}

@@ -1,0 +1,33 @@
+package io.orcastrike.core.internal.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.internal.PathIds;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RedirectTest {
+  @Test
+  void foldsIds() {
+    assertThat(
+            List.of(
+                "7", "A-1042", "550e8400-e29b-41d4-a716-446655440000", "user17", "xKfPQzLmWbTa"))
+        .map(id -> PathIds.fold("/orders/" + id + "/"))
+        .containsOnly("/orders/{id}/");
+  }
+
+  @Test
+  void keepsWords() {
+    assertThat(List.of("/", "/v2/oauth2/2fa", "/Account/LogOn.aspx", "/caf%C3%A9", "/keys/***"))
+        .allSatisfy(path -> assertThat(PathIds.fold(path)).isEqualTo(path));
+  }
+
+  @Test
+  void survivesTheSplitOfASnapshot() {
+    MetricsSnapshot whole =
+        Slices.second(0).redirected("x", "/a", true, 1).redirected("x", "/b", true, 2).build();
+
+    assertThat(whole.isDivisible()).isTrue();
+    assertThat(whole.halves()).flatMap(MetricsSnapshot::redirects).isEqualTo(whole.redirects());
+  }
+}

@@ -1,0 +1,86 @@
+package io.orcastrike.core.internal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RedirectResult;
+import io.orcastrike.result.RedirectResult.Destination;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RedirectWarningTest {
+  private static Slices cart(long succeeded, long failed) {
+    return Slices.second(0).iterations(succeeded, failed, 5).requests("cart", succeeded, failed, 5);
+  }
+
+  private static ScriptedRun run(Slices... drones) {
+    ScriptedRun run =
+        new ScriptedRun(
+            ScriptedRun.plan(LoadProfile.users(10).hold(Duration.ofSeconds(60))), drones.length);
+    for (int i = 0; i < drones.length; i++) {
+      run.add(i, drones[i]);
+    }
+    return run;
+  }
+
+  private static List<String> warnings(Slices... drones) {
+    return run(drones).report().warnings().stream().map(Notice::text).toList();
+  }
+
+  @Test
+  void warnsOnceWithTheSumOfAllDrones() {
+    assertThat(
+            warnings(
+                cart(50, 0).redirected("cart", "/login", false, 50),
+                cart(41, 0)
+                    .redirected("cart", "/login", false, 12)
+                    .requests("account", 41, 0, 5)
+                    .redirected("account", "/login", false, 12)))
+        .containsExactly("62 of 91 successful calls of \"cart\" ended at /login");
+  }
+
+  @Test
+  void ignoresRequestThatIsAlwaysRedirectedUnlessItFails() {
+    assertThat(warnings(cart(99, 1).redirected("cart", "/en/cart", false, 99))).isEmpty();
+  }
+
+  @Test
+  void ignoresExpectedAndRareRedirects() {
+    assertThat(warnings(cart(100, 0).redirected("cart", "/login", true, 50))).isEmpty();
+    assertThat(warnings(cart(10, 0).redirected("cart", "/login", false, 2))).isEmpty();
+    assertThat(warnings(cart(301, 0).redirected("cart", "/login", false, 3))).isEmpty();
+    assertThat(warnings(cart(300, 0).redirected("cart", "/login", false, 3))).hasSize(1);
+  }
+
+  @Test
+  void namesTheUnexpectedPath() {
+    assertThat(
+            warnings(
+                cart(100, 0)
+                    .redirected("cart", "/empty", true, 50)
+                    .redirected("cart", "/login", false, 9)))
+        .containsExactly("9 of 100 successful calls of \"cart\" ended at /login");
+  }
+
+  @Test
+  void keepsCountsAndOtherDronesPathsIfOneSendsCountlessPaths() {
+    Slices flood = cart(500, 0);
+    for (int i = 0; i < 400; i++) {
+      flood.redirected("cart", "/" + i, false, 1);
+    }
+    RunReport report = run(flood, cart(9, 0).redirected("cart", "/login", false, 9)).report();
+
+    assertThat(report.redirects())
+        .flatMap(RedirectResult::destinations)
+        .hasSize(22)
+        .startsWith(new Destination(Stats.OTHER, 380, 380), new Destination("/login", 9, 9));
+    assertThat(report.warnings())
+        .map(Notice::text)
+        .containsExactly("409 of 509 successful calls of \"cart\" were redirected");
+  }
+}
