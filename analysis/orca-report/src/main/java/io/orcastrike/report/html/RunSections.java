@@ -8,6 +8,7 @@ import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -53,6 +54,8 @@ final class RunSections {
     TimeBreakdownSection.write(folded, TimeBreakdown.of(report.measured(), report.warmUp()));
     SlowestSection.write(folded, report);
     TracesSection.write(folded, report);
+    RedirectsSection.write(
+        body.shownIf(!report.faults(Fault.RequestsRedirected.class).isEmpty()), report.redirects());
     ConnectionsSection.write(
         body.shownIf(broke.test(Threshold.Kind.LOST_CONNECTIONS)), report.connections());
     CustomMetricsSection.writeChecks(body.shownIf(broke.test(Threshold.Kind.CHECK_RATE)), report);

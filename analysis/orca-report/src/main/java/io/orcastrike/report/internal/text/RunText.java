@@ -48,6 +48,7 @@ public record RunText(RunReport report, Deliveries deliveries) {
     page.section("connections", tables.connections());
     page.section("why connections ended", tables.connectionEnds());
     page.section("checks", tables.checks());
+    page.section("redirects", tables.redirects());
     page.section("statuses", tables.statuses());
     page.section(
         report.warmUp().failed() > 0 ? "errors, including the warm-up" : "errors", tables.errors());

@@ -6,6 +6,7 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.ConnectionTables;
 import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.report.internal.table.LedgerTable;
+import io.orcastrike.report.internal.table.RedirectTable;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
@@ -43,6 +44,14 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
         StepRow.of(report.measured()).stream().filter(row -> row.stats().succeeded() > 0).toList();
     return TextTable.layOut(
         StepTable.notableStatuses(rows, MAX_STEPS), capabilities, MAX_TEXT, row -> TextStyle.PLAIN);
+  }
+
+  List<String> redirects() {
+    return TextTable.layOut(
+        RedirectTable.of(report.redirects(), MAX_STEPS),
+        capabilities,
+        MAX_TEXT,
+        row -> TextStyle.PLAIN);
   }
 
   List<String> errors() {
