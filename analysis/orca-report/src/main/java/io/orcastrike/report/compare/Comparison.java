@@ -65,8 +65,8 @@ public interface Comparison {
   List<String> unjudged();
 
   /**
-   * Returns what does not affect the outcome, but belongs beside it: answers that halved or doubled
-   * in size, and costs that may be higher.
+   * Returns what does not affect the exit code, but belongs beside the outcome: requests that end
+   * at another path, answers that halved or doubled in size, and costs that may be higher.
    */
   List<String> warnings();
 

@@ -9,6 +9,7 @@ import io.orcastrike.report.compare.CostComparer.Load;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.report.internal.limit.Limits;
+import io.orcastrike.report.internal.redirect.RedirectChanges;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -167,6 +168,8 @@ public final class RunComparer {
     if (later.stream().map(run -> run.verdict() == Verdict.FAILED).distinct().count() > 1) {
       doubts.add("some of the later runs failed their thresholds");
     }
+    RedirectChanges redirects = new RedirectChanges(before, after);
+    doubts.addAll(redirects.doubts());
     doubts.addAll(less.reasons());
     doubts.addAll(costs.doubts());
 
@@ -181,7 +184,8 @@ public final class RunComparer {
     } else if (!doubts.isEmpty()) {
       outcome = Outcome.NOT_COMPARABLE;
     } else {
-      outcome = ratings.contains(Outcome.BETTER) ? Outcome.BETTER : Outcome.NOISE;
+      boolean isBetter = ratings.contains(Outcome.BETTER) && redirects.warnings().isEmpty();
+      outcome = isBetter ? Outcome.BETTER : Outcome.NOISE;
     }
 
     List<Selector> keys = changes.stream().map(Change::key).distinct().toList();
@@ -211,7 +215,9 @@ public final class RunComparer {
         .costs(costs.changes())
         .unjudged(unjudged)
         .warnings(
-            Stream.concat(detector.warnings(keys).stream(), costs.warnings().stream()).toList())
+            Stream.of(redirects.warnings(), detector.warnings(keys), costs.warnings())
+                .flatMap(List::stream)
+                .toList())
         .notes(notes)
         .build();
   }

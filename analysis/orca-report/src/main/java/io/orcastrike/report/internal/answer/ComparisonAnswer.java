@@ -6,6 +6,7 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.Texts;
 import io.orcastrike.report.internal.limit.Limits;
+import io.orcastrike.report.internal.redirect.RedirectChanges;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -26,6 +27,7 @@ public final class ComparisonAnswer {
   private final Comparison comparison;
   private final Outcome outcome;
   private final ComparedFigures figures;
+  private final RedirectChanges redirects;
 
   /**
    * @param deliveries those of the later run
@@ -38,6 +40,7 @@ public final class ComparisonAnswer {
     this.comparison = comparison;
     outcome = comparison.outcome();
     figures = new ComparedFigures(comparison);
+    redirects = new RedirectChanges(before, after);
   }
 
   public Answer answer() {
@@ -100,7 +103,15 @@ public final class ComparisonAnswer {
   }
 
   private boolean mayHaveMissedSomething() {
-    return outcome == Outcome.NOISE && !comparison.unjudged().isEmpty();
+    return (outcome == Outcome.NOISE && !comparison.unjudged().isEmpty()) || endsElsewhere();
+  }
+
+  /** Tells whether redirects keep the later run from being comparable, or from being better. */
+  private boolean endsElsewhere() {
+    return outcome == Outcome.NOISE
+        ? !redirects.warnings().isEmpty()
+        : outcome == Outcome.NOT_COMPARABLE
+            && comparison.doubts().stream().anyMatch(redirects.doubts()::contains);
   }
 
   private String outcome() {
@@ -136,6 +147,9 @@ public final class ComparisonAnswer {
   }
 
   private String change() {
+    if (endsElsewhere()) {
+      return "requests end at other pages than before, so no gain counts";
+    }
     return decidingClause().or(this::brokenLimit).orElse("no figure clearly changed");
   }
 
@@ -242,6 +256,10 @@ public final class ComparisonAnswer {
   private Optional<List<Line>> next() {
     if (comparison.accepted() || !hasVerdict(after)) {
       return Optional.empty();
+    }
+    if (endsElsewhere()) {
+      return Optional.of(
+          NextSteps.say("find out why the redirects changed; each run's report lists them"));
     }
     if (outcome == Outcome.NOT_COMPARABLE) {
       return Optional.of(
