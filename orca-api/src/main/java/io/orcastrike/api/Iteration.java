@@ -93,6 +93,8 @@ public interface Iteration {
    * that is the call of a client.
    *
    * @return what the action returned
+   * @throws UsageException if the action returns a {@code Future} or {@code CompletionStage} that
+   *     has not already succeeded; call its {@code get()} inside the action
    * @throws Exception what the action threw, after counting the step as failed
    */
   <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception;

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.InvalidArgumentException;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,7 +27,7 @@ public record Row(Map<String, String> fields) {
   public String text(String field) {
     String value = fields.get(field);
     if (value == null) {
-      throw new IllegalArgumentException(
+      throw new InvalidArgumentException(
           "unknown field \"%s\"; available fields: %s".formatted(field, fields.keySet()));
     }
     return value;

@@ -236,7 +236,8 @@ public final class HttpCall {
    *
    * @throws UsageException if there are not as many values as placeholders, or the result is not
    *     valid JSON
-   * @throws IllegalArgumentException if a value cannot be written in its place
+   * @throws IllegalArgumentException if a value cannot be written in its place, or a placeholder is
+   *     numbered, as in {@code %1$s}
    */
   public HttpCall json(String template, @Nullable Object... values) {
     return body(JsonTemplate.fill(template, values, defaults.json()::write), JSON);

@@ -1,7 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.api.UsageException;
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.html.HtmlForm;
@@ -17,6 +17,9 @@ import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
 import org.jsoup.nodes.TextNode;
+import org.jsoup.select.Evaluator;
+import org.jsoup.select.QueryParser;
+import org.jsoup.select.Selector.SelectorParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +82,7 @@ public final class Page {
 
   /** Returns the text of every matching element, without its tags. The list may be empty. */
   public List<String> texts(String selector) {
-    return document.select(unquoted(selector)).stream().map(this::textOf).toList();
+    return document.select(parse(selector)).stream().map(this::textOf).toList();
   }
 
   /**
@@ -100,7 +103,7 @@ public final class Page {
 
   /** Returns an attribute of every element that has it, such as the links to choose from. */
   public List<String> attributes(String selector, String name) {
-    return document.select(unquoted(selector)).stream()
+    return document.select(parse(selector)).stream()
         .filter(each -> has(each, name))
         .map(each -> value(each, name))
         .toList();
@@ -117,7 +120,7 @@ public final class Page {
    *
    * @throws NoSuchElementException if there is no result, or the document has a name of the
    *     expression only with another prefix
-   * @throws UsageException if the expression is invalid
+   * @throws IllegalArgumentException if the expression is invalid
    */
   @Experimental
   public String xpath(String expression) {
@@ -129,7 +132,7 @@ public final class Page {
    *
    * @throws NoSuchElementException if the document has a name of the expression only with another
    *     prefix
-   * @throws UsageException if the expression is invalid
+   * @throws IllegalArgumentException if the expression is invalid
    */
   @Experimental
   public List<String> xpathAll(String expression) {
@@ -141,7 +144,16 @@ public final class Page {
 
   /** Returns the text of the first matching element; empty if there is none. */
   Optional<String> find(String selector) {
-    return Optional.ofNullable(document.selectFirst(unquoted(selector))).map(this::textOf);
+    return Optional.ofNullable(document.selectFirst(parse(selector))).map(this::textOf);
+  }
+
+  private static Evaluator parse(String selector) {
+    try {
+      return QueryParser.parse(unquoted(selector));
+    } catch (SelectorParseException | IllegalArgumentException e) {
+      throw new InvalidArgumentException(
+          "invalid CSS selector %s: %s".formatted(HeaderField.quoted(selector), e.getMessage()));
+    }
   }
 
   /**
@@ -182,7 +194,7 @@ public final class Page {
   }
 
   private Element first(String selector) {
-    Element found = document.selectFirst(unquoted(selector));
+    Element found = document.selectFirst(parse(selector));
     if (found == null) {
       throw noMatch(selector);
     }

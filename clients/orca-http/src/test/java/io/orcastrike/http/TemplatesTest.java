@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.UsageException;
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -54,6 +55,23 @@ class TemplatesTest {
   void takesOnlyTwoKindsOfPlaceholder() throws Exception {
     assertThat(sent("[\"10% off\", \"5%%s\", \"%n%2F%\", %d, %d, \"%d\"]", 1_234, "7", 8L))
         .isEqualTo("[\"10% off\", \"5%s\", \"%n%2F%\", 1234, 7, \"8\"]");
+  }
+
+  @Test
+  void rejectsANumberedPlaceholder() {
+    assertThatThrownBy(() -> sent("[\"%s\", \"%1$s@example.com\"]", "ann"))
+        .isInstanceOf(InvalidArgumentException.class)
+        .hasMessageContaining("write %s and pass the value again");
+    assertThat(target.asked()).isEmpty();
+  }
+
+  @Test
+  void sendsTextThatOnlyLooksLikeANumberedPlaceholder() throws Exception {
+    assertThat(sent("[\"%%1$s\", \"/a?b%20$select\", %s]", "%1$s"))
+        .isEqualTo("[\"%1$s\", \"/a?b%20$select\", \"%1$s\"]");
+
+    user.request().json("[\"Hello, %1$s\"]").post("/");
+    assertThat(target.last().body()).isEqualTo("[\"Hello, %1$s\"]");
   }
 
   @Test

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.api.UsageException;
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.util.NoSuchElementException;
@@ -113,7 +113,20 @@ class XmlTest {
   void takesAnInvalidExpressionForAMistakeInTheTest(String expression) throws Exception {
     Page page = xml(SOAP);
 
-    assertThatThrownBy(() -> page.xpathAll(expression)).isInstanceOf(UsageException.class);
+    assertThatThrownBy(() -> page.xpathAll(expression))
+        .isInstanceOf(InvalidArgumentException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "a[href", "//a", "a:frist", "a:matches([)"})
+  void takesAnInvalidSelectorForAMistakeInTheTest(String selector) throws Exception {
+    Page page = xml(SOAP);
+
+    assertThatThrownBy(() -> page.text(selector))
+        .isInstanceOf(InvalidArgumentException.class)
+        .hasMessageStartingWith("invalid CSS selector \"" + selector)
+        .hasNoCause();
+    assertThatThrownBy(() -> page.texts(selector)).isInstanceOf(InvalidArgumentException.class);
   }
 
   @Test

@@ -101,6 +101,14 @@ class PlanMistakesTest {
   }
 
   @Test
+  void checkReportsUnknownFieldOfRow() throws Exception {
+    write("", "iterations(2)", "new Row(Map.of()).text(\"name\");", "");
+
+    assertThat(checkOnce()).isEqualTo(2);
+    assertThat(console.out()).contains("unknown field \"name\"");
+  }
+
+  @Test
   void reportsFieldSetOnlyOnLeader() throws Exception {
     write(
         "String token; public Map<String, String> setUp(Parameters p) { token = \"t\"; return"

@@ -344,6 +344,8 @@ class RecipesTest {
       socket.getOutputStream().write(get.getBytes(UTF_8));
       assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
           .startsWith("$3\r\n100\r\n");
+      assertThat(report.measured().count()).isEqualTo(100);
+      assertThat(report.measured().step("increment > connect").count()).isEqualTo(100);
     }
   }
 

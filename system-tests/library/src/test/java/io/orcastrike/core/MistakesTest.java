@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -276,6 +277,50 @@ class MistakesTest {
     assertThat(report.verdict()).isNotEqualTo(Verdict.USAGE);
     assertThat(report.iterationTotals().failed()).isEqualTo(1);
     assertThat(report.iterationTotals().succeeded()).isEqualTo(11);
+  }
+
+  @Test
+  void endsRunWhenNoRowHasField() throws Exception {
+    Row row = new Row(Map.of("name", "ann"));
+    RunReport report = endless(it -> it.step("log in", () -> row.text("nmae"))).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
+    assertThat(report.reasons())
+        .singleElement()
+        .asString()
+        .endsWith(": unknown field \"nmae\"; available fields: [name]")
+        .doesNotContain("Exception");
+  }
+
+  @Test
+  void endsRunWhenStepDoesNotWaitForItsFuture() throws Exception {
+    RunReport report = endless(it -> returning(it, new CompletableFuture<>())).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
+    assertThat(report.measured().succeeded()).isZero();
+    assertThat(report.reasons()).singleElement().asString().contains("step \"send\"", "get()");
+  }
+
+  @Test
+  void acceptsOnlyFuturesThatHaveSucceeded() throws Exception {
+    FutureTask<String> cancelled = new FutureTask<>(() -> "sent");
+    cancelled.cancel(false);
+    List<Object> wrong =
+        List.of(
+            new FutureTask<>(() -> "sent"),
+            cancelled,
+            CompletableFuture.failedFuture(new IOException("no broker")),
+            new CompletableFuture<>().minimalCompletionStage());
+
+    for (Object each : wrong) {
+      assertThat(failureOf(it -> returning(it, each))).containsInstanceOf(UsageException.class);
+    }
+    assertThat(failureOf(it -> returning(it, CompletableFuture.completedFuture(1)))).isEmpty();
+    assertThat(failureOf(it -> returning(it, CompletableFuture.completedStage(1)))).isEmpty();
+  }
+
+  private static void returning(Iteration it, Object result) throws Exception {
+    it.step("send", () -> result);
   }
 
   @Test

@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +124,20 @@ final class IterationContext implements Iteration {
 
   @Override
   public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
-    return steps.step(name, null, action);
+    return steps.step(name, null, () -> requireFinished(name, action.call()));
+  }
+
+  /** Rejects a result that would leave the time or the failure of a call unrecorded. */
+  private static <T extends @Nullable Object> T requireFinished(String step, T result) {
+    // A stage comes first, since a minimal one is a Future whose own methods throw.
+    Object outcome =
+        result instanceof CompletionStage<?> stage ? stage.toCompletableFuture() : result;
+    if (outcome instanceof Future<?> future && future.state() != Future.State.SUCCESS) {
+      throw new UsageException(
+          "step \"%s\" returned a future that has not succeeded; wait for it inside the step, with %s"
+              .formatted(step, result instanceof Future ? "get()" : "toCompletableFuture().get()"));
+    }
+    return result;
   }
 
   @Override

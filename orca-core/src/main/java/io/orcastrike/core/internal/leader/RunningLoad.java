@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.TeamMember;
+import io.orcastrike.core.internal.verdict.MistakeFinder;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
@@ -45,6 +46,7 @@ final class RunningLoad {
   private final long t0;
   private final IntervalWriter intervals;
   private final RunResults results;
+  private final MistakeFinder mistakes;
   private final Map<Integer, Message.FinalReport> finalReports = new HashMap<>();
   private final List<DroneLoss> lost = new ArrayList<>();
   private final LeaderLag lag = new LeaderLag();
@@ -53,7 +55,6 @@ final class RunningLoad {
   /** The finished workloads that the plan takes into account. */
   private Map<String, Long> finished = Map.of();
 
-  private Optional<StopReason> mistake = Optional.empty();
   private Optional<Duration> stoppedAt = Optional.empty();
 
   RunningLoad(Effect.Go go, TestLifecycle test, LeaderStateMachine machine, JournalWriter journal) {
@@ -62,6 +63,7 @@ final class RunningLoad {
     this.team = go.team();
     this.t0 = go.t0();
     this.plan = test.plan();
+    this.mistakes = new MistakeFinder(plan.plan());
     this.intervals = new IntervalWriter(journal, team);
     this.results = new RunResults(this::plan, names(), test.settings().maxLag(), intervals::swarm);
   }
@@ -79,9 +81,7 @@ final class RunningLoad {
         intervals.add(drone, batch, merged);
       }
       results.writes().add(drone, batch.snapshot().writes());
-      if (mistake.isEmpty()) {
-        mistake = StopReason.ofMistake(batch.snapshot());
-      }
+      mistakes.add(batch.snapshot());
     }
     if (batch.last() != null) {
       finalReports.put(drone, batch.last());
@@ -229,7 +229,7 @@ final class RunningLoad {
 
   /** Returns the first mistake in the test that a drone has reported. */
   Optional<StopReason> mistake() {
-    return mistake;
+    return mistakes.mistake();
   }
 
   /** Returns the drones that were lost, in order. */

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.core.internal.bundle.AuthorCode;
 import io.orcastrike.core.internal.text.TextClipper;
@@ -161,6 +162,7 @@ public final class ErrorReader {
     boolean isPlain =
         error instanceof RequirementException
             || error instanceof UsageException
+            || error instanceof InvalidArgumentException
             || error instanceof StuckException
             || error instanceof UserLeftException
             || error instanceof ResponseDetails;

@@ -1,12 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.UsageException;
-import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Verdict;
-import java.util.Optional;
 
 /**
  * The reason why a run ends early.
@@ -59,24 +55,6 @@ public record StopReason(Verdict verdict, Fault fault, boolean interrupts) {
   /** Returns the reason of a run that a bug in Orca has ended. */
   public static StopReason crashed(String reason) {
     return new StopReason(Verdict.INTERNAL_ERROR, new Fault.RunFailed(reason), true);
-  }
-
-  /** Returns the reason to end a run whose snapshot has a {@link UsageException}. */
-  public static Optional<StopReason> ofMistake(MetricsSnapshot snapshot) {
-    return snapshot.errors().stream()
-        .filter(errors -> isMistake(errors.key()))
-        .findFirst()
-        .map(errors -> new StopReason(Verdict.USAGE, mistake(errors), true));
-  }
-
-  /** Tells whether errors are a {@link UsageException}, or were caused by one. */
-  public static boolean isMistake(ErrorKey key) {
-    return key.type().equals(UsageException.class.getName());
-  }
-
-  private static Fault mistake(MetricsSnapshot.Failures errors) {
-    return new Fault.Mistake(
-        errors.key().place(), errors.samples().stream().findFirst().orElse(""));
   }
 
   /** Tells whether the process is about to be killed. */

@@ -39,7 +39,7 @@ class JdbcPageTest {
   @TempDir Path folder;
 
   @Test
-  void countsEveryQueryAndShowsSmallPoolInItsOwnStep() throws Exception {
+  void countsEveryQueryOnceAndShowsSmallPoolAsPhase() throws Exception {
     try (Postgres postgres = new Postgres();
         URLClassLoader loader =
             DocPage.read("docs/guides/add-a-protocol.md").compileClass("DatabaseTest", folder)) {
@@ -62,15 +62,16 @@ class JdbcPageTest {
 
         ResultSet counted = sql.executeQuery("select last_value from queries");
         assertThat(counted.next()).isTrue();
-        Distribution pool = times(report, "pool");
+        Distribution pool = times(report, "query > pool");
         Distribution query = times(report, "query");
         assertThat(counted.getLong(1))
             .isEqualTo(report.iterationTotals().succeeded())
+            .isEqualTo(report.measured().count() + report.warmUp().count())
             .isEqualTo(pool.count())
             .isEqualTo(query.count());
         assertThat(query.percentile(50).orElseThrow()).isGreaterThanOrEqualTo(30_000);
         assertThat(pool.percentile(50).orElseThrow())
-            .isGreaterThan(query.percentile(50).orElseThrow());
+            .isGreaterThan(query.percentile(50).orElseThrow() / 2);
       }
     }
   }

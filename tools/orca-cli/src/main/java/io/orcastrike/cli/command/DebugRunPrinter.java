@@ -6,7 +6,7 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.DebugRun.ScenarioResult;
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.core.internal.verdict.MistakeFinder;
 import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.text.AnswerText;
@@ -84,6 +84,11 @@ final class DebugRunPrinter {
     return exitCode;
   }
 
+  private static boolean hasMistake(DebugRun.ScenarioResult result) {
+    return result.errors().stream()
+        .anyMatch(error -> MistakeFinder.isMistake(error.key(), result.failure().isEmpty()));
+  }
+
   private int print(DebugRun debugRun) throws CliException {
     debugRun.results().forEach(this::print);
     debugRun.verified().forEach(this::print);
@@ -91,9 +96,7 @@ final class DebugRunPrinter {
     if (debugRun.failure().isPresent()) {
       throw new CliException(Verdict.NOT_PREPARED, debugRun.failure().get(), null);
     }
-    if (debugRun.results().stream()
-        .flatMap(result -> result.errors().stream())
-        .anyMatch(error -> StopReason.isMistake(error.key()))) {
+    if (debugRun.results().stream().anyMatch(DebugRunPrinter::hasMistake)) {
       return Verdict.USAGE.exitCode();
     }
     boolean allSucceeded =

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.orcastrike.api.Secret;
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -102,7 +103,7 @@ public final class Json {
 
   private static JsonPointer pointer(String text) {
     if (!text.isEmpty() && !text.startsWith("/")) {
-      throw new IllegalArgumentException(
+      throw new InvalidArgumentException(
           "JSON pointer must be empty or start with /, was "
               + HeaderField.quoted(text)
               + (text.startsWith("$")

@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.UsageException;
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import java.util.ArrayList;
@@ -20,16 +21,22 @@ public final class JsonTemplate {
   /** A {@code %s} or {@code %d}, and the text before it. */
   private record Placeholder(String before, boolean isNumber, boolean isQuoted) {}
 
-  private record Parts(List<Placeholder> placeholders, String end) {}
+  private record Parts(List<Placeholder> placeholders, String end, boolean hasIndex) {}
 
   /**
    * Returns a template with its values, in UTF-8.
    *
    * @throws UsageException if it has another number of placeholders, or yields invalid JSON
-   * @throws IllegalArgumentException if a value cannot be written in its place
+   * @throws IllegalArgumentException if a value cannot be written in its place, or a placeholder is
+   *     numbered
    */
   public static byte[] fill(String template, @Nullable Object[] values, Json.Mapper mapper) {
     Parts parts = parse(template);
+    if (parts.hasIndex()) {
+      throw new InvalidArgumentException(
+          "the JSON template %s has a numbered placeholder such as %%1$s; write %%s and pass the value again, or write %%%% for a per cent sign"
+              .formatted(shown(template)));
+    }
     if (parts.placeholders().size() != values.length) {
       throw wrongCount(template, parts, values.length);
     }
@@ -62,6 +69,7 @@ public final class JsonTemplate {
     List<Placeholder> placeholders = new ArrayList<>();
     StringBuilder text = new StringBuilder();
     boolean isQuoted = false;
+    boolean hasIndex = false;
     for (int at = 0; at < template.length(); ) {
       char first = template.charAt(at++);
       char second = at < template.length() ? template.charAt(at) : ' ';
@@ -76,11 +84,13 @@ public final class JsonTemplate {
         text.append(first).append(second);
         at++;
       } else {
+        // Only one digit, since %20$select is part of an address.
+        hasIndex |= first == '%' && Character.isDigit(second) && template.startsWith("$", at + 1);
         isQuoted ^= first == '"';
         text.append(first);
       }
     }
-    return new Parts(placeholders, text.toString());
+    return new Parts(placeholders, text.toString(), hasIndex);
   }
 
   private static String write(

@@ -1,6 +1,6 @@
 package io.orcastrike.http.internal.xml;
 
-import io.orcastrike.api.UsageException;
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +35,7 @@ public final class XPathSearch {
   /**
    * Returns the text of each node that an expression selects, or else its one value.
    *
-   * @throws UsageException if the expression is invalid
+   * @throws InvalidArgumentException if the expression is invalid
    * @throws XmlException if the document has a name of the expression only with another prefix
    */
   public static List<String> values(Document document, String expression) {
@@ -45,7 +45,7 @@ public final class XPathSearch {
           ? StreamSupport.stream(nodes.spliterator(), false).map(XPathSearch::text).toList()
           : List.of(compiled.evaluate(document));
     } catch (XPathExpressionException e) {
-      throw new UsageException(
+      throw new InvalidArgumentException(
           "invalid XPath 1.0 expression %s: %s"
               .formatted(
                   HeaderField.quoted(expression),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.internal.InvalidArgumentException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,7 +67,7 @@ class JsonTest {
   @Test
   void rejectsInvalidPointer() {
     assertThatThrownBy(() -> at("total"))
-        .isExactlyInstanceOf(IllegalArgumentException.class)
+        .isExactlyInstanceOf(InvalidArgumentException.class)
         .hasMessage("JSON pointer must be empty or start with /, was \"total\"");
     assertThatThrownBy(() -> at("$.total")).hasMessageContaining("JSONPath is not supported");
   }
