@@ -19,6 +19,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.core.internal.leader.SimulatedRun;
+import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Launch;
@@ -423,14 +424,66 @@ class GalleryTest {
             it -> {
               buy(it);
               if (it.number() % 4 == 0) {
-                Exception failure = new IllegalStateException("the receipt has no order number");
-                failure.setStackTrace(
-                    new StackTraceElement[0]); // or the answer would name this line
-                throw failure;
+                throw thrownAt(31);
               }
             });
 
     assertAnswer("failed-between-requests", report());
+  }
+
+  @Test
+  void failsInAGroupForAWhile() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it ->
+                it.step(
+                    "checkout",
+                    () -> {
+                      buy(it);
+                      if (it.number() / 100 == 1) {
+                        throw thrownAt(31);
+                      }
+                    }))
+        .threshold(FEW_ERRORS);
+
+    assertAnswer("failed-in-group", report());
+  }
+
+  @Test
+  void blamesNeitherSideIfIterationsFailBeforeTheirFirstRequest() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              throw thrownAt(31);
+            });
+
+    assertThat(RunAnswer.of(report().build()).headline())
+        .isEqualTo(
+            "shop at 10 arrivals a second: 300 of 300 iterations of \"buy\" failed at"
+                + " Shop.java:31");
+  }
+
+  @Test
+  void namesNoLineIfIterationsFailAtSeveral() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              buy(it);
+              throw thrownAt(it.number() % 3 == 0 ? 31 : 32);
+            });
+
+    assertThat(RunAnswer.of(report().build()).headline())
+        .endsWith("300 of 300 iterations of \"buy\" failed, but no request failed");
+  }
+
+  private static Exception thrownAt(int line) {
+    Exception failure = new IllegalStateException("the receipt has no order number");
+    failure.setStackTrace(
+        new StackTraceElement[] {new StackTraceElement("Shop", "buy", "Shop.java", line)});
+    return failure;
   }
 
   @Test

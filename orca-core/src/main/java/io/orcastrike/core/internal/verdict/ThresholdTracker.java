@@ -11,6 +11,7 @@ import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import io.orcastrike.result.internal.wording.MetricWords;
@@ -367,6 +368,12 @@ final class ThresholdTracker implements ThresholdEvaluator {
     }
     if (state == State.FAILED) {
       result.faults(new Causes(run).of(threshold, reader, figure.value));
+      if (reader instanceof ShareReader.Errors
+          && of.step().isEmpty()
+          && of.scope() != Selector.Scope.ITERATIONS
+          && StatsData.failedOnlyBetweenRequests(run.select(of))) {
+        result.words(Optional.of(MetricWords.betweenRequests(threshold, of)));
+      }
     }
     if (figure.fails && !bestCase.hasOutliers) {
       result.bestCase(

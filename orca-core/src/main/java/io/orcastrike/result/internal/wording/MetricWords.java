@@ -16,8 +16,18 @@ public final class MetricWords {
    * @param of its selector or, for a threshold on each request, one request
    */
   public static String of(Threshold threshold, Selector of) {
-    return of(threshold.metric(), of)
-        + (threshold.from().isZero() ? "" : " from " + Formats.clock(threshold.from().toSeconds()))
+    return of(threshold.metric(), of) + period(threshold);
+  }
+
+  /** Returns the words for a limit on failed requests that has counted only other failures. */
+  public static String betweenRequests(Threshold threshold, Selector of) {
+    return "failures between requests"
+        + of.scenario().map(name -> " of " + quote(name)).orElse("")
+        + period(threshold);
+  }
+
+  private static String period(Threshold threshold) {
+    return (threshold.from().isZero() ? "" : " from " + Formats.clock(threshold.from().toSeconds()))
         + threshold.until().map(time -> " until " + Formats.clock(time.toSeconds())).orElse("");
   }
 

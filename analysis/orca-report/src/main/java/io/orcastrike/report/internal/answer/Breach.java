@@ -80,7 +80,23 @@ public record Breach(RunReport report, ThresholdResult limit) {
                         && each.topic() != Topic.OTHER)
             .findFirst()
             .map(each -> ", and " + each.clause());
-    return first.lead() + ": " + first.clause() + second.orElse("");
+    boolean isBetween = first.blamesNeither() && new Failures(first.report).wereBetweenRequests();
+    return first.lead()
+        + ": "
+        + first.clause()
+        + second.orElse(isBetween ? ", but no request failed" : "");
+  }
+
+  /** Tells whether it is about errors that the test could have caused as well as the service. */
+  boolean blamesNeither() {
+    return hasFailed(Topic.ERRORS)
+        && !new Failures(report).pointToService()
+        && fault().filter(it -> it instanceof Fault.IterationsFailed || isOfGroup(it)).isPresent();
+  }
+
+  private boolean isOfGroup(Fault fault) {
+    return fault instanceof Fault.StepFailed it
+        && report.measured().step(it.place().step()).kind() == Stats.Kind.GROUP;
   }
 
   /**
@@ -142,19 +158,14 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   private String when(String plan) {
     Optional<Period> period = period().filter(it -> !it.isWholeRun());
+    String sometimes =
+        blamesNeither() ? "the run of " + plan + " had failures" : plan + " " + topic().sometimes;
+    String always = blamesNeither() ? "at" : topic().always;
     return period
         .flatMap(Period::stall)
         .map(stall -> silence(report, stall))
-        .or(
-            () ->
-                period.map(
-                    it ->
-                        plan
-                            + " "
-                            + topic().sometimes
-                            + " "
-                            + it.textWithLoad(report.info().peak())))
-        .orElse(plan + " " + topic().always + " " + report.info().peak());
+        .or(() -> period.map(it -> sometimes + " " + it.textWithLoad(report.info().peak())))
+        .orElse(plan + " " + always + " " + report.info().peak());
   }
 
   /** Says what a stalled service did. Its other workloads may have got answers. */
@@ -181,6 +192,13 @@ public record Breach(RunReport report, ThresholdResult limit) {
     Stats all = Limits.requests(worst(), report.measured());
     return Optional.ofNullable(
         switch (fault) {
+          case Fault.StepFailed it when blamesNeither() ->
+              "%s %s steps %s%s"
+                  .formatted(
+                      FaultWording.of(it.failed(), it.total()),
+                      quote(it.place().step()),
+                      howFailed(it, it.failed()),
+                      at(it.place()));
           case Fault.StepFailed it
               when worst().faults().size() > 1 || it.place().step().isEmpty() ->
               FaultWording.of(all.failed(), all.count())
@@ -193,10 +211,11 @@ public record Breach(RunReport report, ThresholdResult limit) {
                       quote(it.place().step()),
                       howFailed(it, it.failed()));
           case Fault.IterationsFailed it ->
-              "%s iterations%s failed"
+              "%s iterations%s failed%s"
                   .formatted(
                       FaultWording.of(it.failed(), it.total()),
-                      it.place().scenario().isEmpty() ? "" : " of " + quote(it.place().scenario()));
+                      it.place().scenario().isEmpty() ? "" : " of " + quote(it.place().scenario()),
+                      at(it.place()));
           case Fault.ArrivalsDropped it ->
               FaultWording.of(it.dropped(), it.planned()) + " arrivals could not start";
           case Fault.Hang it when it.isOfWorkload() ->
@@ -207,6 +226,10 @@ public record Breach(RunReport report, ThresholdResult limit) {
           case Fault.TooSlow it -> null;
           default -> FaultWording.ALONE.notice(fault).text();
         });
+  }
+
+  private String at(Fault.Place place) {
+    return new Failures(report).line(place).map(" at "::concat).orElse("");
   }
 
   /** Says that they failed, and how if most or all failed in the same way. */

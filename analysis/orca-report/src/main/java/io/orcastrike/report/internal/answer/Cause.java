@@ -137,9 +137,9 @@ final class Cause {
     if (Failures.isDeparture(error)) {
       return "In %s%s, %s".formatted(FaultWording.quote(key.scenario()), at(key.place()), message);
     }
-    String what =
-        key.step().isEmpty() ? "The test's code" + at(key.place()) : FaultWording.quote(key.step());
-    return what + " failed: " + message;
+    return key.step().isEmpty()
+        ? "An iteration failed%s: %s".formatted(at(key.place()), message)
+        : FaultWording.quote(key.step()) + " failed: " + message;
   }
 
   /** Leaves out the status line, which the message repeats, unless there is nothing else. */
@@ -162,7 +162,7 @@ final class Cause {
     Set<List<Object>> kinds = new HashSet<>();
     return report.errors().stream()
         .filter(each -> each.lastAt().toSeconds() >= start.toSeconds())
-        .filter(each -> places.stream().anyMatch(place -> isIn(each.key(), place)))
+        .filter(each -> places.stream().anyMatch(place -> Failures.isIn(each.key(), place)))
         .filter(each -> kinds.add(List.of(each.key().type(), each.key().status())))
         .limit(MAX_ERRORS)
         .toList();
@@ -175,10 +175,6 @@ final class Cause {
       case Fault.Hang it -> Optional.of(it.place());
       default -> Optional.empty();
     };
-  }
-
-  private static boolean isIn(ErrorKey error, Fault.Place place) {
-    return error.scenario().equals(place.scenario()) && error.step().equals(place.step());
   }
 
   List<Line> ofSlowness() {
@@ -338,7 +334,12 @@ final class Cause {
               .filter(each -> status / 100 != 5 && !Failures.couldNotConnect(each))
               .flatMap(each -> each.examples().stream().findFirst())
               .flatMap(example -> steps.repeat(example.id()))
-              .orElseGet(() -> steps.readLog(since));
+              .orElseGet(
+                  () ->
+                      worst.blamesNeither() && failures.wereBetweenRequests()
+                          ? NextSteps.say(
+                              "compare what the test expects with what the service sent")
+                          : steps.readLog(since));
     };
   }
 
@@ -379,7 +380,7 @@ final class Cause {
     return switch (fault) {
       case Fault.StepFailed it -> it.since();
       case Fault.IterationsFailed it
-          when departures().noneMatch(each -> isIn(each.key(), it.place())) ->
+          when departures().noneMatch(each -> Failures.isIn(each.key(), it.place())) ->
           it.since();
       case Fault.Slowdown it -> Optional.of(it.since());
       case Fault.Stall it -> Optional.of(it.since());

@@ -1,11 +1,16 @@
 package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.UserLeftException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** What the failed requests of a run have in common. */
@@ -32,6 +37,36 @@ record Failures(RunReport report) {
     return neverSucceeded()
         && report.errors().stream().anyMatch(Failures::couldNotConnect)
         && report.errors().stream().allMatch(error -> couldNotConnect(error) || isDeparture(error));
+  }
+
+  /** Tells whether iterations or groups failed, but no request did. */
+  boolean wereBetweenRequests() {
+    return StatsData.failedOnlyBetweenRequests(report.measured());
+  }
+
+  /**
+   * Tells whether a named request failed or a connection was lost. Any other exception may be the
+   * fault of the test or of the service.
+   */
+  boolean pointToService() {
+    return report.measured().requests().stream().anyMatch(each -> each.failed() > 0)
+        || report.connections().stream().anyMatch(each -> each.lost() > 0);
+  }
+
+  /** Returns the line of the test at which the errors of a place were thrown, if they share one. */
+  Optional<String> line(Fault.Place place) {
+    List<String> lines =
+        report.errors().stream()
+            .map(ErrorGroup::key)
+            .filter(key -> isIn(key, place))
+            .map(ErrorKey::place)
+            .distinct()
+            .toList();
+    return lines.stream().findFirst().filter(line -> lines.size() == 1 && !line.isEmpty());
+  }
+
+  static boolean isIn(ErrorKey error, Fault.Place place) {
+    return error.scenario().equals(place.scenario()) && error.step().equals(place.step());
   }
 
   boolean neverSucceeded() {
