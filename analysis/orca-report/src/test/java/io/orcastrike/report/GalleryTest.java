@@ -377,6 +377,13 @@ class GalleryTest {
   }
 
   @Test
+  void countsRepeatsAfterA401() throws Exception {
+    buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
+
+    assertAnswer("passed-with-renewed-tokens", report().counters(Map.of("http retries after 401", 12L)));
+  }
+
+  @Test
   void writesTheNextStepForJUnit() throws Exception {
     launch = Launch.by(Launch.Tool.JUNIT_ANNOTATION);
     buyers().scenario("buy", it -> call(it, "log in", 2_400)).threshold(QUICK);

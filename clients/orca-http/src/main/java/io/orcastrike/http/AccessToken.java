@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.http.internal.session.Client;
 import io.orcastrike.http.internal.session.TokenSource;
@@ -17,6 +18,10 @@ import java.io.IOException;
  * <p>If the target answers 401, the token is renewed, once for all users who share it, and the call
  * is sent once more. A streamed body or a write that a redirect has turned into a GET is not sent
  * again. Then, and if the new token is rejected too, a 401 causes no renewal for 5 seconds.
+ *
+ * <p>If the rejected token was within the lifetime that the server or the test stated, and its
+ * renewal had not begun, the call counts as a failed request. It still returns the second response,
+ * so the iteration goes on. After a logout, call {@link #forget}.
  *
  * <p>Safe for use by many threads.
  */
@@ -42,6 +47,15 @@ public final class AccessToken {
     return source
         .current(client.user(iteration), client.settings().wire().timeouts().longest())
         .text();
+  }
+
+  /**
+   * Drops the token and its refresh token, as after a logout. The next call that needs the token
+   * logs in again. A shared token is dropped for all its users.
+   */
+  @Experimental
+  public void forget() {
+    source.state().forget();
   }
 
   TokenSource source() {

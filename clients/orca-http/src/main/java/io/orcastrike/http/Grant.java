@@ -17,14 +17,14 @@ public final class Grant {
 
   private final Token token;
 
-  private Grant(String text, Duration lifetime, Optional<String> refreshToken) {
-    this.token = new Token(text, lifetime, refreshToken);
+  private Grant(Token token) {
+    this.token = token;
   }
 
   /**
    * Returns a grant without a refresh token.
    *
-   * @param lifetime for how long the token is valid once the login has returned
+   * @param lifetime for how long the token is valid once the login has returned. A 401 within that time counts as a failed request
    * @throws IllegalArgumentException if the token is blank or cannot be sent in a header, or the
    *     lifetime is not positive
    */
@@ -35,24 +35,25 @@ public final class Grant {
     if (!lifetime.isPositive()) {
       throw new IllegalArgumentException("lifetime must be positive, was " + lifetime);
     }
-    return new Grant(token, lifetime, Optional.empty());
+    return new Grant(new Token(token, lifetime, true, Optional.empty()));
   }
 
   /**
    * Reads the response of an OAuth 2 token endpoint (RFC 6749, 5.1). Without {@code expires_in},
-   * the token lasts a minute.
+   * the token is used for up to a minute, and the target may let it expire sooner.
    *
    * @throws IOException if it has no {@code access_token}, or {@code expires_in} is not a number
    */
   public static Grant of(Response response) throws IOException {
     try {
       Optional<String> token = response.json("/access_token").filter(text -> !text.isBlank());
+      Optional<String> expiresIn = response.json("/expires_in");
       // Some endpoints write it as a decimal or a string.
-      double seconds = Double.parseDouble(response.json("/expires_in").orElse(DEFAULT_SECONDS));
-      return new Grant(
+      double seconds = Double.parseDouble(expiresIn.orElse(DEFAULT_SECONDS));
+      return new Grant(new Token(
           token.orElseThrow(() -> invalid("has no access_token", response)),
           Duration.ofMillis(Math.max(1_000, (long) (seconds * 1_000))),
-          response.json("/refresh_token"));
+          expiresIn.isPresent(), response.json("/refresh_token")));
     } catch (InvalidJsonException e) {
       throw invalid("is not JSON", response);
     } catch (NumberFormatException e) {
@@ -68,7 +69,7 @@ public final class Grant {
   /** Returns a copy with a refresh token, which the next login receives. */
   @CheckReturnValue
   public Grant refreshToken(String value) {
-    return new Grant(token.text(), token.lifetime(), Optional.of(value));
+    return new Grant(token.withRefreshToken(value));
   }
 
   Token token() {

@@ -558,13 +558,103 @@ class AccessTokenTest {
   }
 
   @Test
-  void repeatsCallAfter401WithinOneSuccessfulRequest() throws Exception {
-    target.on("/api", exchange -> Target.answer(exchange, granted.get() == 1 ? 401 : 200, ""));
-    user.request().bearer(login.token()).get("/api");
+  void countsRejectionOfAValidTokenAsFailedAndReturnsTheSecondResponse() throws Exception {
+    rejectFirstTokenAfter(Duration.ofSeconds(298));
 
+    assertThat(user.request().bearer(login.token()).get("/api").status()).isEqualTo(200);
     assertThat(granted).hasValue(2);
     assertThat(it.steps()).containsOnlyOnce("GET /api");
+    assertThat(it.failedSteps()).containsExactly("GET /api");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {299_001, 301_000})
+  void excusesTokenThatExpiresInFlight(long millis) throws Exception {
+    rejectFirstTokenAfter(Duration.ofMillis(millis));
+
+    assertRepeatedWithoutFailure(user.request().bearer(login.token()));
+  }
+
+  @Test
+  void excusesTokenThatAgedDuringASlowLogin() throws Exception {
+    rejectFirstTokenAfter(Duration.ofSeconds(6));
+    Login slow = (me, refresh) -> {
+      nanos.addAndGet(Duration.ofSeconds(5).toNanos());
+      return Grant.of("t" + granted.incrementAndGet(), Duration.ofSeconds(10));
+    };
+
+    assertRepeatedWithoutFailure(user.request().bearer(http.token("slow", slow)));
+  }
+
+  @Test
+  void excusesCallIfOneOfItsTokensHasNoStatedLifetime() throws Exception {
+    rejectFirstTokenAfter(Duration.ZERO);
+    target.on("/key", exchange -> Target.answer(exchange, 200, "{\"access_token\": \"k\"}"));
+    AccessToken key = http.token("key", (me, refresh) -> Grant.of(me.post("/key")).refreshToken("r"));
+
+    assertRepeatedWithoutFailure(user.request().bearer(login.token()).header("X-Key", key));
+  }
+
+  @Test
+  void excusesTokenThatAnotherUserHasReplaced() throws Exception {
+    AccessToken shared = http.token("shared", (me, refresh) -> Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
+    HttpCall withOldToken = user.request().bearer(shared.value(it));
+    nanos.addAndGet(Duration.ofSeconds(250).toNanos());
+    try (FakeIteration other = new FakeIteration(1)) {
+      assertThat(shared.value(other)).isEqualTo("shared-t2");
+    }
+    rejectFirstTokenAfter(Duration.ZERO);
+
+    assertRepeatedWithoutFailure(withOldToken);
+  }
+
+  @Test
+  void excusesTokenThatAnUnfinishedRenewalMayHaveRevoked() throws Exception {
+    AccessToken token = http.token("own", (me, refresh) -> {
+      if (granted.incrementAndGet() == 2) {
+        throw new IOException("the new token never arrived");
+      }
+      return Grant.of("t" + granted, Duration.ofSeconds(300));
+    });
+    assertThat(token.value(it)).isEqualTo("t1");
+    nanos.addAndGet(Duration.ofSeconds(250).toNanos());
+    rejectFirstTokenAfter(Duration.ZERO);
+
+    assertRepeatedWithoutFailure(user.request().bearer(token));
+  }
+
+  @Test
+  void logsInWithoutTheRefreshTokenAfterForget() throws Exception {
+    user.request().bearer(login.token()).post("/logout");
+    rejectFirstTokenAfter(Duration.ZERO);
+    login.token().forget();
+    user.request().bearer(login.token()).get("/api");
+
+    assertThat(target.asked()).extracting(Target.Asked::path).containsExactly("/token", "/logout", "/token", "/api");
+    assertThat(target.asked().get(2).body()).isEqualTo("grant_type=client_credentials");
     assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @Test
+  void repeatsUnmeasuredCallWhoseValidTokenIsRejected() throws Exception {
+    rejectFirstTokenAfter(Duration.ZERO);
+
+    assertThat(http.unmeasured().request().bearer(login.token()).get("/api").status()).isEqualTo(200);
+  }
+
+  private void rejectFirstTokenAfter(Duration delay) {
+    target.on("/api", exchange -> {
+      boolean isFirst = exchange.getRequestHeaders().getFirst("Authorization").endsWith("t1");
+      nanos.addAndGet(isFirst ? delay.toNanos() : 0);
+      Target.answer(exchange, isFirst ? 401 : 200, "");
+    });
+  }
+
+  private void assertRepeatedWithoutFailure(HttpCall call) throws Exception {
+    assertThat(call.get("/api").status()).isEqualTo(200);
+    assertThat(it.steps()).containsOnlyOnce("GET /api");
+    assertThat(it.failedSteps()).isEmpty();
+    assertThat(it.counters()).containsEntry("http retries after 401", 1L);
   }
 
   @Test

@@ -98,7 +98,7 @@ class TokenPlacesTest {
         .containsExactly(
             (header + " " + path).replace('N', '1'), (header + " " + path).replace('N', '2'));
     assertThat(it.stepsWithoutPhases()).containsExactly("GET /api?a=1");
-    assertThat(it.failedSteps()).isEmpty();
+    assertThat(it.failedSteps()).containsExactly("GET /api?a=1");
   }
 
   @Test

@@ -13,7 +13,10 @@ public enum Traffic {
    * HTTP requests that were retried because the server refused them, or ended their connection
    * without an answer. Those that only missed a connection's graceful end are not included.
    */
-  UNANSWERED("http requests unanswered");
+  UNANSWERED("http requests unanswered"),
+
+  /** HTTP calls that were sent again with a new token, whether or not they count as failed. */
+  REPEATED_AFTER_401("http retries after 401");
 
   private final String counter;
 

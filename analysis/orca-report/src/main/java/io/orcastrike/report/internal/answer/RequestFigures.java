@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.Statistic;
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.limit.ChartedLimit;
@@ -146,6 +147,10 @@ final class RequestFigures {
     }
     if (showsTimes && all.failed() > 0) {
       note.add("the times leave out failures");
+    }
+    long repeated = report.counters().getOrDefault(Traffic.REPEATED_AFTER_401.counter(), 0L);
+    if (repeated > 0) {
+      note.add("overall, Orca repeated %s with a new token after a 401".formatted(Formats.plural(repeated, "request")));
     }
     return note.toString();
   }

@@ -10,6 +10,8 @@ import io.orcastrike.http.internal.token.Token;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts a call's tokens into its request. If the target rejects them, it renews them and sends the
@@ -29,7 +31,12 @@ final class Authorization implements Exchange {
   /** Runs a login in the middle of a call. */
   @FunctionalInterface
   interface Renewal {
-    void run(Action login) throws IOException, InterruptedException;
+    /**
+     * Runs the login.
+     *
+     * @param unexpected the 401 if the target had to accept the tokens; null if one may have expired
+     */
+    void run(Action login, @Nullable Reply unexpected) throws IOException, InterruptedException;
   }
 
   Authorization(Exchange next, Call call, Session session, List<Token> first, Renewal renewal) {
@@ -43,7 +50,11 @@ final class Authorization implements Exchange {
   @Override
   public Reply send(Request request, BodyHandler handler) throws IOException, InterruptedException {
     Reply first = next.send(withTokens(request), handler);
-    if (!isUnauthorized(first) || !rejectTokens()) {
+    if (!isUnauthorized(first)) {
+      return first;
+    }
+    Reply unexpected = areTokensGuaranteed() ? first : null;
+    if (!rejectTokens()) {
       return first;
     }
     if (!isRepeatable(request, first)) {
@@ -51,7 +62,7 @@ final class Authorization implements Exchange {
       return first;
     }
     try {
-      renewal.run(this::renewTokens);
+      renewal.run(this::renewTokens, unexpected);
     } catch (IOException e) {
       return first; // the failed renewal has a warning of its own
     }
@@ -82,6 +93,12 @@ final class Authorization implements Exchange {
     CallBody body = request.body();
     return (body == null || body.isRepeatable())
         && request.hop().method().equals(rejected.hop().method());
+  }
+
+  /** A 401 does not say which token it means, so one that may have expired explains it. */
+  private boolean areTokensGuaranteed() {
+    return IntStream.range(0, tokens.size())
+        .allMatch(i -> call.tokens().get(i).source().state().isGuaranteed(tokens.get(i)));
   }
 
   /** Reports that the target has rejected the tokens, and tells whether others are available. */

@@ -75,9 +75,9 @@ public record Call(
     exchange = new Redirects(exchange, this, session.settings());
     if (!first.isEmpty()) {
       Authorization.Renewal untimed =
-          login -> {
+          (login, unexpected) -> {
             long begin = System.nanoTime();
-            renewal.run(login);
+            renewal.run(login, unexpected);
             network.resendAfter(System.nanoTime() - begin);
           };
       exchange = new Authorization(exchange, this, session, first, untimed);
@@ -90,10 +90,10 @@ public record Call(
                 : new DecodedBody(response, request.call()).ofFailed(session.settings().maxBody()));
   }
 
-  /** Sends the call outside the load. Whatever would be counted as a failure is thrown. */
+  /** Sends the call outside the load. Whatever would be counted as a failure is thrown, except for a 401 that a new token resolves. */
   public Reply sendUnmeasured(Session session, BodyHandler handler)
       throws IOException, InterruptedException {
-    Reply reply = send(session, logIn(session), Action::run, new StepTimings(), handler);
+    Reply reply = send(session, logIn(session), (login, unexpected) -> login.run(), new StepTimings(), handler);
     checks.require(reply, (check, passed, note) -> {});
     reply.decode();
     if (options.loadsResources().test(reply)) {

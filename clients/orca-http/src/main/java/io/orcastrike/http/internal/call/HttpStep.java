@@ -6,6 +6,7 @@ import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.RedirectStep;
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.exchange.StepTimings;
@@ -31,6 +32,9 @@ public final class HttpStep {
   private final StepTimings timings = new StepTimings();
   private @Nullable Reply reply;
 
+  /** A 401 that fails the request even if its repeat succeeds. */
+  private @Nullable Reply rejection;
+
   /**
    * How a step has ended.
    *
@@ -54,6 +58,8 @@ public final class HttpStep {
     try {
       try {
         receiver.record(request.timeout(call.request().timeouts().whole()), () -> exchange(tokens));
+      } catch (TokenRejectedException e) {
+        // The failure is recorded, and the test goes on with the second response.
       } catch (IOException | HttpRequirementException | LeakException e) {
         if (!continuesAfter(e)) {
           throw e;
@@ -102,6 +108,7 @@ public final class HttpStep {
         loadResources(received);
       }
       reportRedirect(received);
+      failIfRejected();
     } catch (LeakException e) {
       reply = e.reply();
       throw e;
@@ -110,7 +117,17 @@ public final class HttpStep {
     }
   }
 
-  private void renew(Action login) throws IOException, InterruptedException {
+  private void failIfRejected() throws TokenRejectedException {
+    Reply first = rejection;
+    if (first != null) {
+      timings.status(first.status());
+      request.note(first::summary);
+      throw new TokenRejectedException(first);
+    }
+  }
+
+  private void renew(Action login, @Nullable Reply unexpected) throws IOException, InterruptedException {
+    rejection = unexpected;
     try {
       request.untimed(
           () -> {
@@ -122,7 +139,7 @@ public final class HttpStep {
     } catch (Exception e) {
       throw notRethrown(e);
     }
-    iteration.count("http retries after 401", 1);
+    iteration.count(Traffic.REPEATED_AFTER_401.counter(), 1);
   }
 
   private void reportRedirect(Reply received) {

@@ -66,6 +66,11 @@ public final class StepTimings {
     resourcesFailure = failure;
   }
 
+  /** Reports the status of an earlier response instead of the last. */
+  public void status(int earlier) {
+    status = STATUSES[earlier];
+  }
+
   /** Returns the time spent waiting for a free connection; -1 if there was no wait. */
   public long waited() {
     return wait;

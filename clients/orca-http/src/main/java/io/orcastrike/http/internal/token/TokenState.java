@@ -25,19 +25,23 @@ public final class TokenState {
 
   private static final Duration LONG_WAIT = Duration.ofSeconds(1);
 
+  /** Servers round the time of expiry to whole seconds, as in a JWT. */
+  private static final Duration ROUNDING = Duration.ofSeconds(1);
+
   private final ClientTokens tokens;
 
   private final LongSupplier nanos;
 
-  /** Held during a login. It guards the next two fields, and the monitor guards the others. */
+  /** Held during a login. It guards the next field, and the monitor guards the others. */
   private final ReentrantLock loggingIn = new ReentrantLock();
 
-  private Optional<String> refreshToken = Optional.empty();
   private @Nullable Throwable failure;
 
+  private Optional<String> refreshToken = Optional.empty();
   private @Nullable Token token;
   private long renewAt;
   private long expiresAt;
+  private long guaranteedUntil;
   private long ignoresRejectionsUntil;
 
   /**
@@ -91,12 +95,10 @@ public final class TokenState {
   }
 
   private void logIn(TokenLogin login) throws InterruptedException {
-    Optional<String> offered = refreshToken;
-    refreshToken = Optional.empty(); // a server may accept it only once
+    long begin = nanos.getAsLong();
+    Optional<String> offered = beginLogin(begin);
     try {
-      Token granted = tokens.logIn(login, offered);
-      refreshToken = granted.refreshToken().or(() -> offered); // RFC 6749, section 6
-      take(granted);
+      take(tokens.logIn(login, offered), offered, begin);
     } catch (InterruptedException e) {
       throw e; // the next iteration that needs the token takes over
     } catch (Exception | AssertionError e) {
@@ -107,11 +109,22 @@ public final class TokenState {
     }
   }
 
-  private synchronized void take(Token granted) {
+  /** Returns the refresh token for a login. */
+  private synchronized Optional<String> beginLogin(long now) {
+    guaranteedUntil = now; // a server may revoke the old token as soon as it issues the new one
+    Optional<String> offered = refreshToken;
+    refreshToken = Optional.empty(); // a server may accept it only once
+    return offered;
+  }
+
+  private synchronized void take(Token granted, Optional<String> offered, long loginBegin) {
     long now = nanos.getAsLong();
     long lifetime = granted.lifetime().toNanos();
     token = granted;
+    refreshToken = granted.refreshToken().or(() -> offered); // RFC 6749, section 6
     failure = null;
+    // The server may have issued the token at any time during the login.
+    guaranteedUntil = granted.isLifetimeStated() ? loginBegin + lifetime - ROUNDING.toNanos() : now;
     expiresAt = now + lifetime;
     renewAt = now + (long) (lifetime * ThreadLocalRandom.current().nextDouble(0.7, 0.8));
   }
@@ -141,6 +154,23 @@ public final class TokenState {
 
   private synchronized boolean isDue() {
     return nanos.getAsLong() - renewAt >= 0;
+  }
+
+  /**
+   * Tells whether the target has to accept a token: it is certainly within a stated lifetime, and
+   * its replacement has not begun.
+   */
+  public synchronized boolean isGuaranteed(Token sent) {
+    return sent.equals(valid()) && nanos.getAsLong() - guaranteedUntil < 0;
+  }
+
+  /** Expires the token and drops the refresh token, so that the next use logs in from the start. */
+  public synchronized void forget() {
+    refreshToken = Optional.empty();
+    if (valid() != null) { // otherwise a login is due, or has just failed and must wait
+      expiresAt = nanos.getAsLong();
+      renewAt = expiresAt;
+    }
   }
 
   /** Expires a token that the target rejected, and tells whether another may be available. */
