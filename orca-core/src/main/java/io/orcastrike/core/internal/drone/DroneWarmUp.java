@@ -132,6 +132,8 @@ public final class DroneWarmUp {
     if (length.isPositive()) {
       warmedNanos.addAndGet(length.toNanos());
       EngineWarmUp.run(body, length, clock, DroneWarmUp::roundTrip);
+    } else if (mode != JvmWarmUp.NONE) {
+      EngineWarmUp.runOnce(body);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
 
@@ -80,6 +81,11 @@ public final class EngineWarmUp {
             .scenario("arrive", body),
         clock,
         codec);
+  }
+
+  /** Runs one iteration of a client, to load its classes. It does not wait for the run's clock. */
+  static void runOnce(Scenario body) throws InterruptedException {
+    run(Plan.named("warm-up").load("once", iterations(1)).scenario("visit", body), Clock.system(), snapshot -> {});
   }
 
   /**

@@ -74,12 +74,13 @@ class DroneWarmUpTest {
   }
 
   @Test
-  void runsNoClientIterationsForLowRates() throws InterruptedException {
+  void runsOneClientIterationForLowRates() throws InterruptedException {
     Duration length = warmUp.clientLength(plan(5));
 
     warmUp.warm(runner -> runner.run(it -> touched.incrementAndGet(), length));
 
-    assertThat(touched).hasValue(0);
+    assertThat(touched).hasValue(1);
+    assertThat(clock.asked()).isZero();
   }
 
   @Test
@@ -87,7 +88,9 @@ class DroneWarmUpTest {
     DroneWarmUp disabled = new DroneWarmUp(clock, JvmWarmUp.NONE);
     disabled.warm(plan(100));
     disabled.rest(plan(100));
+    disabled.warm(runner -> runner.run(it -> touched.incrementAndGet(), Duration.ZERO));
 
+    assertThat(touched).hasValue(0);
     assertThat(clock.asked()).isZero();
     assertThat(disabled.clientLength(plan(100))).isZero();
   }

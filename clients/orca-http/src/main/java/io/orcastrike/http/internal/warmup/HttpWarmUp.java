@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.warmup;
 
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.client.WarmUp;
@@ -8,6 +9,8 @@ import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -26,6 +29,9 @@ public final class HttpWarmUp {
   /** Guards what has been warmed up. Code is compiled once for all clients of a process. */
   private static final ReentrantLock WARMING = new ReentrantLock();
 
+  /** The kinds of client that have run an iteration in this process. */
+  private static final Set<Kind> USED = ConcurrentHashMap.newKeySet();
+
   private static Duration http1Warmed = Duration.ZERO;
   private static Duration http2Warmed = Duration.ZERO;
   private static boolean isHttp2Loaded;
@@ -33,6 +39,8 @@ public final class HttpWarmUp {
   private final boolean secure;
   private final boolean http2;
   private final Clients clients;
+
+  private record Kind(boolean secure, boolean http2) {}
 
   /** Opens clients like the one to warm up. */
   @FunctionalInterface
@@ -43,6 +51,9 @@ public final class HttpWarmUp {
 
   /** A client of a loopback server, whose iterations make typical calls. */
   public interface Client extends Scenario, AutoCloseable {
+    @Override
+    void run(Iteration it) throws IOException, InterruptedException;
+
     /** Makes one request outside of an iteration. */
     void ping() throws IOException, InterruptedException;
 
@@ -63,14 +74,14 @@ public final class HttpWarmUp {
   }
 
   /**
-   * Warms up until this process has had the warm-up time that the drone asks for. Concurrent
+   * Warms up until this process has had the warm-up time that the drone asks for, and at least one iteration of this kind of client. Concurrent
    * callers wait. Leaves no threads or sockets behind.
    */
   public void runOn(ClientContext drone) throws InterruptedException {
     WARMING.lockInterruptibly();
     try {
       if (http2 && !isHttp2Loaded) {
-        // Even without time to warm up, the first users must not wait for its classes.
+        // Even if the drone runs no warm-up iterations, the first users must not wait for its classes.
         drone.warmUp(runner -> withHttp2(Client::ping));
         isHttp2Loaded = true;
       }
@@ -78,14 +89,31 @@ public final class HttpWarmUp {
       Duration left = length.minus(http2 ? http2Warmed : http1Warmed);
       if (left.isPositive()) {
         drone.warmUp(runner -> runRounds(runner, left));
+        USED.add(new Kind(secure, http2));
         if (http2) {
           http2Warmed = length;
         } else {
           http1Warmed = length;
         }
+      } else if (!USED.contains(new Kind(secure, http2))) {
+        drone.warmUp(runner -> runner.run(this::loadClasses, Duration.ZERO));
       }
     } finally {
       WARMING.unlock();
+    }
+  }
+
+  /**
+   * Makes the first calls. The iteration starts its own server, so a drone that runs none opens no
+   * port, and one that may not listen still runs its test.
+   */
+  private void loadClasses(Iteration it) throws IOException, InterruptedException {
+    USED.add(new Kind(secure, http2));
+    if (http2) {
+      withHttp2(client -> client.run(it));
+    }
+    if (!http2 || secure) { // the HTTP/2 server has no TLS
+      withHttp1(client -> client.run(it));
     }
   }
 
