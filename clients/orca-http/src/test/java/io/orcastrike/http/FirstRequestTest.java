@@ -24,11 +24,12 @@ class FirstRequestTest {
   @Test
   void findsTheClientsClassesLoaded() throws Exception {
     try (Target target = new Target()) {
-      String log = NewJvm.run(List.of("-verbose:class"), OneRequest.class, target.url());
+      String url = target.url().replace("127.0.0.1", "localhost");
+      String log = NewJvm.run(List.of("-verbose:class"), OneRequest.class, url);
 
       assertThat(log.substring(log.indexOf(BEGIN), log.indexOf(END)).lines())
           .filteredOn(line -> line.contains("] io.orcastrike.http."))
-          .hasSizeLessThan(10); // this server's response differs a little from the warm-up's
+          .hasSizeLessThan(4); // this server's response differs a little from the warm-up's
       assertThat(log).contains("] " + HttpCall.class.getName());
       assertThat(target.asked()).hasSize(1);
     }
@@ -48,7 +49,10 @@ class FirstRequestTest {
 
     @Override
     public Plan plan(Parameters parameters) {
-      return Plan.named("first").load("one", LoadProfile.iterations(1)).scenario("visit", this::visit).build();
+      return Plan.named("first")
+          .load("one", LoadProfile.iterations(1))
+          .scenario("visit", this::visit)
+          .build();
     }
 
     @Override

@@ -24,8 +24,9 @@ public interface WarmUp {
     /**
      * Runs a body like real iterations, a few at a time and back to back, without recording them.
      *
-     * @param length how long to run them; zero runs a single one, which loads the classes, or none if the drone's warm-up is turned off. The lengths of all calls should add up to
-     *     at most {@link ClientContext#warmUpLength()}
+     * @param length how long to run them; zero runs a single one, which loads the classes, or none
+     *     if the drone's warm-up is turned off. The lengths of all calls should add up to at most
+     *     {@link ClientContext#warmUpLength()}
      */
     void run(Scenario body, Duration length) throws InterruptedException;
   }

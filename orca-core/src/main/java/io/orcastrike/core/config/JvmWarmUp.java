@@ -4,8 +4,8 @@ import io.orcastrike.api.Experimental;
 
 /**
  * How a drone prepares its JVM before the load, so that the first seconds measure the target and
- * not the JIT compiler. It never calls the target. For a plan that starts with only a
- * few iterations per second, it only loads the classes of the HTTP client.
+ * not the JIT compiler. It never calls the target. For a plan that starts with only a few
+ * iterations per second, it only loads the classes of the HTTP client.
  */
 @Experimental
 public enum JvmWarmUp {

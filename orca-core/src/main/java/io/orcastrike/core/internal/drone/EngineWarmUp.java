@@ -85,7 +85,10 @@ public final class EngineWarmUp {
 
   /** Runs one iteration of a client, to load its classes. It does not wait for the run's clock. */
   static void runOnce(Scenario body) throws InterruptedException {
-    run(Plan.named("warm-up").load("once", iterations(1)).scenario("visit", body), Clock.system(), snapshot -> {});
+    run(
+        Plan.named("warm-up").load("once", iterations(1)).scenario("visit", body),
+        Clock.system(),
+        snapshot -> {});
   }
 
   /**

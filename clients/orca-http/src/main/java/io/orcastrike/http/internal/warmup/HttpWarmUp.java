@@ -5,12 +5,15 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.client.WarmUp;
 import io.orcastrike.http.internal.encoding.PageSummary;
+import io.orcastrike.http.internal.socket.HostResolver;
 import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -25,6 +28,8 @@ public final class HttpWarmUp {
    * deoptimizes code.
    */
   private static final Duration ROUND = Duration.ofMillis(1_500);
+
+  private static final Duration MAX_LOOKUP = Duration.ofSeconds(1);
 
   /** Guards what has been warmed up. Code is compiled once for all clients of a process. */
   private static final ReentrantLock WARMING = new ReentrantLock();
@@ -74,14 +79,15 @@ public final class HttpWarmUp {
   }
 
   /**
-   * Warms up until this process has had the warm-up time that the drone asks for, and at least one iteration of this kind of client. Concurrent
-   * callers wait. Leaves no threads or sockets behind.
+   * Warms up until this process has had the warm-up time that the drone asks for, and at least one
+   * iteration of this kind of client. Concurrent callers wait. Leaves no threads or sockets behind.
    */
   public void runOn(ClientContext drone) throws InterruptedException {
     WARMING.lockInterruptibly();
     try {
       if (http2 && !isHttp2Loaded) {
-        // Even if the drone runs no warm-up iterations, the first users must not wait for its classes.
+        // Even if the drone runs no warm-up iterations, the first users must not wait for its
+        // classes.
         drone.warmUp(runner -> withHttp2(Client::ping));
         isHttp2Loaded = true;
       }
@@ -107,13 +113,18 @@ public final class HttpWarmUp {
    * Makes the first calls. The iteration starts its own server, so a drone that runs none opens no
    * port, and one that may not listen still runs its test.
    */
-  private void loadClasses(Iteration it) throws IOException, InterruptedException {
+  private void loadClasses(Iteration it)
+      throws IOException, InterruptedException, TimeoutException {
     USED.add(new Kind(secure, http2));
     if (http2) {
       withHttp2(client -> client.run(it));
     }
     if (!http2 || secure) { // the HTTP/2 server has no TLS
       withHttp1(client -> client.run(it));
+    }
+    // Those servers have no name, but most targets do.
+    try (HostResolver names = new HostResolver(InetAddress::getAllByName, warning -> {})) {
+      names.lookUp("localhost", System.nanoTime() + MAX_LOOKUP.toNanos());
     }
   }
 
