@@ -1,0 +1,19 @@
+package io.orcastrike.faults;
+
+/** A row of the table: what the service does after its first few calls, until the run ends. */
+enum Behaviour {
+  HEALTHY,
+  /** Healthy: it states no lifetime for its tokens, and lets them expire soon. */
+  EXPIRES_TOKENS,
+  /** Healthy: each visit ends with a logout, which revokes the token. */
+  LOGS_USERS_OUT,
+  DOWN_FROM_THE_START,
+  DIES,
+  HANGS,
+  ONE_REQUEST_HANGS,
+  ONE_REQUEST_FAILS,
+  BECOMES_SLOW,
+  /** It grants tokens for an hour, and forgets them soon. */
+  REJECTS_TOKENS,
+  CUTS_RESPONSES
+}

@@ -1,0 +1,93 @@
+package io.orcastrike.faults;
+
+import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.spi.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides how a shop reacts to each call, whatever the protocol. Its fault begins after a number of
+ * calls and not at a time, so a slow start cannot skip the healthy part.
+ */
+final class Service {
+  private static final int HEALTHY_CALLS = 10;
+  private static final int USES_OF_SHORT_TOKEN = 3;
+  private static final Duration SLOW = Duration.ofMillis(800);
+
+  /** What a protocol's server has to do with a call. */
+  enum Reaction {
+    ANSWER,
+    FAIL,
+    REJECT_TOKEN,
+    NEVER_ANSWER,
+    /** Send the first part of a successful response, and abort it. */
+    CUT,
+    /** Stop listening, and drop all connections. */
+    DIE
+  }
+
+  private final Clock clock = new FreezeProofClock();
+  private final Behaviour behaviour;
+  private final Map<String, Integer> usesOfTokens = new HashMap<>();
+  private int logins;
+  private int calls;
+  private int rejections;
+
+  Service(Behaviour behaviour) {
+    this.behaviour = behaviour;
+  }
+
+  synchronized String logIn() {
+    String token = "token-" + ++logins;
+    usesOfTokens.put(token, 0);
+    return token;
+  }
+
+  Optional<Duration> statedLifetime() {
+    return behaviour == Behaviour.EXPIRES_TOKENS
+        ? Optional.empty()
+        : Optional.of(Duration.ofHours(1));
+  }
+
+  synchronized int rejections() {
+    return rejections;
+  }
+
+  /** Returns the reaction to a call, once it is due. */
+  Reaction call(String request, String token) throws InterruptedException {
+    synchronized (this) {
+      if (!use(token, request.equals("logout"))) {
+        rejections++;
+        return Reaction.REJECT_TOKEN;
+      }
+      if (++calls <= HEALTHY_CALLS) {
+        return Reaction.ANSWER;
+      }
+    }
+    return switch (behaviour) {
+      case HEALTHY, EXPIRES_TOKENS, LOGS_USERS_OUT, REJECTS_TOKENS -> Reaction.ANSWER;
+      case DOWN_FROM_THE_START, DIES -> Reaction.DIE;
+      case HANGS -> Reaction.NEVER_ANSWER;
+      case ONE_REQUEST_HANGS -> request.equals("pay") ? Reaction.NEVER_ANSWER : Reaction.ANSWER;
+      case ONE_REQUEST_FAILS -> request.equals("pay") ? Reaction.FAIL : Reaction.ANSWER;
+      case CUTS_RESPONSES -> Reaction.CUT;
+      case BECOMES_SLOW -> {
+        clock.sleepUntil(clock.nanos() + SLOW.toNanos());
+        yield Reaction.ANSWER;
+      }
+    };
+  }
+
+  /** Counts a use of a token, and tells whether it was valid. */
+  private boolean use(String token, boolean isLast) {
+    Integer uses = usesOfTokens.computeIfPresent(token, (key, before) -> before + 1);
+    if (isLast) {
+      usesOfTokens.remove(token);
+    }
+    boolean isShort =
+        behaviour == Behaviour.EXPIRES_TOKENS || behaviour == Behaviour.REJECTS_TOKENS;
+    return uses != null && (!isShort || uses <= USES_OF_SHORT_TOKEN);
+  }
+}
