@@ -380,7 +380,8 @@ class GalleryTest {
   void countsRepeatsAfterA401() throws Exception {
     buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
 
-    assertAnswer("passed-with-renewed-tokens", report().counters(Map.of("http retries after 401", 12L)));
+    assertAnswer(
+        "passed-with-renewed-tokens", report().counters(Map.of("http retries after 401", 12L)));
   }
 
   @Test

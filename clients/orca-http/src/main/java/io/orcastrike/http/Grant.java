@@ -24,7 +24,8 @@ public final class Grant {
   /**
    * Returns a grant without a refresh token.
    *
-   * @param lifetime for how long the token is valid once the login has returned. A 401 within that time counts as a failed request
+   * @param lifetime for how long the token is valid once the login has returned. A 401 within that
+   *     time counts as a failed request
    * @throws IllegalArgumentException if the token is blank or cannot be sent in a header, or the
    *     lifetime is not positive
    */
@@ -50,10 +51,12 @@ public final class Grant {
       Optional<String> expiresIn = response.json("/expires_in");
       // Some endpoints write it as a decimal or a string.
       double seconds = Double.parseDouble(expiresIn.orElse(DEFAULT_SECONDS));
-      return new Grant(new Token(
-          token.orElseThrow(() -> invalid("has no access_token", response)),
-          Duration.ofMillis(Math.max(1_000, (long) (seconds * 1_000))),
-          expiresIn.isPresent(), response.json("/refresh_token")));
+      return new Grant(
+          new Token(
+              token.orElseThrow(() -> invalid("has no access_token", response)),
+              Duration.ofMillis(Math.max(1_000, (long) (seconds * 1_000))),
+              expiresIn.isPresent(),
+              response.json("/refresh_token")));
     } catch (InvalidJsonException e) {
       throw invalid("is not JSON", response);
     } catch (NumberFormatException e) {

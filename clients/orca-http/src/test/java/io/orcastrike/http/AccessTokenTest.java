@@ -578,10 +578,11 @@ class AccessTokenTest {
   @Test
   void excusesTokenThatAgedDuringASlowLogin() throws Exception {
     rejectFirstTokenAfter(Duration.ofSeconds(6));
-    Login slow = (me, refresh) -> {
-      nanos.addAndGet(Duration.ofSeconds(5).toNanos());
-      return Grant.of("t" + granted.incrementAndGet(), Duration.ofSeconds(10));
-    };
+    Login slow =
+        (me, refresh) -> {
+          nanos.addAndGet(Duration.ofSeconds(5).toNanos());
+          return Grant.of("t" + granted.incrementAndGet(), Duration.ofSeconds(10));
+        };
 
     assertRepeatedWithoutFailure(user.request().bearer(http.token("slow", slow)));
   }
@@ -590,14 +591,19 @@ class AccessTokenTest {
   void excusesCallIfOneOfItsTokensHasNoStatedLifetime() throws Exception {
     rejectFirstTokenAfter(Duration.ZERO);
     target.on("/key", exchange -> Target.answer(exchange, 200, "{\"access_token\": \"k\"}"));
-    AccessToken key = http.token("key", (me, refresh) -> Grant.of(me.post("/key")).refreshToken("r"));
+    AccessToken key =
+        http.token("key", (me, refresh) -> Grant.of(me.post("/key")).refreshToken("r"));
 
     assertRepeatedWithoutFailure(user.request().bearer(login.token()).header("X-Key", key));
   }
 
   @Test
   void excusesTokenThatAnotherUserHasReplaced() throws Exception {
-    AccessToken shared = http.token("shared", (me, refresh) -> Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
+    AccessToken shared =
+        http.token(
+            "shared",
+            (me, refresh) ->
+                Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
     HttpCall withOldToken = user.request().bearer(shared.value(it));
     nanos.addAndGet(Duration.ofSeconds(250).toNanos());
     try (FakeIteration other = new FakeIteration(1)) {
@@ -610,12 +616,15 @@ class AccessTokenTest {
 
   @Test
   void excusesTokenThatAnUnfinishedRenewalMayHaveRevoked() throws Exception {
-    AccessToken token = http.token("own", (me, refresh) -> {
-      if (granted.incrementAndGet() == 2) {
-        throw new IOException("the new token never arrived");
-      }
-      return Grant.of("t" + granted, Duration.ofSeconds(300));
-    });
+    AccessToken token =
+        http.token(
+            "own",
+            (me, refresh) -> {
+              if (granted.incrementAndGet() == 2) {
+                throw new IOException("the new token never arrived");
+              }
+              return Grant.of("t" + granted, Duration.ofSeconds(300));
+            });
     assertThat(token.value(it)).isEqualTo("t1");
     nanos.addAndGet(Duration.ofSeconds(250).toNanos());
     rejectFirstTokenAfter(Duration.ZERO);
@@ -630,24 +639,47 @@ class AccessTokenTest {
     login.token().forget();
     user.request().bearer(login.token()).get("/api");
 
-    assertThat(target.asked()).extracting(Target.Asked::path).containsExactly("/token", "/logout", "/token", "/api");
+    assertThat(target.asked())
+        .extracting(Target.Asked::path)
+        .containsExactly("/token", "/logout", "/token", "/api");
     assertThat(target.asked().get(2).body()).isEqualTo("grant_type=client_credentials");
     assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @Test
+  void opensEventStreamWithANewTokenAndCountsTheRejection() throws Exception {
+    target.on(
+        "/news",
+        exchange ->
+            Target.answer(
+                exchange,
+                granted.get() == 1 ? 401 : 200,
+                "data: a\n\n",
+                "Content-Type",
+                "text/event-stream"));
+
+    try (EventStream news = user.step("news").bearer(login.token()).events("GET", "/news")) {
+      assertThat(news.step("first").await(event -> true).data()).isEqualTo("a");
+    }
+    assertThat(it.failedSteps()).containsExactly("news");
   }
 
   @Test
   void repeatsUnmeasuredCallWhoseValidTokenIsRejected() throws Exception {
     rejectFirstTokenAfter(Duration.ZERO);
 
-    assertThat(http.unmeasured().request().bearer(login.token()).get("/api").status()).isEqualTo(200);
+    assertThat(http.unmeasured().request().bearer(login.token()).get("/api").status())
+        .isEqualTo(200);
   }
 
   private void rejectFirstTokenAfter(Duration delay) {
-    target.on("/api", exchange -> {
-      boolean isFirst = exchange.getRequestHeaders().getFirst("Authorization").endsWith("t1");
-      nanos.addAndGet(isFirst ? delay.toNanos() : 0);
-      Target.answer(exchange, isFirst ? 401 : 200, "");
-    });
+    target.on(
+        "/api",
+        exchange -> {
+          boolean isFirst = exchange.getRequestHeaders().getFirst("Authorization").endsWith("t1");
+          nanos.addAndGet(isFirst ? delay.toNanos() : 0);
+          Target.answer(exchange, isFirst ? 401 : 200, "");
+        });
   }
 
   private void assertRepeatedWithoutFailure(HttpCall call) throws Exception {

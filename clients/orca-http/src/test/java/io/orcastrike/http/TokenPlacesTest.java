@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -99,6 +100,27 @@ class TokenPlacesTest {
             (header + " " + path).replace('N', '1'), (header + " " + path).replace('N', '2'));
     assertThat(it.stepsWithoutPhases()).containsExactly("GET /api?a=1");
     assertThat(it.failedSteps()).containsExactly("GET /api?a=1");
+  }
+
+  @Test
+  void reportsARejectedTokenWithoutShowingIt() throws Exception {
+    target.on(
+        "/api", each -> Target.answer(each, granted.get() == 1 ? 401 : 200, "unknown: hush/+=1"));
+    call("query").get("/api");
+
+    IterationEvent.Step step =
+        (IterationEvent.Step)
+            it.events().stream()
+                .filter(IterationEvent.Step.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+    assertThat(step.note()).startsWith("401 ").doesNotContain(SECRET);
+    assertThat(step.failure().orElseThrow())
+        .hasMessage(
+            "http 401 from GET /api before the token's lifetime was over; after a logout, call"
+                + " token.forget()")
+        .isInstanceOfSatisfying(
+            ResponseDetails.class, e -> assertThat(e.responseText()).endsWith("unknown: ***"));
   }
 
   @Test

@@ -52,6 +52,10 @@ public final class JettyChat {
               container.addMapping(
                   "/chat",
                   (request, response, done) -> {
+                    if ("Bearer token-1".equals(request.getHeaders().get("Authorization"))) {
+                      Response.writeError(request, response, done, 401);
+                      return null;
+                    }
                     if (request.hasSubProtocol("chat")) {
                       response.setAcceptedSubProtocol("chat");
                     }

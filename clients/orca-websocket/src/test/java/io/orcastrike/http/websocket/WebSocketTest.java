@@ -11,9 +11,12 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.Orca;
 import io.orcastrike.fixtures.FreePort;
+import io.orcastrike.http.AccessToken;
+import io.orcastrike.http.Grant;
 import io.orcastrike.http.HttpStatusException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -22,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -60,6 +64,25 @@ class WebSocketTest {
           .anyMatch(text -> text.contains("Upgrade: websocket") && text.contains("101"))
           .anyMatch(text -> text.startsWith("sent to") && text.endsWith("three"))
           .anyMatch(text -> text.startsWith("received from") && text.endsWith("a2"));
+    }
+  }
+
+  @Test
+  void opensWithANewTokenAndCountsTheRejectionOfAValidOne() throws Exception {
+    try (Client client = new Client(server.url())) {
+      AtomicInteger logins = new AtomicInteger();
+      AccessToken token =
+          client.http.token(
+              "own",
+              (user, refresh) ->
+                  Grant.of("token-" + logins.incrementAndGet(), Duration.ofHours(1)));
+
+      try (WebSocket chat =
+          client.sockets.open(
+              client.http.user(client.iteration).step("open").bearer(token), "/chat")) {
+        assertThat(chat.step("early").await(text -> true)).isEqualTo("welcome");
+      }
+      assertThat(client.iteration.failedSteps()).containsExactly("open");
     }
   }
 

@@ -150,7 +150,9 @@ final class RequestFigures {
     }
     long repeated = report.counters().getOrDefault(Traffic.REPEATED_AFTER_401.counter(), 0L);
     if (repeated > 0) {
-      note.add("overall, Orca repeated %s with a new token after a 401".formatted(Formats.plural(repeated, "request")));
+      note.add(
+          "Orca repeated %s with a new token after a 401"
+              .formatted(Formats.plural(repeated, "request")));
     }
     return note.toString();
   }

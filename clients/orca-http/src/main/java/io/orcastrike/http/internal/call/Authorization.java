@@ -34,7 +34,8 @@ final class Authorization implements Exchange {
     /**
      * Runs the login.
      *
-     * @param unexpected the 401 if the target had to accept the tokens; null if one may have expired
+     * @param unexpected the 401 if the target had to accept the tokens; null if one may have
+     *     expired
      */
     void run(Action login, @Nullable Reply unexpected) throws IOException, InterruptedException;
   }

@@ -90,10 +90,19 @@ public record Call(
                 : new DecodedBody(response, request.call()).ofFailed(session.settings().maxBody()));
   }
 
-  /** Sends the call outside the load. Whatever would be counted as a failure is thrown, except for a 401 that a new token resolves. */
+  /**
+   * Sends the call outside the load. Whatever would be counted as a failure is thrown, except for a
+   * 401 that a new token resolves.
+   */
   public Reply sendUnmeasured(Session session, BodyHandler handler)
       throws IOException, InterruptedException {
-    Reply reply = send(session, logIn(session), (login, unexpected) -> login.run(), new StepTimings(), handler);
+    Reply reply =
+        send(
+            session,
+            logIn(session),
+            (login, unexpected) -> login.run(),
+            new StepTimings(),
+            handler);
     checks.require(reply, (check, passed, note) -> {});
     reply.decode();
     if (options.loadsResources().test(reply)) {

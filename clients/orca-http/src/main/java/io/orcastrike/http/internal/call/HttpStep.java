@@ -126,7 +126,8 @@ public final class HttpStep {
     }
   }
 
-  private void renew(Action login, @Nullable Reply unexpected) throws IOException, InterruptedException {
+  private void renew(Action login, @Nullable Reply unexpected)
+      throws IOException, InterruptedException {
     rejection = unexpected;
     try {
       request.untimed(

@@ -5,8 +5,8 @@ import io.orcastrike.http.internal.exchange.Reply;
 import java.io.IOException;
 
 /**
- * The target rejected a valid token, and then accepted a new one. This fails the request, but is not
- * thrown to the test.
+ * The target rejected a valid token, and then accepted a new one. This fails the request, but is
+ * not thrown to the test.
  */
 final class TokenRejectedException extends IOException implements ResponseDetails {
   private static final long serialVersionUID = 1;

@@ -24,7 +24,8 @@ public final class Token {
    * @param isLifetimeStated whether the server or the test gave the lifetime; if not, it is a guess
    * @throws IllegalArgumentException if it cannot be sent in a header
    */
-  public Token(String text, Duration lifetime, boolean isLifetimeStated, Optional<String> refreshToken) {
+  public Token(
+      String text, Duration lifetime, boolean isLifetimeStated, Optional<String> refreshToken) {
     this.text = new HeaderField("Authorization", text).value(); // fails now, not in each call
     this.lifetime = lifetime.compareTo(MAX_LIFETIME) < 0 ? lifetime : MAX_LIFETIME;
     this.isLifetimeStated = isLifetimeStated;
