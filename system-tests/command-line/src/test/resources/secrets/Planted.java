@@ -1,6 +1,7 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.*;
+import io.orcastrike.api.client.*;
 import io.orcastrike.http.*;
 import io.orcastrike.http.websocket.*;
 import java.io.IOException;
@@ -55,13 +56,16 @@ public class Planted implements LoadTest {
   }
 
   @Override
-  public void prepare(DroneContext context) {
+  public void prepare(DroneContext context) throws InterruptedException {
     drone = context;
     // Shows that the log is as verbose as it can be.
     org.slf4j.LoggerFactory.getLogger("io.orcastrike.planted").debug("preparing");
     String url = parameters.text("url");
     failIf("prepare");
     http = Http.to(url).header("X-Key", secret("header")).sharedConnections(2).open(drone);
+    // The HTTP client's warm-up sends that header too, but only once in a process.
+    Scenario warmUp = it -> ClientIteration.of(it).exchange(() -> secret("header"));
+    ClientContext.of(drone).warmUp(runner -> runner.run(warmUp, Duration.ZERO));
     proxied =
         Http.to(url)
             .proxy(url.replace("//", "//ann:" + encoded("proxy").replace("+", "%20") + "@"))

@@ -29,6 +29,7 @@ final class ExchangeLog {
   private static final int MAX_HELD = 32;
 
   private final ErrorReader reader;
+  private final boolean isAllowed;
   private final AtomicLong failures = new AtomicLong();
 
   @SuppressWarnings("ThreadLocalUsage") // drones in one process must not share it
@@ -52,13 +53,14 @@ final class ExchangeLog {
     }
   }
 
-  ExchangeLog(ErrorReader reader) {
+  ExchangeLog(ErrorReader reader, boolean isAllowed) {
+    this.isAllowed = isAllowed;
     this.reader = reader;
   }
 
   /** Tells whether there is a log. Call the other methods only if there is. */
-  static boolean isOn() {
-    return LOG.isTraceEnabled();
+  boolean isOn() {
+    return isAllowed && LOG.isTraceEnabled();
   }
 
   /**

@@ -86,12 +86,13 @@ public final class MetricsRecorder {
   private record CheckCell(LongAdder passed, LongAdder failed) {}
 
   /**
-   * Creates a recorder for code without a test class.
+   * Creates a recorder for code without a test class, such as a warm-up. It logs no exchanges: they
+   * are not the test's, but may have its secret headers.
    *
    * @param mask masks secrets in names and error details
    */
   public MetricsRecorder(long t0, Set<String> reserved, UnaryOperator<String> mask) {
-    this(t0, reserved, new ErrorReader("", mask), WriteRecorder.NONE);
+    this(t0, reserved, new ErrorReader("", mask), WriteRecorder.NONE, false);
   }
 
   /**
@@ -102,12 +103,21 @@ public final class MetricsRecorder {
    * @param errors reads what the test throws
    */
   public MetricsRecorder(long t0, Set<String> reserved, ErrorReader errors, WriteRecorder writes) {
+    this(t0, reserved, errors, writes, true);
+  }
+
+  private MetricsRecorder(
+      long t0,
+      Set<String> reserved,
+      ErrorReader errors,
+      WriteRecorder writes,
+      boolean logsExchanges) {
     this.t0 = t0;
     this.reserved = Set.copyOf(reserved);
     this.reader = errors;
     this.writes = writes;
     this.errors = new ErrorRecorder(errors);
-    this.exchanges = new ExchangeLog(errors);
+    this.exchanges = new ExchangeLog(errors, logsExchanges);
     this.stepNames = new StepNameLimit(MetricLimits.MAX_NAMES, reserved);
     this.checkNames = new NameLimit(MetricLimits.MAX_NAMES, reserved);
     this.counterNames = new NameLimit(MetricLimits.MAX_NAMES, reserved);

@@ -362,7 +362,7 @@ public final class ScenarioRecorder {
 
   /** Tells whether there is an {@link ExchangeLog}, which the next two methods need. */
   public boolean logsExchanges() {
-    return ExchangeLog.isOn();
+    return recorder.exchanges().isOn();
   }
 
   /** Gives the log what the calling thread has sent or received for an iteration. */
