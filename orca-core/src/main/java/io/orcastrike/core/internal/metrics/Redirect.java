@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.metrics;
 
-
 /**
  * Where a redirected request ended.
  *

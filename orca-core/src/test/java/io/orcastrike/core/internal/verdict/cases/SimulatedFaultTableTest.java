@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * new} writes. Most faults begin only 20 s before the end, so that they affect few of the requests.
  */
 @Tag("slow")
-class FaultTableTest extends Cases {
+class SimulatedFaultTableTest extends Cases {
   private static final int SECONDS = 120;
   private static final int FAULT_BEGINS = SECONDS - 20;
   private static final long USUAL_MILLIS = 100;
