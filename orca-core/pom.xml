@@ -87,8 +87,6 @@
       <id>mutation</id>
       <properties>
         <tests.left.out>machine | long</tests.left.out>
-      </properties>
-      <properties>
         <verdict>io.orcastrike.core.internal.verdict</verdict>
         <protocol>io.orcastrike.core.internal.protocol</protocol>
         <targetClasses>${verdict}.*,${protocol}.*StateMachine*,${protocol}.DroneSession*,${protocol}.DroneRegistry,${protocol}.RegisteredDrone,${protocol}.Team,${protocol}.Candidates*,${protocol}.RetransmissionQueue*</targetClasses>
