@@ -45,8 +45,7 @@ public record Notice(
      */
     THRESHOLD,
     /**
-     * A default threshold failed. That is only a warning, because the plan has a limit of its own
-     * on that subject. Unless the run has failed anyway, the advice has the line that would make it
+     * A default threshold failed, but is only a warning: see {@link Fault.DefaultExceeded}. Unless the run has failed anyway, the advice has the line that would make it
      * fail.
      */
     DEFAULT_THRESHOLD,

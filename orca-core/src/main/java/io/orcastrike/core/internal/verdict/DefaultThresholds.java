@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 
 /**
  * The thresholds on the load that apply without being in the plan; docs/reference/verdict.md has
- * them as a table. Each default has a constant limit, and is independent of the other defaults. A
+ * them as a table. Each default has a constant limit. A
  * threshold in the plan can replace a default or turn it into a warning.
  *
  * <p>Used by one thread at a time.
@@ -291,14 +291,17 @@ final class DefaultThresholds {
   /** Tells whether a threshold of the plan turns a default into a warning. */
   private boolean isSoftened(Rule rule, Measurements run) {
     Metric metric = rule.threshold.metric();
-    return rule.strength == Strength.SOFT
-        && plan.thresholds().stream()
-            .filter(own -> softens(own, metric))
-            .anyMatch(
-                own ->
-                    scenarios(metric, run).stream()
-                        .anyMatch(
-                            name -> covers(own.metric(), name, run) && runsDuring(own, name, run)));
+    if (rule.strength == Strength.HARD) {
+      return false;
+    }
+    Predicate<String> isCovered =
+        name ->
+            plan.thresholds().stream()
+                .anyMatch(own -> softens(own, metric) && covers(own.metric(), name, run) && runsDuring(own, name, run));
+    List<String> scenarios = scenarios(metric, run);
+    return metric.kind() == Kind.CHECK_RATE
+        ? !scenarios.isEmpty() && scenarios.stream().allMatch(isCovered)
+        : scenarios.stream().anyMatch(isCovered);
   }
 
   /** Tells whether a threshold softens a default, provided that they share a scenario. */
@@ -319,7 +322,7 @@ final class DefaultThresholds {
   }
 
   /**
-   * Tells whether a threshold allows more errors than the defaults do, or any number of them in a
+   * Tells whether a threshold allows more than 5% of errors, or any number of them in a
    * part of the run. One that aborts the run is only a safety stop.
    */
   private static boolean expectsErrors(Threshold own) {
@@ -332,7 +335,7 @@ final class DefaultThresholds {
     return of.scope() == Selector.Scope.EACH_REQUEST || of.step().equals(Optional.of(request));
   }
 
-  /** Returns the scenarios of a default. For a check, that is the one in which it failed most. */
+  /** Returns the scenarios of a default. For a check, those are the ones in which it often failed. */
   private static List<String> scenarios(Metric metric, Measurements run) {
     String subject = metric.subject().orElse("");
     return switch (metric.kind()) {
@@ -340,11 +343,14 @@ final class DefaultThresholds {
       case CHECK_RATE ->
           run.whole().checks().stream()
               .filter(check -> check.name().equals(subject))
-              .max(Comparator.comparingLong(CheckResult::failed))
-              .map(check -> List.of(check.scenario()))
-              .orElse(List.of());
+              .filter(DefaultThresholds::exceedsLimit).map(CheckResult::scenario).toList();
       default -> Inspection.selector(metric).scenario().stream().toList();
     };
+  }
+
+  /** Tells whether a larger share of some checks failed than the default allows. */
+  static boolean exceedsLimit(CheckResult check) {
+    return check.failed() > MAX_ERRORS_OF_NAME * (check.failed() + check.passed());
   }
 
   private static boolean runsDuring(Threshold threshold, String scenario, Measurements run) {

@@ -45,12 +45,12 @@ final class HungRequests {
     }
 
     /**
-     * Counts only the calls that began in the silence. Timeouts take long, so they are the last
+     * Counts only the calls that began in the second of the last response, or later. Timeouts take long, so they are the last
      * calls to end even if later ones succeeded.
      */
     void add(SeriesStats timedOut, Second second) {
-      long silentMicros = (second.number() - since) * 1_000_000L + 500_000;
-      timeouts += timedOut.count() - timedOut.times().countFrom(silentMicros);
+      long tooOldMicros = (second.end() - since) * 1_000_000L + 500_000;
+      timeouts += timedOut.count() - timedOut.times().countFrom(tooOldMicros);
       firstStart = Math.clamp(second.start(timedOut.times().max().orElse(0)), since, firstStart);
       lastEnd = second.end();
     }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import java.util.stream.Stream;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Second;
@@ -97,14 +98,8 @@ public final class RunEvaluator {
     return new Evaluation(rules.verdict(), rules.validity(faults), faults, judged.results());
   }
 
-  /** Returns the workloads that hung as a whole, and the requests that hung in the others. */
+  /** Returns the workloads that hung as a whole, and then the requests that hung. */
   private List<Fault.Hang> hangs(Measurements run) {
-    List<Fault.Hang> hangs = new ArrayList<>(stalls.hangs(run));
-    List<String> workloads = hangs.stream().map(Fault.Hang::workload).toList();
-    hungRequests
-        .hangs(run)
-        .filter(each -> !workloads.contains(each.workload()))
-        .forEach(hangs::add);
-    return hangs;
+    return Stream.concat(stalls.hangs(run).stream(), hungRequests.hangs(run)).toList();
   }
 }

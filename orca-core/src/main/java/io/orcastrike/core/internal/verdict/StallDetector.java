@@ -145,8 +145,7 @@ final class StallDetector {
   }
 
   /**
-   * Returns the longest stall of each workload that was unusual for its request, unless a threshold
-   * already says that it hung.
+   * Returns the longest stall of each workload that was unusual for its request, unless it is part of a hang that a threshold reports.
    */
   List<Fault> faults(Measurements run, List<ThresholdResult> thresholds) {
     Map<String, Stall> byWorkload = new TreeMap<>();
@@ -156,7 +155,7 @@ final class StallDetector {
     for (ThresholdResult threshold : thresholds) {
       if (!threshold.faults().isEmpty()
           && threshold.faults().getFirst() instanceof Fault.Hang hang) {
-        byWorkload.remove(hang.workload());
+        byWorkload.computeIfPresent(hang.workload(), (name, stall) -> stall.from < hang.since().toSeconds() ? stall : null);
       }
     }
     return byWorkload.values().stream().map(each -> each.toFault(run)).toList();

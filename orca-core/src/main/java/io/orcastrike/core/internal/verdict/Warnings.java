@@ -247,9 +247,7 @@ record Warnings(Measurements run) {
   }
 
   private static boolean oftenFailed(CheckResult check) {
-    return check.failed() >= Measurements.MIN_CASES
-        && check.failed()
-            > DefaultThresholds.MAX_ERRORS_OF_NAME * (check.failed() + check.passed());
+    return check.failed() >= Measurements.MIN_CASES && DefaultThresholds.exceedsLimit(check);
   }
 
   /**

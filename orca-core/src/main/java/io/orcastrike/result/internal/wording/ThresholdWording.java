@@ -301,8 +301,12 @@ public final class ThresholdWording {
             + FaultWording.list(lines, ", ", MAX_THRESHOLDS));
   }
 
-  /** Returns the Java code that adds a threshold on the metric of a default. */
+  /** Returns the Java code that adds a threshold in place of a default. */
   private static String source(ThresholdResult result, String bound) {
+    if (result.step().isEmpty() && result.faults().stream().findFirst().orElse(null) instanceof Fault.Hang hang) {
+      // There is no step that an errorRate could name.
+      return ".threshold(failedTime(%s).atMost(%s))".formatted(literal(hang.workload()), bound);
+    }
     String subject = literal(result.subject().orElse(""));
     String function =
         switch (result.kind()) {

@@ -419,6 +419,14 @@ class DefaultThresholdsTest {
   }
 
   @Test
+  void softensACheckOnlyIfEachScenarioInWhichItOftenFailedExpectsErrors() {
+    UnaryOperator<Slices> outage = s -> s.iterations(100, 0, 5).check("c", "ok", 50, 150);
+
+    Story.of(ARRIVALS, s -> outage.apply(s).check("a", "ok", 0, 100)).fails(ON_OTHER_ERRORS);
+    Story.of(ARRIVALS, s -> outage.apply(s).check("a", "ok", 99, 1)).warns(ON_OTHER_ERRORS);
+  }
+
+  @Test
   void neverOverrulesALimitOnTheSameMetric() {
     requests(94, 6).warns(errorRate().below(0.01));
     journeys(94, 6).warns(errorRate().below(0.01));

@@ -50,6 +50,42 @@ class HungRequestsTest extends Cases {
   }
 
   @Case
+  void failsUsersWhoAllHangAtOnceAlthoughTheyLogOutAfterTheLoad(int drones) throws Exception {
+    plan.load("buyers", users(3).hold(ofSeconds(60)))
+        .scenario(
+            "buy",
+            it -> {
+              try {
+                buy(it, now() > 39.3, 30_000);
+              } finally {
+                call(it, "log out", 100);
+              }
+            });
+
+    assertThat(failed(assertVerdict(drones, Verdict.FAILED)))
+        .flatMap(ThresholdResult::faults)
+        .containsExactly(PAY_HUNG);
+  }
+
+  @Case
+  void stillFailsIfARequestThatMayTimeOutHangsToo(int drones) throws Exception {
+    plan.load("buyers", users(3).hold(ofSeconds(70)))
+        .scenario(
+            "buy",
+            it -> {
+              if (now() > 55) {
+                timeOut(it, "search", 30_000);
+              }
+              buy(it, now() > 39.3, 10_000);
+            })
+        .threshold(errorRate().step("search").atMost(1));
+
+    assertThat(failed(assertVerdict(drones, Verdict.FAILED)))
+        .flatMap(ThresholdResult::faults)
+        .containsExactly(PAY_HUNG);
+  }
+
+  @Case
   void onlyWarnsIfThePlanLimitsTheErrorsOfThatRequest(int drones) throws Exception {
     plan.load("buyers", open(4, 60))
         .scenario("buy", it -> buy(it, now() > 39.7, 10_000))
