@@ -102,10 +102,10 @@ public interface HttpCheck {
   /**
    * Checks that a regular expression is found somewhere in the body, as by {@link Response#match}.
    *
-   * @throws java.util.regex.PatternSyntaxException if the expression is invalid
+   * @throws IllegalArgumentException if the expression is invalid
    */
   static HttpCheck bodyMatches(String expression) {
-    Pattern pattern = Pattern.compile(expression);
+    Pattern pattern = Response.pattern(expression);
     return new BuiltInCheck(
         "body matches",
         expression,

@@ -1,5 +1,7 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.internal.InvalidArgumentException;
+import java.util.regex.PatternSyntaxException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.client.ResponseDetails;
@@ -133,7 +135,7 @@ public final class Response extends JsonText implements ResponseDetails {
    * @throws NoSuchElementException if it finds nothing
    */
   public String match(String expression) {
-    Matcher found = Pattern.compile(expression).matcher(text());
+    Matcher found = pattern(expression).matcher(text());
     if (!found.find()) {
       throw new NoSuchElementException(
           String.format(
@@ -151,7 +153,16 @@ public final class Response extends JsonText implements ResponseDetails {
    * order. The list is unmodifiable, and may be empty.
    */
   public List<String> matchAll(String expression) {
-    return Pattern.compile(expression).matcher(text()).results().map(Response::value).toList();
+    return pattern(expression).matcher(text()).results().map(Response::value).toList();
+  }
+
+  static Pattern pattern(String expression) {
+    try {
+      return Pattern.compile(expression);
+    } catch (PatternSyntaxException e) {
+      throw new InvalidArgumentException(
+          "invalid regular expression %s: %s".formatted(HeaderField.quoted(expression), e.getDescription()));
+    }
   }
 
   /** A group that took no part in the match is empty. */

@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import java.util.Iterator;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Metric.checkRate;
@@ -290,6 +291,27 @@ class MistakesTest {
         .asString()
         .endsWith(": unknown field \"nmae\"; available fields: [name]")
         .doesNotContain("Exception");
+  }
+
+  @Test
+  void toleratesRowWithoutFieldOnceALoopHasCompletedALap() throws Exception {
+    Iterator<Row> rows = List.of(new Row(Map.of("name", "ann")), new Row(Map.of())).iterator();
+    Plan plan =
+        Plan.named("loop")
+            .load("once", iterations(1))
+            .scenario(
+                "visit",
+                it -> {
+                  while (it.isActive()) {
+                    it.step("log in", () -> rows.next().text("name"));
+                  }
+                })
+            .build();
+
+    RunReport report = Orca.test(() -> parameters -> plan).clock(new FreezeProofClock()).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.measured().step("log in").succeeded()).isOne();
   }
 
   @Test

@@ -83,6 +83,9 @@ final class IterationContext implements Iteration {
   @Override
   public boolean isActive() {
     long now = steps.now();
+    if (state.lapStart().isPresent()) {
+      steps.recorder().completedLap();
+    }
     state.beginLap(now);
     return state.departure() == null
         && listener.isActive(

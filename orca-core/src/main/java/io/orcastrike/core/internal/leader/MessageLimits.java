@@ -269,6 +269,7 @@ final class MessageLimits {
     generator.mergedNames().forEach(name -> text("merged name", name, MAX_NAME_LENGTH));
     generator.userErrors().forEach(this::check);
     generator.departures().forEach(this::check);
+    generator.looped().forEach(names::requireScenario);
     generator.stoppedMicros().keySet().forEach(names::requireWorkload);
     generator.stoppedMicros().values().forEach(stopped -> micros("stoppedMicros", stopped));
     generator.shortages().values().forEach(times -> count("shortages", times));

@@ -159,6 +159,7 @@ public record MetricsSnapshot(
    * @param stoppedMicros when each workload that has stopped starting iterations did so
    * @param userErrors by workload, only once the load is over
    * @param departures by workload, up to then
+   * @param looped the scenarios in which a loop has completed a lap, up to then
    * @param mergedNames a few of the names that the drone could not keep apart so far
    */
   @RecordBuilder
@@ -174,6 +175,7 @@ public record MetricsSnapshot(
       Map<String, Long> stoppedMicros,
       Map<String, UserErrors> userErrors,
       Map<String, Departures> departures,
+      List<String> looped,
       List<String> mergedNames) {
     /** Nothing known. */
     public static final DroneStats UNKNOWN = inFlight(0);
@@ -185,6 +187,7 @@ public record MetricsSnapshot(
       stoppedMicros = Map.copyOf(stoppedMicros);
       userErrors = Map.copyOf(userErrors);
       departures = Map.copyOf(departures);
+      looped = List.copyOf(looped);
       mergedNames = List.copyOf(mergedNames);
     }
 

@@ -259,7 +259,7 @@ public final class MetricsRecorder {
                     .pauses(pauses())
                     .stoppedMicros(stoppedMicros)
                     .userErrors(all ? userErrors() : Map.of())
-                    .departures(departures())
+                    .departures(departures()).looped(cut(ScenarioRecorder::looped))
                     .mergedNames(mergedNames())
                     .build())
             .build();

@@ -46,6 +46,7 @@ public final class ScenarioRecorder {
   private final SlowIterationRecorder slowestTraced = new SlowIterationRecorder();
   private final AtomicLong nextTraceMicros = new AtomicLong();
   private final LongAccumulator longestMicros = new LongAccumulator(Math::max, -1);
+  private volatile boolean hasLooped;
   private final StepOrder order = new StepOrder();
 
   /** Since the last snapshot. Guarded by this. */
@@ -288,6 +289,18 @@ public final class ScenarioRecorder {
     return micros < 0
         ? List.of()
         : List.of(new MetricsSnapshot.LongestSuccess(workload, scenario, micros));
+  }
+
+  /** Notes that an iteration has called {@code isActive()} again. */
+  public void completedLap() {
+    if (!hasLooped) { // all users share this field, so they should only read it
+      hasLooped = true;
+    }
+  }
+
+  /** Returns the scenario's name if a loop has completed a lap; otherwise nothing. */
+  List<String> looped() {
+    return hasLooped ? List.of(scenario) : List.of();
   }
 
   synchronized List<Unfinished> cutUnfinished() {

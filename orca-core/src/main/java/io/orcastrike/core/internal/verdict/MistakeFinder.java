@@ -18,7 +18,7 @@ import java.util.Set;
  * <p>Used by one thread at a time.
  */
 public final class MistakeFinder {
-  /** The scenarios of which no iteration has succeeded on any drone. */
+  /** The scenarios of which no iteration, and no lap of a loop, has succeeded on any drone. */
   private final Set<String> unproven = new HashSet<>();
 
   private Optional<StopReason> mistake = Optional.empty();
@@ -40,6 +40,7 @@ public final class MistakeFinder {
   /** Reads a snapshot. Its successes count first, even those that came after its errors. */
   public void add(MetricsSnapshot snapshot) {
     snapshot.longest().forEach(success -> unproven.remove(success.scenario()));
+    snapshot.drone().looped().forEach(unproven::remove);
     if (mistake.isEmpty()) {
       mistake =
           snapshot.errors().stream()
