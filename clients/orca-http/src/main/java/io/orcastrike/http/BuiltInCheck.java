@@ -13,23 +13,21 @@ import java.util.function.Predicate;
  *
  * @param expected empty if the name says it all
  * @param statuses the expected ones, if it checks the status
+ * @param checksDestination whether it checks where a redirect ended
  */
 record BuiltInCheck(
     String name,
     String expected,
     Predicate<Response> check,
     Function<Response, String> actual,
-    List<Integer> statuses)
+    List<Integer> statuses, boolean checksDestination)
     implements HttpCheck {
-  /** The name of {@link HttpCheck#redirectedTo}. */
-  static final String REDIRECTED = "redirected";
-
   /** Longer than any output keeps, so that a secret at the cut-off can still be masked. */
   private static final int MAX_CHARACTERS = 4_000;
 
   BuiltInCheck(
       String name, String expected, Predicate<Response> check, Function<Response, String> actual) {
-    this(name, expected, check, actual, List.of());
+    this(name, expected, check, actual, List.of(), false);
   }
 
   @Override
@@ -60,11 +58,11 @@ record BuiltInCheck(
     };
   }
 
-  /** Tells whether a check is {@link HttpCheck#redirectedTo}. A custom one has no expected text. */
+  /** Tells whether a check is {@link HttpCheck#redirectedTo}. */
   static boolean isRedirectedTo(HttpCheck check) {
     return switch (check) {
       case BuiltInCheck builtIn ->
-          builtIn.name().equals(REDIRECTED) && !builtIn.expected().isEmpty();
+          builtIn.checksDestination();
       case NamedCheck named -> isRedirectedTo(named.check());
       default -> false;
     };

@@ -39,7 +39,7 @@ public interface HttpCheck {
         statuses.stream().map(String::valueOf).collect(Collectors.joining(" or ")),
         response -> statuses.contains(response.status()),
         response -> "was " + response.status(),
-        statuses);
+        statuses, false);
   }
 
   /**
@@ -53,10 +53,10 @@ public interface HttpCheck {
   static HttpCheck redirectedTo(String path) {
     AddressPattern pattern = new AddressPattern(path);
     return new BuiltInCheck(
-        BuiltInCheck.REDIRECTED,
+        "redirected",
         path,
         response -> response.redirect().filter(to -> pattern.matches(to.target())).isPresent(),
-        BuiltInCheck::redirect);
+        BuiltInCheck::redirect, List.of(), true);
   }
 
   /** Checks that the call was not redirected, for example to a login page. */

@@ -59,6 +59,7 @@ class RedirectResultsTest {
       user.step("accepted").acceptStatus(302).get("/go?/a");
       user.step("not followed").redirects(0).get("/go?/a");
       user.step("sign-on").get("/home");
+      user.step("login by query").get("/wiki");
       user.step("token").header("Authorization", "Bearer opensesame").get("/go?/t/opensesame");
       user.step("secret").get("/go?/s/" + secret);
     }
@@ -67,6 +68,7 @@ class RedirectResultsTest {
   @Test
   void countsWhereCallsOfTwoDronesEnded() throws Exception {
     try (Target target = new Target()) {
+      target.on("/wiki", call -> Target.answer(call, call.getRequestURI().getQuery() == null ? 302 : 200, "", "Location", "/wiki?do=login"));
       target.on(
           "/go",
           call -> Target.answer(call, 303, "", "Location", call.getRequestURI().getRawQuery()));
@@ -99,6 +101,7 @@ class RedirectResultsTest {
               result("accepted", "/a", 6, 0),
               result("not followed", "/a", 6, 6),
               result("sign-on", "/home", 6, 0),
+              result("login by query", "/wiki", 6, 6),
               result("token", "/t/***", 6, 6),
               result("secret", "/s/***", 6, 6));
     }

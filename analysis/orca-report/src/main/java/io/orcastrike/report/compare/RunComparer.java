@@ -111,6 +111,20 @@ public final class RunComparer {
         .orElseThrow(() -> new IllegalArgumentException("runs must not be empty"));
   }
 
+  /** The gain is measured against all earlier runs, so the latest alone cannot vouch for it. */
+  private static boolean endsAtSamePages(List<RunReport> earlier, Set<String> accepted, RunReport after) {
+    for (RunReport run : earlier.reversed()) {
+      RedirectChanges changes = new RedirectChanges(run, after);
+      if (!changes.warnings().isEmpty() || !changes.doubts().isEmpty()) {
+        return false;
+      }
+      if (accepted.contains(run.info().runId())) {
+        break;
+      }
+    }
+    return true;
+  }
+
   private static Comparison compare(
       RunReport before,
       List<RunReport> earlier,
@@ -184,7 +198,7 @@ public final class RunComparer {
     } else if (!doubts.isEmpty()) {
       outcome = Outcome.NOT_COMPARABLE;
     } else {
-      boolean isBetter = ratings.contains(Outcome.BETTER) && redirects.warnings().isEmpty();
+      boolean isBetter = ratings.contains(Outcome.BETTER) && endsAtSamePages(earlier, accepted, after);
       outcome = isBetter ? Outcome.BETTER : Outcome.NOISE;
     }
 

@@ -1,5 +1,7 @@
 package io.orcastrike.report.compare;
 
+import java.util.Set;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.Baseline;
@@ -89,7 +91,28 @@ class RedirectComparisonTest {
         .singleElement()
         .asString()
         .endsWith("now ends at /login (2,000 of 6,000 successful calls; before: 1)");
-    assertThat(headline(before, after)).endsWith("so no gain counts");
+    assertThat(headline(before, after)).endsWith("requests end at other pages than before");
+  }
+
+  @Test
+  void isNotBetterIfALikelyPathTakesOver() {
+    RunReport before = run(1, 1, to("/thanks", 3_600), to("/login", 2_400));
+
+    assertThat(compare(before, run(2, 0.3, to("/login", CALLS))).outcome()).isEqualTo(Outcome.NOISE);
+  }
+
+  @Test
+  void isNotBetterOneBuildLaterEither() {
+    List<RunReport> history = new ArrayList<>();
+    for (int day = 1; day < 12; day++) {
+      history.add(run(day, 1, to("/thanks", CALLS)));
+    }
+    history.add(run(12, 0.3, to("/login", CALLS)));
+    RunReport next = run(13, 0.3, to("/login", CALLS));
+    Set<String> accepted = Set.of(history.getLast().info().runId());
+
+    assertThat(RunComparer.history(history, Set.of(), next, CompareSettings.DEFAULT).outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(RunComparer.history(history, accepted, next, CompareSettings.DEFAULT).outcome()).isEqualTo(Outcome.BETTER);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.metrics;
 
+import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.PathIds;
@@ -20,6 +22,16 @@ class RedirectTest {
   void keepsWords() {
     assertThat(List.of("/", "/v2/oauth2/2fa", "/Account/LogOn.aspx", "/caf%C3%A9", "/keys/***"))
         .allSatisfy(path -> assertThat(PathIds.fold(path)).isEqualTo(path));
+  }
+
+  @Test
+  void keepsALoginPageThatAppearsAfterCountlessOtherPaths() {
+    RedirectLimit limit = new RedirectLimit(1);
+    UnaryOperator<String> kept = path -> limit.admit(0, "post", new Redirect(path, true)).path();
+
+    assertThat(IntStream.range(0, 500).mapToObj(i -> "/app/posts/" + i).map(kept).distinct()).hasSize(21);
+    assertThat(List.of("/login", "/app/login", "/sso/user/login"))
+        .allSatisfy(path -> assertThat(kept.apply(path)).isEqualTo(path));
   }
 
   @Test

@@ -148,7 +148,7 @@ public final class ComparisonAnswer {
 
   private String change() {
     if (endsElsewhere()) {
-      return "requests end at other pages than before, so no gain counts";
+      return "requests end at other pages than before";
     }
     return decidingClause().or(this::brokenLimit).orElse("no figure clearly changed");
   }

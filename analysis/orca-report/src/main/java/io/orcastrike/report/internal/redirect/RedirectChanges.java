@@ -23,9 +23,6 @@ public final class RedirectChanges {
   /** Where five redirects are to be expected, chance gives none in under 1% of runs (e^−5). */
   private static final int MIN_EXPECTED = 5;
 
-  /** A path's share must grow by this factor, or two equally likely paths would take turns. */
-  private static final int MIN_GROWTH = 3;
-
   private static final int MAX_NAMED = 3;
 
   private final List<String> doubts = new ArrayList<>();
@@ -52,7 +49,7 @@ public final class RedirectChanges {
     return doubts.stream().limit(MAX_NAMED).toList();
   }
 
-  /** Describes the requests that were redirected in both runs, but now often end elsewhere. */
+  /** Describes the requests that were redirected in both runs, but now end at some path far more often. */
   public List<String> warnings() {
     return warnings.stream().limit(MAX_NAMED).toList();
   }
@@ -99,10 +96,8 @@ public final class RedirectChanges {
   /** Tells whether many of one run's calls did something that far fewer of the other's did. */
   private static boolean standsOut(
       long count, RedirectResult one, long otherCount, RedirectResult other) {
-    double share = (double) count / one.succeeded();
-    return count >= MIN_CALLS
-        && share >= MIN_SHARE
-        && share * other.succeeded() >= Math.max(MIN_EXPECTED, MIN_GROWTH * otherCount);
+    double rise = (double) count / one.succeeded() - (double) otherCount / other.succeeded();
+    return count >= MIN_CALLS && rise >= MIN_SHARE && rise * other.succeeded() >= MIN_EXPECTED;
   }
 
   private static String onlyPath(RedirectResult result) {

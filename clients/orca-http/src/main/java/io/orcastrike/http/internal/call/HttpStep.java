@@ -151,7 +151,7 @@ public final class HttpStep {
     RedirectStep first = call.request().hop();
     boolean isExpected =
         !first.method().equals("GET")
-            || to.isPageOf(first.address())
+            || to.isPageOf(first.address(), received.hop().redirects() > 1)
             || call.checks().expectsRedirect(received);
     String path = session.client().destination(to.plainPath(), received.request().mask());
     request.redirected(path, isExpected);

@@ -175,7 +175,7 @@ final class PageResources {
    */
   private Optional<String> load(RequestAddress address) throws InterruptedException {
     int limit = session.settings().redirects();
-    RedirectStep hop = new RedirectStep("GET", address, false, false, "", false);
+    RedirectStep hop = new RedirectStep("GET", address, false, false, "", 0);
     try {
       for (int followed = 0; followed <= limit; followed++) {
         StoredResponse response = fetch(hop.address());

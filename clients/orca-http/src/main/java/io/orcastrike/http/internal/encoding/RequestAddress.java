@@ -120,15 +120,17 @@ public record RequestAddress(Origin origin, String target) {
   }
 
   /**
-   * Tells whether this is the page that was asked for, as after a single sign-on. It may have
-   * gained TLS, a final slash or more parameters.
+   * Tells whether this is the page that was asked for. It may have gained TLS or a final slash.
+   *
+   * @param afterDetour whether other pages led here. A single sign-on may add parameters, but a
+   *     direct redirect that adds {@code do=login} leads to another page
    */
-  public boolean isPageOf(RequestAddress asked) {
+  public boolean isPageOf(RequestAddress asked, boolean afterDetour) {
     String path = plainPath();
     String wanted = asked.plainPath();
     return (origin.equals(asked.origin) || origin.isUpgradeOf(asked.origin))
         && (path.equals(wanted) || path.equals(wanted + "/"))
-        && query().startsWith(asked.query());
+        && (afterDetour ? query().startsWith(asked.query()) : query().equals(asked.query()));
   }
 
   private String query() {

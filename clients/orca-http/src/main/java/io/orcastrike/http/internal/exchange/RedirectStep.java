@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isCrossOrigin whether a redirect has led away from the first origin, even if another led
  *     back
- * @param isRedirected whether a redirect has led here
+ * @param redirects how many redirects have led here
  * @param fragment the URL's fragment with its {@code #}, or empty; never sent
  */
 public record RedirectStep(
@@ -21,7 +21,11 @@ public record RedirectStep(
     boolean isCrossOrigin,
     boolean hasBody,
     String fragment,
-    boolean isRedirected) {
+    int redirects) {
+
+  public boolean isRedirected() {
+    return redirects > 0;
+  }
 
   /**
    * Returns the next request, or null if the response is not a redirect. As in browsers, 301 and
@@ -46,13 +50,13 @@ public record RedirectStep(
         isCrossOrigin || !(next.origin().equals(origin()) || next.origin().isUpgradeOf(origin())),
         hasBody && !becomesGet,
         location.contains("#") ? location.substring(location.indexOf('#')) : fragment,
-        true);
+        redirects + 1);
   }
 
   /** Returns a copy for another path and query. */
   RedirectStep to(String target) {
     RequestAddress other = new RequestAddress(origin(), target);
-    return new RedirectStep(method, other, isCrossOrigin, hasBody, fragment, isRedirected);
+    return new RedirectStep(method, other, isCrossOrigin, hasBody, fragment, redirects);
   }
 
   public static boolean isRedirect(int status) {

@@ -117,6 +117,6 @@ public final class Route {
 
   /** Returns the first request of a call. */
   public RedirectStep hop(String target, boolean hasBody) {
-    return new RedirectStep(method, new RequestAddress(origin, target), false, hasBody, "", false);
+    return new RedirectStep(method, new RequestAddress(origin, target), false, hasBody, "", 0);
   }
 }

@@ -60,6 +60,6 @@ class RedirectStepTest {
 
   private static RedirectStep hop(String method) {
     return new RedirectStep(
-        method, RequestAddress.of("http://shop.example/a/b?q=1"), false, true, "", false);
+        method, RequestAddress.of("http://shop.example/a/b?q=1"), false, true, "", 0);
   }
 }
