@@ -86,7 +86,6 @@
     <profile>
       <id>mutation</id>
       <properties>
-        <tests.left.out>machine | long</tests.left.out>
         <verdict>io.orcastrike.core.internal.verdict</verdict>
         <protocol>io.orcastrike.core.internal.protocol</protocol>
         <targetClasses>${verdict}.*,${protocol}.*StateMachine*,${protocol}.DroneSession*,${protocol}.DroneRegistry,${protocol}.RegisteredDrone,${protocol}.Team,${protocol}.Candidates*,${protocol}.RetransmissionQueue*</targetClasses>

@@ -428,7 +428,7 @@ public final class Orca {
 
     /**
      * Writes the run's intervals to a folder, and the leader's journal to its subfolder {@code
-     * private}, which only this user can access. That subfolder is removed after a complete run. By
+     * private}, which only this user can access. That subfolder is removed when the run ends, unless a sink could not save the result. By
      * default nothing is kept.
      */
     public Builder folder(Path path) {

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.command;
 
+import io.orcastrike.result.Fault;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
@@ -159,7 +160,7 @@ public final class DemoCommand implements Callable<Integer> {
   private void guide(RunReport report, TextSummary summary, Next next) {
     if (report.verdict() == Verdict.PASSED || report.verdict() == Verdict.FAILED) {
       summary.nextStep(next.advice(), next.command());
-    } else if (report.verdict() == Verdict.INVALID && rate == null) {
+    } else if (report.verdict() == Verdict.INVALID && rate == null && report.faults(Fault.DroneShortage.class).isEmpty()) {
       // The demo's own load is light, so something else kept the machine busy.
       summary.nextStep(
           "Run the demo again, when the machine is less busy:",
