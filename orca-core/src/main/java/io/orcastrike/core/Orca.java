@@ -428,8 +428,8 @@ public final class Orca {
 
     /**
      * Writes the run's intervals to a folder, and the leader's journal to its subfolder {@code
-     * private}, which only this user can access. That subfolder is removed when the run ends, unless a sink could not save the result. By
-     * default nothing is kept.
+     * private}, which only this user can access. That subfolder is removed when the run ends,
+     * unless a sink could not save the result. By default nothing is kept.
      */
     public Builder folder(Path path) {
       return folder(run -> path);

@@ -45,8 +45,8 @@ public record Notice(
      */
     THRESHOLD,
     /**
-     * A default threshold failed, but is only a warning: see {@link Fault.DefaultExceeded}. Unless the run has failed anyway, the advice has the line that would make it
-     * fail.
+     * A default threshold failed, but is only a warning: see {@link Fault.DefaultExceeded}. Unless
+     * the run has failed anyway, the advice has the line that would make it fail.
      */
     DEFAULT_THRESHOLD,
     /** A threshold failed during the load, and ended the run early. */

@@ -55,7 +55,7 @@ class LocalRunTest {
                 arrivalRate(perSecond(19)).hold(Duration.ofSeconds(1)),
                 it -> {
                   numbers.add(it.number());
-                  it.step("ask", () -> it.check("even", it.number() % 2 == 0));
+                  it.step("ask", () -> it.check("mostly", it.number() % 4 > 0));
                 });
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
@@ -90,10 +90,8 @@ class LocalRunTest {
         .contains(report.measured().timesMicros());
     assertThat(report.checks())
         .singleElement()
-        .matches(check -> check.passed() == 10 && check.failed() == 9);
-    assertThat(notices(report))
-        .extracting(Notice::text)
-        .containsExactly("check \"even\" failed 9 of 19 times");
+        .matches(check -> check.passed() == 14 && check.failed() == 5);
+    assertThat(notices(report)).isEmpty();
   }
 
   @Test

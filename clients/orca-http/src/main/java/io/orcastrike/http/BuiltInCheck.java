@@ -20,7 +20,8 @@ record BuiltInCheck(
     String expected,
     Predicate<Response> check,
     Function<Response, String> actual,
-    List<Integer> statuses, boolean checksDestination)
+    List<Integer> statuses,
+    boolean checksDestination)
     implements HttpCheck {
   /** Longer than any output keeps, so that a secret at the cut-off can still be masked. */
   private static final int MAX_CHARACTERS = 4_000;
@@ -61,8 +62,7 @@ record BuiltInCheck(
   /** Tells whether a check is {@link HttpCheck#redirectedTo}. */
   static boolean isRedirectedTo(HttpCheck check) {
     return switch (check) {
-      case BuiltInCheck builtIn ->
-          builtIn.checksDestination();
+      case BuiltInCheck builtIn -> builtIn.checksDestination();
       case NamedCheck named -> isRedirectedTo(named.check());
       default -> false;
     };

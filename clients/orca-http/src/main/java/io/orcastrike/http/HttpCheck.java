@@ -39,7 +39,8 @@ public interface HttpCheck {
         statuses.stream().map(String::valueOf).collect(Collectors.joining(" or ")),
         response -> statuses.contains(response.status()),
         response -> "was " + response.status(),
-        statuses, false);
+        statuses,
+        false);
   }
 
   /**
@@ -56,7 +57,9 @@ public interface HttpCheck {
         "redirected",
         path,
         response -> response.redirect().filter(to -> pattern.matches(to.target())).isPresent(),
-        BuiltInCheck::redirect, List.of(), true);
+        BuiltInCheck::redirect,
+        List.of(),
+        true);
   }
 
   /** Checks that the call was not redirected, for example to a login page. */

@@ -1,10 +1,9 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.internal.InvalidArgumentException;
-import java.util.regex.PatternSyntaxException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.Reply;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,7 +161,8 @@ public final class Response extends JsonText implements ResponseDetails {
       return Pattern.compile(expression);
     } catch (PatternSyntaxException e) {
       throw new InvalidArgumentException(
-          "invalid regular expression %s: %s".formatted(HeaderField.quoted(expression), e.getDescription()));
+          "invalid regular expression %s: %s"
+              .formatted(HeaderField.quoted(expression), e.getDescription()));
     }
   }
 

@@ -4,7 +4,9 @@ import static io.orcastrike.http.HttpCheck.bodyMatches;
 import static io.orcastrike.http.HttpCheck.noGraphQlErrors;
 import static io.orcastrike.http.HttpCheck.pageLacks;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.testkit.FakeIteration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,6 +96,18 @@ class HttpCheckTest {
     assertThat(response.matchAll("a\\d")).containsExactly("a7", "a8");
     assertThat(response.matchAll("coffee")).isEmpty();
     assertThat(response.page().texts("li")).containsExactly("tea", "green tea");
+  }
+
+  @Test
+  void takesAnInvalidRegularExpressionForAMistakeInTheTest() throws Exception {
+    Response response = response("tea");
+
+    assertThatThrownBy(() -> response.match("("))
+        .isInstanceOf(InvalidArgumentException.class)
+        .hasMessageStartingWith("invalid regular expression \"(\"")
+        .hasNoCause();
+    assertThatThrownBy(() -> HttpCheck.bodyMatches("("))
+        .isInstanceOf(InvalidArgumentException.class);
   }
 
   private static Response response(String body) throws Exception {

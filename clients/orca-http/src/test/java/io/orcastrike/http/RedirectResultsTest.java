@@ -68,7 +68,15 @@ class RedirectResultsTest {
   @Test
   void countsWhereCallsOfTwoDronesEnded() throws Exception {
     try (Target target = new Target()) {
-      target.on("/wiki", call -> Target.answer(call, call.getRequestURI().getQuery() == null ? 302 : 200, "", "Location", "/wiki?do=login"));
+      target.on(
+          "/wiki",
+          call ->
+              Target.answer(
+                  call,
+                  call.getRequestURI().getQuery() == null ? 302 : 200,
+                  "",
+                  "Location",
+                  "/wiki?do=login"));
       target.on(
           "/go",
           call -> Target.answer(call, 303, "", "Location", call.getRequestURI().getRawQuery()));

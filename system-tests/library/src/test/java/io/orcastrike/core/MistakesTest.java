@@ -1,6 +1,5 @@
 package io.orcastrike.core;
 
-import java.util.Iterator;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Metric.checkRate;
@@ -32,6 +31,7 @@ import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,19 +173,19 @@ class MistakesTest {
   }
 
   @Test
-  void warnsBesideTheVerdictOfNoStepAndOfMostlyFailedCheck() throws Exception {
+  void warnsOfNoStepAndFailsAMostlyFailedCheck() throws Exception {
     Orca.Builder run = few(it -> it.check("has items", it.number() < 5));
     RunReport report = run.start().await();
 
     String noStep =
         "scenario \"scenario\" recorded no step; send a request, or wrap the work in step(...)";
-    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(notices(report))
-        .isEqualTo(warnings(report))
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.reasons())
+        .map(Notice::text)
+        .containsExactly("check \"has items\" failed 7 of 12 times");
+    assertThat(warnings(report))
         .extracting(Notice::kind, Notice::toString)
-        .containsExactly(
-            tuple(Notice.Kind.TEST, noStep),
-            tuple(Notice.Kind.TARGET, "check \"has items\" failed 7 of 12 times"));
+        .containsExactly(tuple(Notice.Kind.TEST, noStep));
     assertThat(DebugRun.of(run).warnings()).containsExactly(noStep);
   }
 
@@ -296,19 +296,14 @@ class MistakesTest {
   @Test
   void toleratesRowWithoutFieldOnceALoopHasCompletedALap() throws Exception {
     Iterator<Row> rows = List.of(new Row(Map.of("name", "ann")), new Row(Map.of())).iterator();
-    Plan plan =
-        Plan.named("loop")
-            .load("once", iterations(1))
-            .scenario(
-                "visit",
-                it -> {
-                  while (it.isActive()) {
-                    it.step("log in", () -> rows.next().text("name"));
-                  }
-                })
-            .build();
+    Scenario loop =
+        it -> {
+          while (it.isActive()) {
+            it.step("log in", () -> rows.next().text("name"));
+          }
+        };
 
-    RunReport report = Orca.test(() -> parameters -> plan).clock(new FreezeProofClock()).start().await();
+    RunReport report = new Script().load(iterations(1), loop).run().start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.measured().step("log in").succeeded()).isOne();

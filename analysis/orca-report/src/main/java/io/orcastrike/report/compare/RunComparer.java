@@ -112,7 +112,8 @@ public final class RunComparer {
   }
 
   /** The gain is measured against all earlier runs, so the latest alone cannot vouch for it. */
-  private static boolean endsAtSamePages(List<RunReport> earlier, Set<String> accepted, RunReport after) {
+  private static boolean endsAtSamePages(
+      List<RunReport> earlier, Set<String> accepted, RunReport after) {
     for (RunReport run : earlier.reversed()) {
       RedirectChanges changes = new RedirectChanges(run, after);
       if (!changes.warnings().isEmpty() || !changes.doubts().isEmpty()) {
@@ -198,7 +199,8 @@ public final class RunComparer {
     } else if (!doubts.isEmpty()) {
       outcome = Outcome.NOT_COMPARABLE;
     } else {
-      boolean isBetter = ratings.contains(Outcome.BETTER) && endsAtSamePages(earlier, accepted, after);
+      boolean isBetter =
+          ratings.contains(Outcome.BETTER) && endsAtSamePages(earlier, accepted, after);
       outcome = isBetter ? Outcome.BETTER : Outcome.NOISE;
     }
 

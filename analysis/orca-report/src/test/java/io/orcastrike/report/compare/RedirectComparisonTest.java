@@ -1,7 +1,5 @@
 package io.orcastrike.report.compare;
 
-import java.util.Set;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.Baseline;
@@ -16,7 +14,9 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.RunReportData;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +98,8 @@ class RedirectComparisonTest {
   void isNotBetterIfALikelyPathTakesOver() {
     RunReport before = run(1, 1, to("/thanks", 3_600), to("/login", 2_400));
 
-    assertThat(compare(before, run(2, 0.3, to("/login", CALLS))).outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(compare(before, run(2, 0.3, to("/login", CALLS))).outcome())
+        .isEqualTo(Outcome.NOISE);
   }
 
   @Test
@@ -111,8 +112,10 @@ class RedirectComparisonTest {
     RunReport next = run(13, 0.3, to("/login", CALLS));
     Set<String> accepted = Set.of(history.getLast().info().runId());
 
-    assertThat(RunComparer.history(history, Set.of(), next, CompareSettings.DEFAULT).outcome()).isEqualTo(Outcome.NOISE);
-    assertThat(RunComparer.history(history, accepted, next, CompareSettings.DEFAULT).outcome()).isEqualTo(Outcome.BETTER);
+    assertThat(RunComparer.history(history, Set.of(), next, CompareSettings.DEFAULT).outcome())
+        .isEqualTo(Outcome.NOISE);
+    assertThat(RunComparer.history(history, accepted, next, CompareSettings.DEFAULT).outcome())
+        .isEqualTo(Outcome.BETTER);
   }
 
   @Test

@@ -80,7 +80,8 @@ final class IntervalWriter {
   private static MetricsSnapshot figures(MetricsSnapshot interval) {
     MetricsSnapshot.DroneStats drone =
         DroneStatsBuilder.builder(interval.drone())
-            .departures(Map.of()).looped(List.of())
+            .departures(Map.of())
+            .looped(List.of())
             .mergedNames(List.of())
             .build();
     return MetricsSnapshotBuilder.builder()

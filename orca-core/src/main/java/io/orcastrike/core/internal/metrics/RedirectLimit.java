@@ -8,7 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Limits the distinct paths at which requests ended; the rest go under "other". A request with
- * countless paths cannot crowd out those of the other requests. Nor can the countless paths of one section of a site, such as {@code /posts/…}, crowd out its login page.
+ * countless paths cannot crowd out those of the other requests. Nor can the countless paths of one
+ * section of a site, such as {@code /posts/…}, crowd out its login page.
  *
  * <p>Safe for use by many threads.
  */
@@ -25,7 +26,10 @@ public final class RedirectLimit {
   /** The paths of a request that have the same first folder, and the same number of segments. */
   private record Section(String request, String folder, long depth) {
     Section(String request, String path) {
-      this(request, path.substring(0, path.indexOf('/', 1) + 1), path.chars().filter(each -> each == '/').count());
+      this(
+          request,
+          path.substring(0, path.indexOf('/', 1) + 1),
+          path.chars().filter(each -> each == '/').count());
     }
   }
 
@@ -49,8 +53,12 @@ public final class RedirectLimit {
     Section section = new Section(request, path);
     boolean isKept =
         !path.equals(Stats.OTHER)
-            && sections.computeIfAbsent(request, first -> quota(MAX_SECTIONS_OF_REQUEST, sharers)).admits(from, section, 1)
- && paths.computeIfAbsent(section, first -> quota(MAX_PATHS_OF_SECTION, sharers)).admits(from, path, 1)
+            && sections
+                .computeIfAbsent(request, first -> quota(MAX_SECTIONS_OF_REQUEST, sharers))
+                .admits(from, section, 1)
+            && paths
+                .computeIfAbsent(section, first -> quota(MAX_PATHS_OF_SECTION, sharers))
+                .admits(from, path, 1)
             && all.admits(from, List.of(request, path), 1);
     return new Redirect(isKept ? path : Stats.OTHER, redirect.expected());
   }

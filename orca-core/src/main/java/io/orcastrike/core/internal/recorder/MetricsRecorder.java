@@ -259,7 +259,8 @@ public final class MetricsRecorder {
                     .pauses(pauses())
                     .stoppedMicros(stoppedMicros)
                     .userErrors(all ? userErrors() : Map.of())
-                    .departures(departures()).looped(cut(ScenarioRecorder::looped))
+                    .departures(departures())
+                    .looped(cut(ScenarioRecorder::looped))
                     .mergedNames(mergedNames())
                     .build())
             .build();

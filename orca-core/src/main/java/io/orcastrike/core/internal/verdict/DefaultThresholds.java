@@ -28,8 +28,8 @@ import java.util.function.Predicate;
 
 /**
  * The thresholds on the load that apply without being in the plan; docs/reference/verdict.md has
- * them as a table. Each default has a constant limit. A
- * threshold in the plan can replace a default or turn it into a warning.
+ * them as a table. Each default has a constant limit. A threshold in the plan can replace a default
+ * or turn it into a warning.
  *
  * <p>Used by one thread at a time.
  */
@@ -297,7 +297,11 @@ final class DefaultThresholds {
     Predicate<String> isCovered =
         name ->
             plan.thresholds().stream()
-                .anyMatch(own -> softens(own, metric) && covers(own.metric(), name, run) && runsDuring(own, name, run));
+                .anyMatch(
+                    own ->
+                        softens(own, metric)
+                            && covers(own.metric(), name, run)
+                            && runsDuring(own, name, run));
     List<String> scenarios = scenarios(metric, run);
     return metric.kind() == Kind.CHECK_RATE
         ? !scenarios.isEmpty() && scenarios.stream().allMatch(isCovered)
@@ -322,8 +326,8 @@ final class DefaultThresholds {
   }
 
   /**
-   * Tells whether a threshold allows more than 5% of errors, or any number of them in a
-   * part of the run. One that aborts the run is only a safety stop.
+   * Tells whether a threshold allows more than 5% of errors, or any number of them in a part of the
+   * run. One that aborts the run is only a safety stop.
    */
   private static boolean expectsErrors(Threshold own) {
     return ON_ERRORS.contains(own.metric().kind())
@@ -335,7 +339,9 @@ final class DefaultThresholds {
     return of.scope() == Selector.Scope.EACH_REQUEST || of.step().equals(Optional.of(request));
   }
 
-  /** Returns the scenarios of a default. For a check, those are the ones in which it often failed. */
+  /**
+   * Returns the scenarios of a default. For a check, those are the ones in which it often failed.
+   */
   private static List<String> scenarios(Metric metric, Measurements run) {
     String subject = metric.subject().orElse("");
     return switch (metric.kind()) {
@@ -343,7 +349,9 @@ final class DefaultThresholds {
       case CHECK_RATE ->
           run.whole().checks().stream()
               .filter(check -> check.name().equals(subject))
-              .filter(DefaultThresholds::exceedsLimit).map(CheckResult::scenario).toList();
+              .filter(DefaultThresholds::exceedsLimit)
+              .map(CheckResult::scenario)
+              .toList();
       default -> Inspection.selector(metric).scenario().stream().toList();
     };
   }

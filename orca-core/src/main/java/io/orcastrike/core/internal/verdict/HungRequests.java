@@ -45,8 +45,8 @@ final class HungRequests {
     }
 
     /**
-     * Counts only the calls that began in the second of the last response, or later. Timeouts take long, so they are the last
-     * calls to end even if later ones succeeded.
+     * Counts only the calls that began in the second of the last response, or later. Timeouts take
+     * long, so they are the last calls to end even if later ones succeeded.
      */
     void add(SeriesStats timedOut, Second second) {
       long tooOldMicros = (second.end() - since) * 1_000_000L + 500_000;

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import java.util.stream.Stream;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Second;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Evaluates a run. It receives each second once, and keeps only what its thresholds need, so that a

@@ -122,7 +122,11 @@ final class RunThresholds {
 
     List<Fault> warnings = new ArrayList<>(defaults.warnings(breaches, results));
     // A workload that hung as a whole already has the warning of its stall.
-    hangs.stream().filter(defaults::isLeftToPlan).findFirst().filter(each -> !each.isOfWorkload()).ifPresent(warnings::add);
+    hangs.stream()
+        .filter(defaults::isLeftToPlan)
+        .findFirst()
+        .filter(each -> !each.isOfWorkload())
+        .ifPresent(warnings::add);
     if (!omitted.isEmpty()) {
       warnings.addFirst(new Fault.ThresholdsOmitted(omitted));
     }

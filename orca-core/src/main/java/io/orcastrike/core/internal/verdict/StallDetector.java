@@ -145,7 +145,8 @@ final class StallDetector {
   }
 
   /**
-   * Returns the longest stall of each workload that was unusual for its request, unless it is part of a hang that a threshold reports.
+   * Returns the longest stall of each workload that was unusual for its request, unless it is part
+   * of a hang that a threshold reports.
    */
   List<Fault> faults(Measurements run, List<ThresholdResult> thresholds) {
     Map<String, Stall> byWorkload = new TreeMap<>();
@@ -155,7 +156,8 @@ final class StallDetector {
     for (ThresholdResult threshold : thresholds) {
       if (!threshold.faults().isEmpty()
           && threshold.faults().getFirst() instanceof Fault.Hang hang) {
-        byWorkload.computeIfPresent(hang.workload(), (name, stall) -> stall.from < hang.since().toSeconds() ? stall : null);
+        byWorkload.computeIfPresent(
+            hang.workload(), (name, stall) -> stall.from < hang.since().toSeconds() ? stall : null);
       }
     }
     return byWorkload.values().stream().map(each -> each.toFault(run)).toList();

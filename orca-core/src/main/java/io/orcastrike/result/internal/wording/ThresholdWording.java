@@ -303,7 +303,8 @@ public final class ThresholdWording {
 
   /** Returns the Java code that adds a threshold in place of a default. */
   private static String source(ThresholdResult result, String bound) {
-    if (result.step().isEmpty() && result.faults().stream().findFirst().orElse(null) instanceof Fault.Hang hang) {
+    if (result.step().isEmpty()
+        && result.faults().stream().findFirst().orElse(null) instanceof Fault.Hang hang) {
       // There is no step that an errorRate could name.
       return ".threshold(failedTime(%s).atMost(%s))".formatted(literal(hang.workload()), bound);
     }

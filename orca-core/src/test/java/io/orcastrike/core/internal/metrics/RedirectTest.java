@@ -1,11 +1,11 @@
 package io.orcastrike.core.internal.metrics;
 
-import java.util.stream.IntStream;
-import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.PathIds;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RedirectTest {
@@ -29,7 +29,8 @@ class RedirectTest {
     RedirectLimit limit = new RedirectLimit(1);
     UnaryOperator<String> kept = path -> limit.admit(0, "post", new Redirect(path, true)).path();
 
-    assertThat(IntStream.range(0, 500).mapToObj(i -> "/app/posts/" + i).map(kept).distinct()).hasSize(21);
+    assertThat(IntStream.range(0, 500).mapToObj(i -> "/app/posts/" + i).map(kept).distinct())
+        .hasSize(21);
     assertThat(List.of("/login", "/app/login", "/sso/user/login"))
         .allSatisfy(path -> assertThat(kept.apply(path)).isEqualTo(path));
   }

@@ -36,7 +36,7 @@ class ProtocolVersionTest {
           entry(21, "e4f2b666d96451d3"),
           entry(22, "4db6b27efd8fd207"),
           entry(23, "665fc7476ff4de5a"),
-          entry(24, "8e22dc43cb5dd693"));
+          entry(24, "beeb592e44381671"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

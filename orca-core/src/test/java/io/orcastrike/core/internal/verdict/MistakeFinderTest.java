@@ -29,7 +29,8 @@ class MistakeFinderTest {
         MetricsSnapshotBuilder.builder()
             .longest(List.of(new MetricsSnapshot.LongestSuccess("buyers", succeeded, 1)))
             .errors(List.of(new MetricsSnapshot.Failures(key, 1, List.of("wrong"), "")))
-.drone(MetricsSnapshot.DroneStats.UNKNOWN).build());
+            .drone(MetricsSnapshot.DroneStats.UNKNOWN)
+            .build());
   }
 
   @Test

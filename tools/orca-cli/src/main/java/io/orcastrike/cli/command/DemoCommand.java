@@ -1,6 +1,5 @@
 package io.orcastrike.cli.command;
 
-import io.orcastrike.result.Fault;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
@@ -17,6 +16,7 @@ import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.probes.PrometheusProbe;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -160,7 +160,9 @@ public final class DemoCommand implements Callable<Integer> {
   private void guide(RunReport report, TextSummary summary, Next next) {
     if (report.verdict() == Verdict.PASSED || report.verdict() == Verdict.FAILED) {
       summary.nextStep(next.advice(), next.command());
-    } else if (report.verdict() == Verdict.INVALID && rate == null && report.faults(Fault.DroneShortage.class).isEmpty()) {
+    } else if (report.verdict() == Verdict.INVALID
+        && rate == null
+        && report.faults(Fault.DroneShortage.class).isEmpty()) {
       // The demo's own load is light, so something else kept the machine busy.
       summary.nextStep(
           "Run the demo again, when the machine is less busy:",

@@ -49,7 +49,10 @@ public final class RedirectChanges {
     return doubts.stream().limit(MAX_NAMED).toList();
   }
 
-  /** Describes the requests that were redirected in both runs, but now end at some path far more often. */
+  /**
+   * Describes the requests that were redirected in both runs, but now end at some path far more
+   * often.
+   */
   public List<String> warnings() {
     return warnings.stream().limit(MAX_NAMED).toList();
   }
