@@ -45,6 +45,10 @@ public interface ThresholdResult {
   /** Returns the step that the metric is narrowed to; with {@code eachRequest}, the worst one. */
   Optional<String> step();
 
+  /** Returns whether it limits whole iterations. */
+  @Experimental
+  boolean ofIterations();
+
   /** Returns where the rule comes from. */
   Origin origin();
 

@@ -24,7 +24,6 @@ import java.util.OptionalDouble;
  * The implementation of {@link ThresholdResult}.
  *
  * @param words the metric with any from and until, for people, such as: p95 of "pay"
- * @param ofIterations whether it limits whole iterations
  * @param successTimes the figure that it limits, if that is one of the times of successes
  */
 @RecordBuilder

@@ -323,7 +323,7 @@ public final class ThresholdWording {
         .formatted(
             function + result.scenario().map(name -> ".scenario(" + literal(name) + ")").orElse(""),
             result.step().map(name -> ".step(" + literal(name) + ")").orElse(""),
-            ((ThresholdResultData) result).ofIterations() ? ".iterations()" : "",
+            result.ofIterations() ? ".iterations()" : "",
             result.comparison().isMinimum() ? "atLeast" : "atMost",
             bound);
   }

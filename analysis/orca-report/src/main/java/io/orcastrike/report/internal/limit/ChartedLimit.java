@@ -24,7 +24,7 @@ public record ChartedLimit(ThresholdResult threshold, SuccessTimes times) {
 
   /** Tells whether it applies to all requests, together or name by name. */
   public boolean coversAllRequests() {
-    return !Limits.isOfIterations(threshold)
+    return !threshold.ofIterations()
         && threshold.scenario().isEmpty()
         && (threshold.step().isEmpty() || !threshold.requests().isEmpty());
   }

@@ -55,7 +55,7 @@ public final class Limits {
 
   /** Returns the figures of a run that a limit applies to. */
   public static Stats select(ThresholdResult limit, Stats run) {
-    return isOfIterations(limit)
+    return limit.ofIterations()
         ? limit.scenario().map(run::scenario).orElse(run).iterations()
         : requests(limit, run);
   }
@@ -64,9 +64,5 @@ public final class Limits {
   public static Stats requests(ThresholdResult limit, Stats run) {
     Stats within = limit.scenario().map(run::scenario).orElse(run);
     return limit.step().map(within::step).orElse(within);
-  }
-
-  static boolean isOfIterations(ThresholdResult limit) {
-    return ((ThresholdResultData) limit).ofIterations();
   }
 }
