@@ -615,6 +615,21 @@ class AccessTokenTest {
   }
 
   @Test
+  void countsEveryCallThatCarriedASharedTokenWhichTheTargetDropped() throws Exception {
+    AccessToken shared =
+        http.token("shared", (me, refresh) -> Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
+    HttpCall withOldToken = user.step("second").bearer(shared.value(it));
+    rejectFirstTokenAfter(Duration.ZERO);
+    try (FakeIteration other = new FakeIteration(1)) {
+      http.user(other).step("first").bearer(shared).get("/api");
+      assertThat(other.failedSteps()).containsExactly("first");
+    }
+
+    assertThat(withOldToken.get("/api").status()).isEqualTo(200);
+    assertThat(it.failedSteps()).containsExactly("second");
+  }
+
+  @Test
   void excusesTokenThatAnUnfinishedRenewalMayHaveRevoked() throws Exception {
     AccessToken token =
         http.token(

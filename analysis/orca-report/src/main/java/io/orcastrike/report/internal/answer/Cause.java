@@ -327,7 +327,7 @@ final class Cause {
     return switch (status) {
       case 429 -> NextSteps.say("the service limits the rate of requests. Allow more for the test");
       case 401, 403 ->
-          NextSteps.say("check how the test logs in, and whether its token expires during the run");
+          NextSteps.say("check how the test logs in and out, and why the service rejects it");
       // Unless the server or the network failed, one iteration shows what is wrong.
       default ->
           commonest

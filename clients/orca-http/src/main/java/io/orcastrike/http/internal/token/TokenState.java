@@ -44,6 +44,9 @@ public final class TokenState {
   private long guaranteedUntil;
   private long ignoresRejectionsUntil;
 
+  /** The last token that the target rejected although it had to accept it. */
+  private @Nullable Token dropped;
+
   /**
    * Creates the state before the first login.
    *
@@ -158,10 +161,10 @@ public final class TokenState {
 
   /**
    * Tells whether the target has to accept a token: it is certainly within a stated lifetime, and
-   * its replacement has not begun.
+   * its replacement has not begun. A replacement that the target forced by rejecting it excuses none of the other calls that carried it.
    */
   public synchronized boolean isGuaranteed(Token sent) {
-    return sent.equals(valid()) && nanos.getAsLong() - guaranteedUntil < 0;
+    return sent.equals(dropped) || (sent.equals(valid()) && nanos.getAsLong() - guaranteedUntil < 0);
   }
 
   /** Expires the token and drops the refresh token, so that the next use logs in from the start. */
@@ -181,6 +184,9 @@ public final class TokenState {
     long now = nanos.getAsLong();
     if (now - ignoresRejectionsUntil < 0) {
       return false;
+    }
+    if (isGuaranteed(rejected)) {
+      dropped = rejected;
     }
     expiresAt = now;
     renewAt = now;
