@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 final class HungRequests {
+  /** The status with which a proxy reports that it gave up before the test did. */
+  private static final String GATEWAY_TIMEOUT = "504";
+
   private static final Comparator<Fault.Hang> EARLIEST_FIRST =
       Comparator.comparing(Fault.Hang::since)
           .thenComparing(each -> each.place().scenario())
@@ -82,7 +85,7 @@ final class HungRequests {
       if (silence == null || silence.since == second.end()) {
         continue;
       }
-      if (failed.timeouts() < failed.count()) {
+      if (failed.timeouts() + failed.statuses().getOrDefault(GATEWAY_TIMEOUT, 0L) < failed.count()) {
         silences.put(name, new Silence(second.end()));
       } else if (!lag.explainsSilenceSince(silence.since)) {
         silence.add(failed, second);

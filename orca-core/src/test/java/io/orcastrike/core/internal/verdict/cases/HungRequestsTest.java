@@ -1,5 +1,8 @@
 package io.orcastrike.core.internal.verdict.cases;
 
+import org.junit.jupiter.api.Tag;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static java.time.Duration.ofSeconds;
@@ -12,6 +15,7 @@ import io.orcastrike.result.Verdict;
 import java.io.IOException;
 
 /** One request stops answering while the others succeed, and timeouts that are no such hang. */
+@Tag("slow")
 class HungRequestsTest extends Cases {
   private static final Fault PAY_HUNG =
       new Fault.Hang("buyers", new Fault.Place("buy", "pay", false), ofSeconds(40), false);
@@ -79,6 +83,30 @@ class HungRequestsTest extends Cases {
               buy(it, now() > 39.3, 10_000);
             })
         .threshold(errorRate().step("search").atMost(1));
+
+    assertThat(failed(assertVerdict(drones, Verdict.FAILED)))
+        .flatMap(ThresholdResult::faults)
+        .containsExactly(PAY_HUNG);
+  }
+
+  @Case
+  void failsARequestThatTimesOutInAProxy(int drones) throws Exception {
+    plan.load("buyers", open(4, 60))
+        .scenario(
+            "buy",
+            it -> {
+              boolean hangs = now() > 39.7;
+              ClientRequest pay = ClientIteration.of(it).request("pay");
+              pay.run(
+                  () -> {
+                    run.sleep(hangs ? 3_000 : 100);
+                    pay.responded(hangs ? "504" : "200", 0, 0);
+                    if (hangs) {
+                      throw new IOException("HTTP 504");
+                    }
+                    return true;
+                  });
+            });
 
     assertThat(failed(assertVerdict(drones, Verdict.FAILED)))
         .flatMap(ThresholdResult::faults)
