@@ -337,7 +337,7 @@ record Warnings(Measurements run) {
    */
   private Optional<Fault> someRedirected() {
     return run.whole().redirects(run.measured()).stream()
-        .filter(each -> each.redirected() < each.succeeded() && !each.request().equals(Stats.OTHER))
+        .filter(each -> unexpected(each) < each.succeeded() && !each.request().equals(Stats.OTHER))
         .filter(
             each ->
                 unexpected(each)

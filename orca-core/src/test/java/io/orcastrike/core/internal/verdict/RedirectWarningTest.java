@@ -58,6 +58,12 @@ class RedirectWarningTest {
   }
 
   @Test
+  void warnsAlthoughAllOtherCallsHadAnExpectedRedirect() {
+    assertThat(warnings(cart(40, 0).redirected("cart", "/cart/", true, 23).redirected("cart", "/login", false, 17)))
+        .containsExactly("17 of 40 successful calls of \"cart\" ended at /login");
+  }
+
+  @Test
   void namesTheUnexpectedPath() {
     assertThat(
             warnings(

@@ -23,6 +23,9 @@ public final class RedirectChanges {
   /** Where five redirects are to be expected, chance gives none in under 1% of runs (e^−5). */
   private static final int MIN_EXPECTED = 5;
 
+  /** So few redirects do not show that a request is meant to be redirected. */
+  private static final int MAX_STRAY = 2;
+
   private static final int MAX_NAMED = 3;
 
   private final List<String> doubts = new ArrayList<>();
@@ -44,7 +47,7 @@ public final class RedirectChanges {
             });
   }
 
-  /** Describes the requests that were often redirected in one run, and never in the other. */
+  /** Describes the requests that were often redirected in one run, and hardly ever in the other. */
   public List<String> doubts() {
     return doubts.stream().limit(MAX_NAMED).toList();
   }
@@ -72,10 +75,10 @@ public final class RedirectChanges {
   }
 
   private void compare(String name, RedirectResult was, RedirectResult is) {
-    if (was.redirected() == 0 && standsOut(is.redirected(), is, 0, was)) {
+    if (was.redirected() <= MAX_STRAY && standsOut(is.redirected(), is, was.redirected(), was)) {
       doubts.add(
           "%s is now redirected%s (%s)".formatted(name, onlyPath(is), share(is.redirected(), is)));
-    } else if (is.redirected() == 0 && standsOut(was.redirected(), was, 0, is)) {
+    } else if (is.redirected() <= MAX_STRAY && standsOut(was.redirected(), was, is.redirected(), is)) {
       doubts.add(
           "%s is no longer redirected%s (before: %s)"
               .formatted(name, onlyPath(was), share(was.redirected(), was)));
