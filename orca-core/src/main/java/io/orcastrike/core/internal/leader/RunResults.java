@@ -184,7 +184,9 @@ public final class RunResults {
         .invalid(
             evaluator.invalid(run).stream()
                 .map(new FaultWording(names.size())::notice)
-                .map(Notice::toString)
+                // Without advice: the next step depends on the verdict, so the answer gives it.
+.map(it -> new Notice(it.kind(), it.subject(), it.text(), it.explanation()))
+.map(Notice::toString)
                 .toList())
         .build();
   }
