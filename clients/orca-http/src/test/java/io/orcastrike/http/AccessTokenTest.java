@@ -617,7 +617,10 @@ class AccessTokenTest {
   @Test
   void countsEveryCallThatCarriedASharedTokenWhichTheTargetDropped() throws Exception {
     AccessToken shared =
-        http.token("shared", (me, refresh) -> Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
+        http.token(
+            "shared",
+            (me, refresh) ->
+                Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
     HttpCall withOldToken = user.step("second").bearer(shared.value(it));
     rejectFirstTokenAfter(Duration.ZERO);
     try (FakeIteration other = new FakeIteration(1)) {

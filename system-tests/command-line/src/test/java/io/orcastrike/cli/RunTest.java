@@ -258,7 +258,9 @@ class RunTest {
         folder.resolve("Failing.java"),
         Sources.body("Failing", "throw new java.io.IOException(\"no \" + it.number());"));
     assertThat(console.run("run", "Failing.java")).isEqualTo(99);
-    assertThat(console.out()).startsWith("FAILED").contains("6 of 6 iterations of \"greet\" failed", "IOException: no ");
+    assertThat(console.out())
+        .startsWith("FAILED")
+        .contains("6 of 6 iterations of \"greet\" failed", "IOException: no ");
   }
 
   @Test

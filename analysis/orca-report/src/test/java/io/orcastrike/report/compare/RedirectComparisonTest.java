@@ -67,7 +67,8 @@ class RedirectComparisonTest {
 
   @Test
   void ignoresAStrayRedirectOfTheEarlierRun() {
-    assertThat(compare(run(1, 1, to("/login", 1)), run(2, 0.3, to("/login", CALLS))).outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+    assertThat(compare(run(1, 1, to("/login", 1)), run(2, 0.3, to("/login", CALLS))).outcome())
+        .isEqualTo(Outcome.NOT_COMPARABLE);
   }
 
   @Test

@@ -185,8 +185,8 @@ public final class RunResults {
             evaluator.invalid(run).stream()
                 .map(new FaultWording(names.size())::notice)
                 // Without advice: the next step depends on the verdict, so the answer gives it.
-.map(it -> new Notice(it.kind(), it.subject(), it.text(), it.explanation()))
-.map(Notice::toString)
+                .map(it -> new Notice(it.kind(), it.subject(), it.text(), it.explanation()))
+                .map(Notice::toString)
                 .toList())
         .build();
   }

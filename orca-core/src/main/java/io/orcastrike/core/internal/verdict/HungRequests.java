@@ -85,7 +85,8 @@ final class HungRequests {
       if (silence == null || silence.since == second.end()) {
         continue;
       }
-      if (failed.timeouts() + failed.statuses().getOrDefault(GATEWAY_TIMEOUT, 0L) < failed.count()) {
+      if (failed.timeouts() + failed.statuses().getOrDefault(GATEWAY_TIMEOUT, 0L)
+          < failed.count()) {
         silences.put(name, new Silence(second.end()));
       } else if (!lag.explainsSilenceSince(silence.since)) {
         silence.add(failed, second);

@@ -14,7 +14,6 @@ import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

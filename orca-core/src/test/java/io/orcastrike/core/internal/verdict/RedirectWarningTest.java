@@ -59,7 +59,11 @@ class RedirectWarningTest {
 
   @Test
   void warnsAlthoughAllOtherCallsHadAnExpectedRedirect() {
-    assertThat(warnings(cart(40, 0).redirected("cart", "/cart/", true, 23).redirected("cart", "/login", false, 17)))
+    assertThat(
+            warnings(
+                cart(40, 0)
+                    .redirected("cart", "/cart/", true, 23)
+                    .redirected("cart", "/login", false, 17)))
         .containsExactly("17 of 40 successful calls of \"cart\" ended at /login");
   }
 

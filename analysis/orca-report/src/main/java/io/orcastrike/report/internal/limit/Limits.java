@@ -7,7 +7,6 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -78,7 +78,8 @@ public final class RedirectChanges {
     if (was.redirected() <= MAX_STRAY && standsOut(is.redirected(), is, was.redirected(), was)) {
       doubts.add(
           "%s is now redirected%s (%s)".formatted(name, onlyPath(is), share(is.redirected(), is)));
-    } else if (is.redirected() <= MAX_STRAY && standsOut(was.redirected(), was, is.redirected(), is)) {
+    } else if (is.redirected() <= MAX_STRAY
+        && standsOut(was.redirected(), was, is.redirected(), is)) {
       doubts.add(
           "%s is no longer redirected%s (before: %s)"
               .formatted(name, onlyPath(was), share(was.redirected(), was)));

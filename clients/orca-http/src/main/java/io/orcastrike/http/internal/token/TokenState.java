@@ -161,10 +161,12 @@ public final class TokenState {
 
   /**
    * Tells whether the target has to accept a token: it is certainly within a stated lifetime, and
-   * its replacement has not begun. A replacement that the target forced by rejecting it excuses none of the other calls that carried it.
+   * its replacement has not begun. A replacement that the target forced by rejecting it excuses
+   * none of the other calls that carried it.
    */
   public synchronized boolean isGuaranteed(Token sent) {
-    return sent.equals(dropped) || (sent.equals(valid()) && nanos.getAsLong() - guaranteedUntil < 0);
+    return sent.equals(dropped)
+        || (sent.equals(valid()) && nanos.getAsLong() - guaranteedUntil < 0);
   }
 
   /** Expires the token and drops the refresh token, so that the next use logs in from the start. */

@@ -1,18 +1,18 @@
 package io.orcastrike.core.internal.verdict.cases;
 
-import org.junit.jupiter.api.Tag;
-import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.api.client.ClientRequest;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 
 /** One request stops answering while the others succeed, and timeouts that are no such hang. */
 @Tag("slow")
