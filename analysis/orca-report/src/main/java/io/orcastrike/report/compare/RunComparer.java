@@ -111,19 +111,22 @@ public final class RunComparer {
         .orElseThrow(() -> new IllegalArgumentException("runs must not be empty"));
   }
 
-  /** The gain is measured against all earlier runs, so the latest alone cannot vouch for it. */
-  private static boolean endsAtSamePages(
+  /**
+   * Describes the requests that end at other pages than in an earlier run, back to the last
+   * accepted one. A gain is measured against all those runs, so the latest alone cannot vouch for
+   * it.
+   */
+  private static List<String> movedRequests(
       List<RunReport> earlier, Set<String> accepted, RunReport after) {
     for (RunReport run : earlier.reversed()) {
       RedirectChanges changes = new RedirectChanges(run, after);
-      if (!changes.warnings().isEmpty() || !changes.doubts().isEmpty()) {
-        return false;
-      }
-      if (accepted.contains(run.info().runId())) {
-        break;
+      List<String> moved =
+          Stream.concat(changes.doubts().stream(), changes.warnings().stream()).toList();
+      if (!moved.isEmpty() || accepted.contains(run.info().runId())) {
+        return moved;
       }
     }
-    return true;
+    return List.of();
   }
 
   private static Comparison compare(
@@ -193,15 +196,17 @@ public final class RunComparer {
                 changes.stream().map(Change::outcome),
                 costs.changes().stream().map(Comparison.CostChange::outcome))
             .toList();
+    List<String> moved = redirects.warnings();
     Outcome outcome;
     if (ratings.contains(Outcome.WORSE) || costs.isWorse() || breaksThreshold(before, after)) {
       outcome = Outcome.WORSE;
     } else if (!doubts.isEmpty()) {
       outcome = Outcome.NOT_COMPARABLE;
+    } else if (ratings.contains(Outcome.BETTER)) {
+      moved = movedRequests(earlier, accepted, after);
+      outcome = moved.isEmpty() ? Outcome.BETTER : Outcome.NOISE;
     } else {
-      boolean isBetter =
-          ratings.contains(Outcome.BETTER) && endsAtSamePages(earlier, accepted, after);
-      outcome = isBetter ? Outcome.BETTER : Outcome.NOISE;
+      outcome = Outcome.NOISE;
     }
 
     List<Selector> keys = changes.stream().map(Change::key).distinct().toList();
@@ -231,7 +236,7 @@ public final class RunComparer {
         .costs(costs.changes())
         .unjudged(unjudged)
         .warnings(
-            Stream.of(redirects.warnings(), detector.warnings(keys), costs.warnings())
+            Stream.of(moved, detector.warnings(keys), costs.warnings())
                 .flatMap(List::stream)
                 .toList())
         .notes(notes)

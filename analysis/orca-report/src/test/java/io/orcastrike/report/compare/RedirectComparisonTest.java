@@ -118,10 +118,22 @@ class RedirectComparisonTest {
     RunReport next = run(13, 0.3, to("/login", CALLS));
     Set<String> accepted = Set.of(history.getLast().info().runId());
 
-    assertThat(RunComparer.history(history, Set.of(), next, CompareSettings.DEFAULT).outcome())
-        .isEqualTo(Outcome.NOISE);
+    Comparison comparison = RunComparer.history(history, Set.of(), next, CompareSettings.DEFAULT);
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(comparison.warnings()).singleElement().asString().contains("now ends at /login");
     assertThat(RunComparer.history(history, accepted, next, CompareSettings.DEFAULT).outcome())
         .isEqualTo(Outcome.BETTER);
+  }
+
+  @Test
+  void ignoresTheChanceVariationOfTwoLikelyPathsInShortRuns() {
+    RunReport before =
+        redirected(new SimulatedRun(1).lasting(40, 10).rate(1), to("/a", 19), to("/b", 11));
+    RunReport after =
+        redirected(new SimulatedRun(2).lasting(40, 10).rate(1), to("/b", 19), to("/a", 11));
+
+    assertThat(compare(before, after).warnings()).noneMatch(each -> each.contains("now ends at"));
   }
 
   @Test

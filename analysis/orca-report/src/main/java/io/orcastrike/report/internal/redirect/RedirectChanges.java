@@ -26,6 +26,7 @@ public final class RedirectChanges {
   /** So few redirects do not show that a request is meant to be redirected. */
   private static final int MAX_STRAY = 2;
 
+  private static final double MIN_Z = 3;
   private static final int MAX_NAMED = 3;
 
   private final List<String> doubts = new ArrayList<>();
@@ -90,7 +91,9 @@ public final class RedirectChanges {
                 .filter(each -> each.path().equals(to.path()))
                 .mapToLong(Destination::count)
                 .sum();
-        if (!to.path().equals(Stats.OTHER) && standsOut(to.count(), is, earlier, was)) {
+        if (!to.path().equals(Stats.OTHER)
+            && standsOut(to.count(), is, earlier, was)
+            && isBeyondChance(to.count(), is.succeeded(), earlier, was.succeeded())) {
           warnings.add(
               "%s now ends at %s (%s; before: %s)"
                   .formatted(name, to.path(), share(to.count(), is), Formats.count(earlier)));
@@ -105,6 +108,13 @@ public final class RedirectChanges {
       long count, RedirectResult one, long otherCount, RedirectResult other) {
     double rise = (double) count / one.succeeded() - (double) otherCount / other.succeeded();
     return count >= MIN_CALLS && rise >= MIN_SHARE && rise * other.succeeded() >= MIN_EXPECTED;
+  }
+
+  /** The two-proportion z-test. In short runs, the shares of two likely paths vary widely. */
+  private static boolean isBeyondChance(long count, long all, long otherCount, long otherAll) {
+    double pooled = (double) (count + otherCount) / (all + otherAll);
+    double error = Math.sqrt(pooled * (1 - pooled) * (1.0 / all + 1.0 / otherAll));
+    return (double) count / all - (double) otherCount / otherAll >= MIN_Z * error;
   }
 
   private static String onlyPath(RedirectResult result) {
