@@ -55,6 +55,11 @@ final class Authorization implements Exchange {
       return first;
     }
     Reply unexpected = areTokensGuaranteed() ? first : null;
+    if (unexpected != null) {
+      for (int i = 0; i < tokens.size(); i++) {
+        call.tokens().get(i).source().state().markDropped(tokens.get(i));
+      }
+    }
     if (!rejectTokens()) {
       return first;
     }

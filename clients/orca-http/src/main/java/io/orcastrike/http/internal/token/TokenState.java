@@ -47,6 +47,8 @@ public final class TokenState {
   /** The last token that the target rejected although it had to accept it. */
   private @Nullable Token dropped;
 
+  private long droppedGuaranteedUntil;
+
   /**
    * Creates the state before the first login.
    *
@@ -165,8 +167,18 @@ public final class TokenState {
    * none of the other calls that carried it.
    */
   public synchronized boolean isGuaranteed(Token sent) {
+    long now = nanos.getAsLong();
     return sent.equals(dropped)
-        || (sent.equals(valid()) && nanos.getAsLong() - guaranteedUntil < 0);
+        ? now - droppedGuaranteedUntil < 0
+        : sent.equals(valid()) && now - guaranteedUntil < 0;
+  }
+
+  /** Notes that the target has rejected a token that it had to accept. */
+  public synchronized void markDropped(Token rejected) {
+    if (rejected.equals(valid())) {
+      dropped = rejected;
+      droppedGuaranteedUntil = guaranteedUntil;
+    }
   }
 
   /** Expires the token and drops the refresh token, so that the next use logs in from the start. */
@@ -186,9 +198,6 @@ public final class TokenState {
     long now = nanos.getAsLong();
     if (now - ignoresRejectionsUntil < 0) {
       return false;
-    }
-    if (isGuaranteed(rejected)) {
-      dropped = rejected;
     }
     expiresAt = now;
     renewAt = now;
