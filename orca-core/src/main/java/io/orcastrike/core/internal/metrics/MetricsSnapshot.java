@@ -187,7 +187,7 @@ public record MetricsSnapshot(
       stoppedMicros = Map.copyOf(stoppedMicros);
       userErrors = Map.copyOf(userErrors);
       departures = Map.copyOf(departures);
-      looped = List.copyOf(looped);
+      looped = looped.stream().distinct().toList();
       mergedNames = List.copyOf(mergedNames);
     }
 

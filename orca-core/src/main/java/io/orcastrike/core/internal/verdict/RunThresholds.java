@@ -122,10 +122,11 @@ final class RunThresholds {
 
     List<Fault> warnings = new ArrayList<>(defaults.warnings(breaches, results));
     // A workload that hung as a whole already has the warning of its stall.
+    List<String> stalled =
+        hangs.stream().filter(Fault.Hang::isOfWorkload).map(Fault.Hang::workload).toList();
     hangs.stream()
-        .filter(defaults::isLeftToPlan)
+        .filter(each -> !stalled.contains(each.workload()) && defaults.isLeftToPlan(each))
         .findFirst()
-        .filter(each -> !each.isOfWorkload())
         .ifPresent(warnings::add);
     if (!omitted.isEmpty()) {
       warnings.addFirst(new Fault.ThresholdsOmitted(omitted));
