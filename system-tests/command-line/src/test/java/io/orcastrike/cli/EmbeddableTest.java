@@ -71,6 +71,7 @@ class EmbeddableTest {
           "io.orcastrike.http.internal.warmup.HttpWarmUp.http1Warmed",
           "io.orcastrike.http.internal.warmup.HttpWarmUp.http2Warmed",
           "io.orcastrike.http.internal.warmup.HttpWarmUp.isHttp2Loaded",
+          "io.orcastrike.http.internal.warmup.HttpWarmUp.USED",
           "io.orcastrike.http.internal.socket.TlsSessions.KEYS",
           "io.orcastrike.http.internal.socket.Buffers.FREE_SMALL",
           "io.orcastrike.http.internal.socket.Buffers.FREE_LARGE",
