@@ -67,6 +67,14 @@ public interface ClientRequest {
   <T extends @Nullable Object> T run(Callable<T> action) throws Exception;
 
   /**
+   * Leaves it to the returned object to record this request, if {@link #run} succeeds. A request
+   * that is still unrecorded at the end of its iteration gets the time of its run.
+   *
+   * @throws IllegalStateException if the request has begun or been recorded
+   */
+  DeferredRequest defer();
+
+  /**
    * Records this request between two instants of {@link System#nanoTime()}.
    *
    * @param failure why it failed, or null if it succeeded. It fails the iteration only if it is

@@ -36,6 +36,9 @@ final class EventLog implements IterationListener {
   /** Each thread's innermost open step. */
   private final Map<Thread, OpenStep> open = new HashMap<>();
 
+  /** Where in the list each step is. */
+  private final Map<StepRecorder.Mark, Integer> positions = new HashMap<>();
+
   /** The places in the code that have asked whether the load goes on. */
   private final Set<List<StackTraceElement>> askers = new HashSet<>();
 
@@ -100,6 +103,7 @@ final class EventLog implements IterationListener {
         reported.isEmpty() && mark.isGroup() && step.inside > 0
             ? "group of the %s above".formatted(step.inside == 1 ? "step" : step.inside + " steps")
             : reported;
+    positions.put(mark, events.size());
     events.add(
         new IterationEvent.Step(
             name,
@@ -108,6 +112,14 @@ final class EventLog implements IterationListener {
             note,
             false));
     events.addAll(step.held);
+  }
+
+  @Override
+  public synchronized void stepExtended(
+      StepRecorder.Mark mark, long took, @Nullable Throwable failure) {
+    int position = Objects.requireNonNull(positions.get(mark));
+    IterationEvent.Step run = (IterationEvent.Step) events.get(position);
+    events.set(position, step(run.name(), took, failure, run.note(), false));
   }
 
   @Override

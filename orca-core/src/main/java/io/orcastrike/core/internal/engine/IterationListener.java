@@ -22,6 +22,9 @@ public interface IterationListener {
   default void stepEnded(
       String name, long took, @Nullable Throwable failure, StepRecorder.Mark mark) {}
 
+  /** A deferred request, whose run was reported as a step, has its final time and outcome. */
+  default void stepExtended(StepRecorder.Mark mark, long took, @Nullable Throwable failure) {}
+
   /** A request that was timed elsewhere has ended. */
   default void requestRecorded(
       String name, long took, @Nullable Throwable failure, StepRecorder.Report report) {}

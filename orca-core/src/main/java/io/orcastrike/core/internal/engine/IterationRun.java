@@ -166,6 +166,7 @@ public final class IterationRun implements RunningIteration {
         workload.isWarmUp(call.end())
             || (outcome == IterationOutcome.INTERRUPTED
                 && workload.schedule().ignoresInterrupted());
+    steps.recordDeferred();
     recorder.ended(call, warm, delay());
     steps.recordUnnamed(call, warm);
     if (!warm) {

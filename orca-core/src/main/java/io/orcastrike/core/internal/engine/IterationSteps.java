@@ -17,10 +17,12 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.internal.UserLeftException;
 import io.orcastrike.spi.Clock;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,9 @@ final class IterationSteps {
   private final IterationListener listener;
   private final StepRecorder trail;
   private final CountedErrors counted = new CountedErrors();
+
+  /** The deferred requests that no thread waits for. Null until the first, since few have any. */
+  private volatile @Nullable Map<StepRecorder.Mark, Call> deferred;
 
   /** When a step last failed. */
   private volatile OptionalLong failedAt = OptionalLong.empty();
@@ -99,7 +104,7 @@ final class IterationSteps {
    */
   <T extends @Nullable Object> T step(
       String name, SeriesKey.@Nullable Kind kind, Callable<T> action) throws Exception {
-    return run(name, begin(name, kind, StepRecorder.Report.NONE), action);
+    return run(name, begin(name, kind, StepRecorder.Report.NONE), action, null);
   }
 
   /** Begins a step on the calling thread, which must then {@link #run} it. */
@@ -119,13 +124,18 @@ final class IterationSteps {
     }
   }
 
-  /** Runs the action of a step that has begun, and records the step. */
-  <T extends @Nullable Object> T run(String name, StepRecorder.Mark mark, Callable<T> action)
+  /** Runs the action of a step that has begun, and records the step unless it is deferred. */
+  <T extends @Nullable Object> T run(
+      String name, StepRecorder.Mark mark, Callable<T> action, @Nullable Deferral deferral)
       throws Exception {
     listener.stepBegan();
     try {
       T result = action.call();
-      recordStep(name, mark, null);
+      if (deferral == null || state.hasEnded()) {
+        recordStep(name, mark, null);
+      } else {
+        defer(name, mark, deferral);
+      }
       return result;
     } catch (Throwable e) {
       state.threw();
@@ -146,6 +156,59 @@ final class IterationSteps {
     record(mark, call);
     trail.end(mark, call);
     recordError(mark.step(), thrown);
+  }
+
+  private void defer(String name, StepRecorder.Mark mark, Deferral deferral) {
+    Call run = mark.call(null, now());
+    listener.stepEnded(name, run.took(), run.failure(), mark);
+    trail.leave(mark, run.end());
+    deferred().put(mark, run);
+    deferral.hold(mark, run);
+  }
+
+  private synchronized Map<StepRecorder.Mark, Call> deferred() {
+    Map<StepRecorder.Mark, Call> known = deferred;
+    if (known == null) {
+      known = new ConcurrentHashMap<>();
+      deferred = known;
+    }
+    return known;
+  }
+
+  /** Makes the caller the one to record a deferred request, unless another already is. */
+  boolean takeDeferred(StepRecorder.Mark mark) {
+    return deferred().remove(mark) != null;
+  }
+
+  /** Records a deferred request, which the calling thread may have resumed. */
+  void endDeferred(StepRecorder.Mark mark, Call call) {
+    listener.stepExtended(mark, call.took(), call.failure());
+    boolean isResumed = mark.equals(trail.open());
+    if (isResumed) {
+      trail.leave(mark, now());
+    }
+    if (!state.hasEnded() && (isResumed || takeDeferred(mark))) {
+      recordDeferred(mark, call);
+    }
+  }
+
+  /** Records the requests that are still deferred when the iteration ends. */
+  void recordDeferred() {
+    Map<StepRecorder.Mark, Call> left = deferred;
+    if (left != null) {
+      left.forEach(
+          (mark, run) -> {
+            if (takeDeferred(mark)) {
+              recordDeferred(mark, run);
+            }
+          });
+    }
+  }
+
+  private void recordDeferred(StepRecorder.Mark mark, Call call) {
+    record(mark, call);
+    trail.keep(mark, call);
+    recordError(mark.step(), call.failure());
   }
 
   /** Records a call of a request or a group. */
@@ -291,8 +354,10 @@ final class IterationSteps {
   /** Records the step that the iteration is stuck in, if any, and the groups around it. */
   void recordStuck(StepRecorder.@Nullable Mark step, Throwable failure, long now) {
     for (StepRecorder.Mark mark = step; mark != null; mark = mark.group()) {
-      record(mark, mark.call(failure, now));
-      recordError(mark.step(), failure);
+      if (!mark.hasEnded()) { // a deferred request can outlast its group
+        record(mark, mark.call(failure, now));
+        recordError(mark.step(), failure);
+      }
     }
   }
 

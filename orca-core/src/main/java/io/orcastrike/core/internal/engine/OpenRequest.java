@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
@@ -27,6 +28,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   private long delay;
   private boolean allowsSteps;
   private boolean isUsed;
+  private @Nullable Deferral deferral;
   private Duration timeout = Duration.ZERO;
   private long arrivedAt = Long.MAX_VALUE;
   private volatile Reply reply = Reply.NONE;
@@ -76,10 +78,19 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
     mark = begun;
     delay = begun.delay();
     try {
-      return steps.run(name, begun, action);
+      return steps.run(name, begun, action, deferral);
     } finally {
       mark = null;
     }
+  }
+
+  @Override
+  public DeferredRequest defer() {
+    requireUnused();
+    if (deferral == null) {
+      deferral = new Deferral(steps);
+    }
+    return deferral;
   }
 
   @Override

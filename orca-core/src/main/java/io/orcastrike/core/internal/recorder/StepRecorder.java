@@ -99,12 +99,13 @@ public final class StepRecorder {
     private static final long IDLE = Long.MIN_VALUE;
 
     private final ScenarioRecorder.Step step;
-    private final @Nullable Mark around;
+    private @Nullable Mark around;
     private final long begin;
     private @Nullable Mark group;
     private boolean isCall;
     private boolean isPhase;
     private boolean isPoll;
+    private boolean hasEnded;
     private volatile boolean isGroup;
 
     /** When it last made progress, counted from its beginning. */
@@ -142,6 +143,16 @@ public final class StepRecorder {
     /** Tells whether it is a poll, or has had a step inside it. */
     public boolean isGroup() {
       return isGroup;
+    }
+
+    /** Tells whether it has its final time and outcome. */
+    public boolean hasEnded() {
+      return hasEnded;
+    }
+
+    /** Returns its response time, if that ends at the given instant. */
+    public long timeUntil(long end) {
+      return Math.max(0, end - begin - paused) + delay;
     }
 
     /** Returns since when it has been waiting for an answer. */
@@ -360,15 +371,33 @@ public final class StepRecorder {
 
   /** Notes that a step ends, the one that the thread began last. */
   public void end(Mark mark, ScenarioRecorder.Call call) {
+    keep(mark, call);
+    leave(mark, call.end());
+  }
+
+  /** Notes the final time and outcome of a step. */
+  public void keep(Mark mark, ScenarioRecorder.Call call) {
+    mark.hasEnded = true;
     mark.step.ended(call.outcome(), call.took() - mark.delay);
     mark.tookNanos = call.took();
     mark.outcome = call.outcome();
     mark.report = Report.NONE; // it may hold on to a response
     add(mark);
+  }
+
+  /** Notes that the thread no longer waits for its innermost step. */
+  public void leave(Mark mark, long nanos) {
     if (mark.group != null) {
-      mark.group.progressed(call.end());
+      mark.group.progressed(nanos);
     }
     open(mark.around);
+  }
+
+  /** Notes that the calling thread waits again for a request that has yet to end. */
+  public void reopen(Mark mark, long nanos) {
+    mark.around = open();
+    mark.progressed(nanos);
+    open(mark);
   }
 
   /**

@@ -1,0 +1,36 @@
+package io.orcastrike.api.client;
+
+import io.orcastrike.api.Experimental;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request that has run, but may turn out to last longer, such as until the first message of the
+ * stream that it has opened. {@link ClientRequest#defer} returns it. It keeps its name, its status
+ * and its place among the steps. Groups that have already ended do not change.
+ *
+ * <p>The methods do nothing until the request has run, or once it has been recorded.
+ *
+ * <p>Used by one thread at a time. Only Orca implements this interface.
+ */
+@Experimental
+public interface DeferredRequest {
+  /**
+   * Reports that the calling thread waits for the request again, so that the request can count as
+   * stuck. That thread must record it when the wait ends, in whatever way.
+   *
+   * @param timeout as for {@link ClientRequest#timeout}
+   */
+  void resume(Duration timeout);
+
+  /** Records the request as a success, with the time of its run. */
+  void record();
+
+  /**
+   * Records the request as lasting until an instant of {@link System#nanoTime()}, and at least as
+   * long as its run.
+   *
+   * @param failure why it failed, or null if it succeeded
+   */
+  void record(long endNanos, @Nullable Throwable failure);
+}

@@ -1,0 +1,61 @@
+package io.orcastrike.core.internal.engine;
+
+import io.orcastrike.api.client.DeferredRequest;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
+import io.orcastrike.core.internal.recorder.StepRecorder;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a request between the end of its run and its recording.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class Deferral implements DeferredRequest {
+  private final IterationSteps steps;
+
+  /** Null before the request has run, and after it has been recorded. */
+  private @Nullable Held held;
+
+  private record Held(StepRecorder.Mark mark, Call run) {}
+
+  Deferral(IterationSteps steps) {
+    this.steps = steps;
+  }
+
+  void hold(StepRecorder.Mark mark, Call run) {
+    held = new Held(mark, run);
+  }
+
+  @Override
+  public void resume(Duration timeout) {
+    Held request = held;
+    if (request != null && steps.takeDeferred(request.mark())) {
+      request.mark().timeout(TimeUnit.NANOSECONDS.convert(timeout));
+      steps.trail().reopen(request.mark(), steps.now());
+    }
+  }
+
+  @Override
+  public void record() {
+    Held request = held;
+    if (request != null) {
+      held = null;
+      steps.endDeferred(request.mark(), request.run());
+    }
+  }
+
+  @Override
+  public void record(long endNanos, @Nullable Throwable failure) {
+    Held request = held;
+    if (request != null) {
+      held = null;
+      Call run = request.run();
+      long end = steps.between(endNanos, endNanos, null).end();
+      long took = Math.max(run.took(), request.mark().timeUntil(end));
+      steps.endDeferred(
+          request.mark(), new Call(failure, run.begin(), Math.max(run.end(), end), took));
+    }
+  }
+}
