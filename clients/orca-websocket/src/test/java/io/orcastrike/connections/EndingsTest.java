@@ -66,6 +66,7 @@ class EndingsTest {
       open wait+NORMAL                 | not stomp | wait fails  | 1 1 0 | finished
       open send+ACCEPTED               | not sse   | send fails  | 1 1 0 | finished
       open MESSAGE pause+ACCEPTED wait | all       | succeeds    | 1 1 0 | finished
+      open TOO_MANY pause+ACCEPTED     | sockets   | succeeds    | 1 1 0 | finished
       keep; pause+ACCEPTED keep        | all       | succeeds    | 2 1 0 | finished goodbye
       # The server ends it with an error, or exceeds a limit.
       open wait+ERROR                  | all       | wait fails  | 1 0 1 | failed
@@ -76,8 +77,6 @@ class EndingsTest {
       open pause+NO_CODE close         | sockets   | close fails | 1 0 1 | failed
       open hold+ERROR_FRAME            | stomp     | hold fails  | 1 0 1 | failed
       open wait+TOO_LARGE              | all       | wait fails  | 1 0 1 | gone
-      open pause+TOO_MANY              | websocket | end fails   | 1 0 1 | goodbye
-      open pause+TOO_MANY              | stomp     | end fails   | 1 0 1 | gone
       # The network ends it.
       open wait+CUT                    | all       | wait fails  | 1 0 1 | gone
       open send+RESET                  | not sse   | send fails  | 1 0 1 | gone
@@ -127,7 +126,6 @@ class EndingsTest {
                 switch (protocols) {
                   case "all" -> true;
                   case "sockets" -> each.isSocket();
-                  case "websocket" -> each == Protocol.WEBSOCKET;
                   case "stomp" -> each == Protocol.STOMP;
                   case "not stomp" -> each != Protocol.STOMP;
                   case "not sse" -> each.isSocket() || each == Protocol.GRPC;

@@ -206,16 +206,7 @@ final class Connection implements WebSocketChannel.Events {
   }
 
   void buffer(Message<Object> message) {
-    if (!state.buffer().offer(message) && !state.isClosing()) {
-      String why =
-          String.format(
-              Locale.ROOT,
-              "closed because its buffer is full (limit %,d messages or %,d bytes); await the"
-                  + " messages, give them to a listener, or raise buffer(...)",
-              settings.bufferMessages(),
-              settings.bufferBytes());
-      endNow(new End(Kind.LOST, 0, "buffer full", why));
-    }
+    state.buffer().push(message, state.recorder()::dropped);
   }
 
   @Override

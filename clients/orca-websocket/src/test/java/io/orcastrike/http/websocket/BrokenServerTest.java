@@ -135,10 +135,10 @@ class BrokenServerTest {
   void dropsFramesBeyondFullBuffer() throws Exception {
     try (Client client = new Client(serve("810161".repeat(9)), WebSockets.builder().buffer(1, 9))) {
       WebSocket socket = client.open("/");
-      Client.awaitEnd(socket);
+      until(() -> client.iteration.counters().getOrDefault("websocket messages dropped", 0L) == 8);
 
-      assertThatThrownBy(socket::close).hasMessageContaining("buffer is full");
-      assertThat(client.iteration.counters()).containsEntry("websocket messages received", 2L);
+      assertThat(socket.isOpen()).isTrue();
+      assertThat(client.iteration.counters()).containsEntry("websocket messages received", 9L);
     }
   }
 

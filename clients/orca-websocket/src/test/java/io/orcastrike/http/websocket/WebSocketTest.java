@@ -1,5 +1,6 @@
 package io.orcastrike.http.websocket;
 
+import static io.orcastrike.fixtures.Await.until;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -201,10 +202,28 @@ class WebSocketTest {
     }
   }
 
+  @Test
+  void dropsTheOldestMessagesAndTellsAWaitThatMightHaveMissedOne() throws Exception {
+    try (Client client = new Client(server.url(), WebSockets.builder().buffer(2, 1_000))) {
+      WebSocket chat = client.open("/chat");
+      chat.send("three"); // they follow the greeting
+      until(() -> client.iteration.counters().getOrDefault("websocket messages dropped", 0L) == 2);
+
+      assertThatThrownBy(() -> chat.step("old").timeout(ofMillis(20)).await("a1"::equals))
+          .hasMessageContaining("dropped messages that might have matched; raise buffer(...)");
+      assertThat(chat.step("kept").await(any -> true)).isEqualTo("b");
+      assertThatThrownBy(
+              () -> chat.step("unanswered").timeout(ofMillis(20)).request("ping", any -> false))
+          .hasMessageEndingWith("no buffered message matched in time");
+      chat.close();
+      assertThat(client.iteration.lostConnections()).isEmpty();
+    }
+  }
+
   @ParameterizedTest
-  @CsvSource({"three,buffer is full", "drop,code 1006", "fail,code 4001"})
+  @CsvSource({"drop,code 1006", "fail,code 4001"})
   void reportsFailureToTestThatOnlySends(String command, String error) throws Exception {
-    try (Client client = new Client(server.url(), WebSockets.builder().buffer(3, 1_000))) {
+    try (Client client = new Client(server.url())) {
       WebSocket chat = client.open("/chat");
       chat.send(command);
       Client.awaitEnd(chat);

@@ -50,6 +50,7 @@ public final class MessageBuffer<M> {
   public final class Cursor implements AutoCloseable {
     private long tested;
     private long testing;
+    private boolean missed;
     private @Nullable Long holdsUntil;
 
     private Cursor() {}
@@ -67,11 +68,11 @@ public final class MessageBuffer<M> {
           });
     }
 
-    /** Tells whether a message was dropped that this wait has yet to test. */
+    /** Tells whether a message was dropped before this wait had tested it. */
     boolean hasMissed() {
       lock.lock();
       try {
-        return lastDropped > tested;
+        return missed || lastDropped > tested;
       } finally {
         lock.unlock();
       }
@@ -104,6 +105,7 @@ public final class MessageBuffer<M> {
         throws InterruptedException {
       lock.lockInterruptibly();
       try {
+        missed = hasMissed();
         tested = testing;
         room.signalAll();
         var next = awaitAfter(tested, deadline);
@@ -126,7 +128,7 @@ public final class MessageBuffer<M> {
     this.maxBytes = maxBytes;
   }
 
-  /** Adds a message of a socket. Returns false if the buffer is full, and never waits. */
+  /** Adds a message, or returns false if the buffer is full. Never waits. */
   public boolean offer(Message<M> message) {
     lock.lock();
     try {
@@ -161,9 +163,7 @@ public final class MessageBuffer<M> {
           waited = true;
           room.awaitNanos(nanos);
         } else {
-          lastDropped = oldest;
-          remove(oldest);
-          dropped.run();
+          dropOldest(dropped);
         }
       }
       add(message);
@@ -171,6 +171,29 @@ public final class MessageBuffer<M> {
     } finally {
       lock.unlock();
     }
+  }
+
+  /**
+   * Adds a message of a socket, and drops the oldest ones to make room. Never waits.
+   *
+   * @param dropped called for each dropped message
+   */
+  public void push(Message<M> message, Runnable dropped) {
+    lock.lock();
+    try {
+      while (isFull(message) && !messages.isEmpty()) {
+        dropOldest(dropped);
+      }
+      add(message);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void dropOldest(Runnable dropped) {
+    lastDropped = messages.firstKey();
+    remove(lastDropped);
+    dropped.run();
   }
 
   private boolean isFull(Message<M> message) {

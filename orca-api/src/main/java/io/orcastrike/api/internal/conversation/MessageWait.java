@@ -32,6 +32,7 @@ public class MessageWait<M> implements Wait<M> {
   private final List<Iteration.Action> triggers = new ArrayList<>(1);
   private Duration timeout = WaitTimes.DEFAULT_TIMEOUT;
   private @Nullable Duration repeat;
+  private String remedy = "";
 
   /** Whether a trigger is the test's own, and may run steps. */
   private boolean mayBeGroup;
@@ -69,6 +70,12 @@ public class MessageWait<M> implements Wait<M> {
   /** Runs the triggers again at this interval while there is no match. */
   public final MessageWait<M> repeating(Duration interval) {
     repeat = interval;
+    return this;
+  }
+
+  /** Sets what a timeout advises if the buffer has dropped messages that might have matched. */
+  public final MessageWait<M> ifDropped(String advice) {
+    remedy = "; " + advice;
     return this;
   }
 
@@ -110,7 +117,8 @@ public class MessageWait<M> implements Wait<M> {
           throw new TimeoutException(
               timedOut()
                   + ": more messages arrived during its trigger than the buffer holds; trigger"
-                  + " fewer at a time");
+                  + " fewer at a time"
+                  + remedy);
         }
         long until = repeat == null ? deadline : System.nanoTime() + repeat.toNanos();
         Message<M> match = take(cursor, matches, until - deadline < 0 ? until : deadline);
@@ -118,6 +126,10 @@ public class MessageWait<M> implements Wait<M> {
           return match;
         }
       } while (repeat != null && System.nanoTime() - deadline < 0);
+      if (cursor.hasMissed()) {
+        throw new TimeoutException(
+            timedOut() + ": its full buffer dropped messages that might have matched" + remedy);
+      }
     }
     M last = state.buffer().newest();
     throw last == null
