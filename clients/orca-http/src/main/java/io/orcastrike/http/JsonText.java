@@ -44,6 +44,12 @@ public abstract class JsonText {
   /** Returns the text. */
   public abstract String text();
 
+  /** Returns the pointer to follow for the one given. A text with a schema may reject it. */
+  @Experimental
+  protected String resolve(String pointer) {
+    return pointer;
+  }
+
   /** Returns words that quote this text, for an error, or the substitute if the text is secret. */
   String quoteOr(String quote, String substitute) {
     return mask.apply(quote);
@@ -83,7 +89,7 @@ public abstract class JsonText {
    */
   public final Optional<String> json(String pointer) {
     try {
-      return Optional.ofNullable(Json.at(utf8(), pointer));
+      return Optional.ofNullable(Json.at(utf8(), resolve(pointer)));
     } catch (JsonException e) {
       throw invalid(quoteOr(JsonException.reason(e), "cannot read JSON"));
     }
@@ -148,7 +154,7 @@ public abstract class JsonText {
   /** Returns the value at a pointer as JSON, even if it is a string. */
   final Optional<String> rawJson(String pointer) {
     try {
-      return Optional.ofNullable(Json.jsonAt(utf8(), pointer));
+      return Optional.ofNullable(Json.jsonAt(utf8(), resolve(pointer)));
     } catch (JsonException e) {
       throw invalid(quoteOr(JsonException.reason(e), "cannot read JSON"));
     }

@@ -1,10 +1,7 @@
 package io.orcastrike.grpc.json;
 
-import static java.util.stream.Collectors.joining;
-
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
@@ -27,12 +24,13 @@ import org.jspecify.annotations.Nullable;
 final class JsonMethods {
   private final JsonCodec objects = JsonCodec.builtIn();
   private final Schema schema;
+  private final JsonFormat.TypeRegistry types;
   private final JsonFormat.Parser parser;
   private final JsonFormat.Printer printer;
 
   JsonMethods(Schema schema) {
     this.schema = schema;
-    JsonFormat.TypeRegistry types = schema.types();
+    this.types = schema.types();
     this.parser = JsonFormat.parser().usingTypeRegistry(types);
     this.printer =
         JsonFormat.printer()
@@ -69,10 +67,7 @@ final class JsonMethods {
       String problem = "invalid request for %s: %s".formatted(method, e.getMessage());
       // A value may come from a response or a row, but a name is the test's own mistake.
       if (String.valueOf(e.getMessage()).startsWith("Cannot find field")) {
-        String fields =
-            type.getFields().stream().map(FieldDescriptor::getJsonName).collect(joining(", "));
-        throw new UsageException(
-            "%s; the fields of %s are [%s]".formatted(problem, type.getFullName(), fields));
+        throw new UsageException(problem + "; " + ReplyPointer.describeFields(type));
       }
       throw new IllegalArgumentException(problem, e);
     }
@@ -104,6 +99,11 @@ final class JsonMethods {
         text = json;
       }
       return json;
+    }
+
+    @Override
+    protected String resolve(String pointer) {
+      return ReplyPointer.resolve(pointer, message, types);
     }
 
     @Override

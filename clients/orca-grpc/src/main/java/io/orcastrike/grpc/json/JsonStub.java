@@ -81,7 +81,9 @@ public final class JsonStub {
    * @param method such as {@code shop.Shop/Order}
    * @param request JSON as a string, or an object to write as JSON, such as a map or a record
    * @return the reply, with names in lowerCamelCase. It includes zeros, empty strings and empty
-   *     lists, but no optional field or message that is not set
+   *     lists, but no optional field or message that is not set. A pointer into it may also use the
+   *     names of the {@code .proto} file, and throws {@link UsageException} for a field that the
+   *     type lacks
    * @throws UsageException if the method is unknown or streams, or a field is unknown
    * @throws IllegalArgumentException if the request is not JSON, or a value does not fit its field
    * @throws io.grpc.StatusRuntimeException unless the status is OK

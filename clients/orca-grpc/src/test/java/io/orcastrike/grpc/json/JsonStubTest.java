@@ -89,6 +89,9 @@ class JsonStubTest {
 
     assertThat(received.toString()).contains("order_id: 7", "seconds: 60");
     assertThat(reply.json("/orderId", long.class)).isEqualTo(7);
+    assertThat(reply.json("/order_id", long.class)).isEqualTo(7);
+    assertThat(reply.json("/extras/*/order_id")).hasValue("[\"0\"]");
+    assertThatThrownBy(() -> reply.json("/id")).isInstanceOf(UsageException.class);
     assertThat(reply.json("/due", Instant.class)).isEqualTo(Instant.ofEpochSecond(60));
     assertThat(reply.json("/extras/0/orderId")).hasValue("0");
     assertThat(reply.json("/extras/1/value")).hasValue("2s");
