@@ -50,7 +50,10 @@ public interface Wait<M> {
    */
   @FunctionalInterface
   interface Condition<M> {
-    /** Tells whether this is the awaited message. An exception fails the step. */
+    /**
+     * Tells whether this is the awaited message. An exception fails the step. But if one of Orca's
+     * {@code json} methods throws for a message that is not JSON, the message just does not match.
+     */
     boolean test(M message) throws Exception;
   }
 }

@@ -6,7 +6,9 @@ import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.ConversationState;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import io.orcastrike.http.internal.call.Call;
+import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.session.Session;
 import io.orcastrike.http.internal.sse.EventSource;
 import java.io.IOException;
@@ -209,7 +211,21 @@ public final class EventStream implements Conversation<EventStream.Event> {
   @Override
   @CheckReturnValue
   public Wait<Event> step(String name) {
-    return source.step(name);
+    return source.step(name, EventStream::skippingNonJson);
+  }
+
+  private static Wait.Condition<Message<Event>> skippingNonJson(
+      Wait.Condition<Message<Event>> wanted) {
+    return message -> {
+      try {
+        return wanted.test(message);
+      } catch (InvalidJsonException e) {
+        if (e.status() == 0 && !Json.isValid(message.content().utf8())) {
+          return false; // such as a heartbeat
+        }
+        throw e;
+      }
+    };
   }
 
   /** Short for {@code step(name).timeout(timeout).await(wanted)}. */

@@ -109,6 +109,19 @@ class EventStreamTest {
   }
 
   @Test
+  void eventThatIsNotJsonMatchesNoJsonCondition() throws Exception {
+    serve("/s", "data: ping\n\ndata: {\"id\":7}\n\n");
+    Response plain = user.get("/");
+    try (EventStream stream = events("/s")) {
+      assertThat(stream.step("a").await(event -> event.json("/id").isPresent()).data())
+          .isEqualTo("{\"id\":7}");
+      assertThatThrownBy(() -> stream.step("b").await(event -> plain.json("/id").isPresent()))
+          .hasMessageEndingWith("body: hello");
+      assertThatThrownBy(() -> stream.next().json("/id")).hasMessageEndingWith("message: ping");
+    }
+  }
+
+  @Test
   void timesAnEventWhenItArrived() throws Exception {
     serve("/s", "data: 1\n\n");
     try (EventStream stream = events("/s")) {

@@ -10,6 +10,7 @@ import io.orcastrike.api.Wait.Condition;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.conversation.MessageWait;
+import io.orcastrike.http.InvalidJsonException;
 import io.orcastrike.http.JsonCodec;
 import io.orcastrike.http.JsonText;
 import io.orcastrike.http.internal.json.Json;
@@ -199,7 +200,24 @@ public final class WebSocket implements Conversation<String> {
   }
 
   private static <M> Condition<Object> only(Class<M> type, Condition<? super M> wanted) {
-    return content -> type.isInstance(content) && wanted.test(type.cast(content));
+    return content -> {
+      try {
+        return type.isInstance(content) && wanted.test(type.cast(content));
+      } catch (InvalidJsonException e) {
+        if (e.status() == 0 && !Json.isValid(body(content))) {
+          return false; // such as a heartbeat
+        }
+        throw e;
+      }
+    };
+  }
+
+  private static byte[] body(Object content) {
+    return switch (content) {
+      case byte[] bytes -> bytes;
+      case StompFrame frame -> frame.body();
+      default -> content.toString().getBytes(UTF_8);
+    };
   }
 
   /**
@@ -322,7 +340,8 @@ public final class WebSocket implements Conversation<String> {
     }
 
     /**
-     * Returns the oldest matching text. The step fails if the condition reads one that is not JSON.
+     * Returns the oldest matching text. One that the condition cannot read because it is not JSON
+     * does not match.
      */
     public JsonText awaitJson(Condition<? super JsonText> wanted) throws Exception {
       return parse(await(text -> wanted.test(parse(text))));

@@ -399,7 +399,9 @@ class BrokenServerTest {
       accepted
           .getFirst()
           .getOutputStream()
-          .write(text("MESSAGE\nack:a7\n\n{\"n\":1}\0").getBytes(ISO_8859_1));
+          .write(
+              (text("MESSAGE\n\nnot JSON\0") + text("MESSAGE\nack:a7\n\n{\"n\":1}\0"))
+                  .getBytes(ISO_8859_1));
       StompFrame frame = stomp.step("x").await(each -> each.json("/n", int.class) == 1);
       stomp.ack(frame);
       stomp.nack(frame, "requeue", "false");

@@ -309,6 +309,24 @@ class WebSocketTest {
   record Order(int id, List<String> items) {}
 
   @Test
+  void messageThatIsNotJsonMatchesNoJsonCondition() throws Exception {
+    try (Client client = new Client(server.url());
+        WebSocket chat = client.open("/chat")) {
+      chat.onText(text -> chat.parse(text).json("/joined").isPresent(), text -> {});
+      String signalR = "{\"id\":7}\u001e";
+      for (String text : List.of("", "42[1]", signalR, "{\"id\":\"x\"}")) {
+        chat.send(text);
+      }
+
+      assertThat(chat.step("a").awaitJson(each -> each.json("/id", int.class) == 7).text())
+          .isEqualTo(signalR);
+      assertThatThrownBy(() -> chat.step("b").awaitJson(each -> each.json("/id", int.class) == 7))
+          .hasMessageContaining("cannot read JSON as int");
+      assertThat(chat.step("skipped").await(text -> true)).isEqualTo("welcome");
+    }
+  }
+
+  @Test
   void sendsAndReadsJson() throws Exception {
     Order order = new Order(7, List.of("tea"));
     try (Client client = new Client(server.url());

@@ -50,6 +50,16 @@ public final class Json {
     return find(body, pointer, /* unquotes= */ false);
   }
 
+  /** Tells whether a text is exactly one JSON value. */
+  public static boolean isValid(byte[] text) {
+    try {
+      jsonAt(text, "");
+      return true;
+    } catch (JsonException e) {
+      return false;
+    }
+  }
+
   private static @Nullable String find(byte[] body, String pointer, boolean unquotes) {
     JsonPointer place = pointer(pointer);
     try (JsonParser in = FACTORY.createParser(body)) {

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.Condition;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -242,14 +243,15 @@ public final class EventSource<E> implements EventReader.Listener {
     }
   }
 
-  public Wait<E> step(String step) {
+  /** Starts a wait, whose condition passes through the given wrapper. */
+  public Wait<E> step(String step, UnaryOperator<Wait.Condition<Message<E>>> wrapper) {
     return new MessageWait<>(state, step, Object::toString) {
       @Override
       protected @Nullable Message<E> take(
           MessageBuffer<E>.Cursor cursor, Condition<Message<E>> wanted, long until)
           throws Exception {
         do {
-          Message<E> match = cursor.take(wanted, earlier(until, deadline()));
+          Message<E> match = cursor.take(wrapper.apply(wanted), earlier(until, deadline()));
           if (match != null) {
             return match;
           }
