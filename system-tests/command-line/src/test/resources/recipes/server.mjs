@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import http from 'node:http';
 import {text} from 'node:stream/consumers';
-import {buildSchema} from 'graphql';
+import {buildSchema, GraphQLError} from 'graphql';
 import {useServer} from 'graphql-ws/use/ws';
 import {Server} from 'socket.io';
 import {WebSocketServer} from 'ws';
@@ -66,14 +66,22 @@ const server = http.createServer(async (request, response) => {
 const chat = new WebSocketServer({noServer: true});
 chat.on('connection', (socket) => socket.on('message', (data) => chat.clients.forEach((each) => each.send(`${data}`))));
 
-// Sends a price only after its ping was answered.
+// Sends a price only after its ping was answered. The token chooses what goes wrong.
 const graphQl = new WebSocketServer({noServer: true});
 let pong;
 const answered = new Promise((resolve) => pong = resolve);
 useServer({
   schema: buildSchema('type Query { price: Int } type Subscription { price: Int }'),
-  roots: {subscription: {async* price() { await answered; yield {price: 7}; }}},
-  onConnect: ({extra: {socket}}) => {
+  context: ({connectionParams}) => connectionParams,
+  onSubscribe: ({connectionParams: {token}}) => token === 'forbidden' ? [new GraphQLError('no prices for you')] : undefined,
+  roots: {subscription: {async* price(_, {token}) {
+    await answered;
+    yield {price: 7};
+    if (token === 'broken') yield {price: new Error('the feed is down')};
+    if (token !== 'ended') await new Promise(() => {});
+  }}},
+  onConnect: ({connectionParams: {token}, extra: {socket}}) => {
+    if (token === 'unknown') return false;
     socket.on('message', (data) => JSON.parse(data).type === 'pong' && pong());
     socket.send('{"type":"ping"}');
   },
@@ -89,10 +97,14 @@ server.on('upgrade', (request, stream, head) => {
 });
 
 // Confirms an order only after a ping was answered.
-new Server(server, {pingInterval: 500, destroyUpgrade: false}).on('connection', (socket) =>
-  socket.on('order', (item) => socket.conn.once('heartbeat', () => {
-    log('order', JSON.stringify(item));
+const io = new Server(server, {pingInterval: 500, destroyUpgrade: false});
+for (const namespace of [io.of('/'), io.of('/shop')]) {
+  namespace.use((socket, next) => next(socket.handshake.auth.token === 'unknown' ? new Error('not authorized') : undefined));
+  namespace.on('connection', (socket) => socket.on('order', (item) => socket.conn.once('heartbeat', () => {
+    log('order', namespace.name, JSON.stringify(item));
     socket.emit('ordered', item);
+    if (socket.handshake.auth.token === 'ended') socket.disconnect();
   })));
+}
 
 server.listen(0, '127.0.0.1', () => log(server.address().port));

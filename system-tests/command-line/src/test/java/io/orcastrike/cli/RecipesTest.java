@@ -42,6 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the documentation's recipes for logins and protocols with {@code orca run}, and checks what
@@ -56,6 +58,13 @@ class RecipesTest {
   private static final String TWICE = "iterations(2).users(1)";
   private static final String TWO_USERS = "users(2).hold(java.time.Duration.ofSeconds(5))";
   private static final String SHORT = "--max-duration=3s";
+  private static final String SOCKET_IO =
+      "socketIo(sockets.open(user, \"/socket.io/?EIO=4&transport=websocket\"), it.user() == 0 ?"
+          + " \"\" : \"/shop,\", \"TOKEN\");";
+  private static final String GRAPHQL =
+      """
+      graphQl(WebSockets.builder().subprotocols("graphql-transport-ws").open(drone).open(user, "/graphql"), "TOKEN");
+      """;
 
   /** A test around a recipe that is not a whole test. */
   private static final String FRAME =
@@ -295,26 +304,42 @@ class RecipesTest {
 
   @Test
   void ordersOverSocketIo() throws Exception {
-    String order = "socketIo(sockets.open(user, \"/socket.io/?EIO=4&transport=websocket\"));";
+    call("websocket", TWO_USERS, SOCKET_IO, "void socketIo(");
 
-    call("websocket", "iterations(1)", order, "void socketIo(");
-
-    assertThat(received()).containsExactly("order 7");
+    assertThat(received()).containsExactlyInAnyOrder("order / 7", "order /shop 7");
   }
 
   @Test
   void subscribesToGraphQl() throws Exception {
-    String subscribe =
-        """
-        graphQl(WebSockets.builder().subprotocols("graphql-transport-ws").open(drone).open(user, "/graphql"));
-        """;
+    call("websocket", "users(1).hold(java.time.Duration.ofSeconds(5))", GRAPHQL, "void graphQl(");
 
-    call("websocket", "iterations(1)", subscribe, "void graphQl(");
-
-    Await.until(() -> !received(".*complete.*").isEmpty()); // nothing answers the last message
     assertThat(received("\\{.*"))
         .map(message -> message.replaceAll(".*\"type\":\"(\\w+)\".*", "$1"))
-        .containsExactlyInAnyOrder("connection_init", "pong", "subscribe", "complete");
+        .containsExactlyInAnyOrder("connection_init", "pong", "subscribe");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "socketIo, unknown, not authorized",
+    "socketIo, ended, disconnected by the server",
+    "graphQl, unknown, 4403",
+    "graphQl, forbidden, no prices for you",
+    "graphQl, broken, the feed is down",
+    "graphQl, ended, the server ended the subscription"
+  })
+  void noticesAUserWhoIsNotServed(String recipe, String token, String error) throws Exception {
+    DocPage page = guide("websocket");
+    String scenario = (recipe.equals("socketIo") ? SOCKET_IO : GRAPHQL).replace("TOKEN", token);
+    String members = page.members("void " + recipe + "(");
+
+    RunReport report =
+        runWithErrors("Recipe", FRAME.formatted(page.imports(), TWO_USERS, scenario, members));
+
+    assertThat(report.errors())
+        .isNotEmpty()
+        .allSatisfy(each -> assertThat(each.toString()).contains(error));
+    // The load may end before a user's last iteration is thrown out.
+    assertThat(report.iterationTotals().succeeded()).isLessThanOrEqualTo(2);
   }
 
   @Test
