@@ -28,6 +28,11 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>If the test reads with {@link #hasNext} or {@link #next}, the call's request lasts until the
+ * first event arrived, and fails if none does. It ends with the response headers if the test first
+ * calls {@link #endAfter}, {@link #endWithLoad}, {@link #allowEmpty}, {@link #hold}, {@link #step},
+ * {@link #await} or {@link #close}, or uses {@link Http#keep} or {@link HttpCall#lateHeaders}.
+ *
  * <p>Records three phases of the call's request: {@code first event} and {@code stream}, which both
  * begin as the request's time does, and {@code event gap}. A stream that is held, kept or ends with
  * the load has no phase {@code stream}, and need not have an event.

@@ -478,8 +478,8 @@ public final class HttpCall {
   }
 
   /**
-   * Sends the call, as {@link #send}, and returns its server-sent events. The step ends with the
-   * response headers, so checks see no body.
+   * Sends the call, as {@link #send}, and returns its server-sent events. Checks see no body.
+   * {@link EventStream} says when the step ends.
    *
    * @throws IOException also if the response is no event stream, unless {@link #acceptStatus}
    *     accepts it

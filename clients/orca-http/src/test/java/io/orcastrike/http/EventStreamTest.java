@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import static io.orcastrike.fixtures.Await.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
@@ -11,10 +12,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import io.orcastrike.http.EventStream.Event;
 import io.orcastrike.http.internal.wire.Certificates;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -30,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class EventStreamTest {
@@ -89,7 +94,7 @@ class EventStreamTest {
     assertThatIOException()
         .isThrownBy(() -> all(stream))
         .withMessageStartingWith("event stream of GET /live did not end within 200 ms");
-    assertThat(it.failedSteps()).containsExactly("s > stream");
+    assertThat(it.failedSteps()).containsExactly("s", "s > stream");
     assertThat(all(events("/live").endAfter(ofMillis(50)).allowEmpty())).isEmpty();
   }
 
@@ -129,6 +134,79 @@ class EventStreamTest {
       long later = System.nanoTime();
       assertThat(stream.next().arrivalNanos() - later).isNegative();
     }
+  }
+
+  @Test
+  void timesAnAnswerUntilItsFirstEventArrivedHoweverLateItIsRead() throws Exception {
+    long begin = System.nanoTime();
+    EventStream stream = events("/live");
+    long opened = System.nanoTime();
+    long silence = doubleTimeSince(begin) - opened;
+    live.add("data: 1\n\n");
+    until(() -> it.steps().contains("s > first event"));
+    long untilRead = doubleTimeSince(begin) - begin;
+
+    assertThat(stream.hasNext()).isTrue();
+    assertThat(requestTime().toNanos()).isBetween(silence, untilRead * 3 / 4);
+    assertThat(it.steps()).containsOnlyOnce("s");
+  }
+
+  @Test
+  void failsAnEmptyAnswerWhenItEnded() throws Exception {
+    serve("/s", ": ping\n\n");
+    long begin = System.nanoTime();
+    EventStream stream = events("/s");
+    until(() -> !stream.isOpen());
+    long untilRead = doubleTimeSince(begin) - begin;
+
+    assertThatIOException().isThrownBy(stream::hasNext);
+    assertThat(it.failedSteps()).containsExactly("s", "s > stream");
+    assertThat(requestTime().toNanos()).isLessThan(untilRead * 3 / 4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"endAfter", "endWithLoad", "allowEmpty", "keep", "await"})
+  void timesAFeedUntilItsHeaders(String use) throws Exception {
+    it.withHold(ofSeconds(60));
+    EventStream stream = events("/live");
+    Duration untilHeaders = requestTime();
+    live.add("data: 1\n\ndata: 2\n\n");
+    switch (use) {
+      case "endAfter" -> stream.endAfter(ofSeconds(60));
+      case "endWithLoad" -> stream.endWithLoad();
+      case "allowEmpty" -> stream.allowEmpty();
+      case "keep" -> http.keep(it, "feed", () -> stream);
+      default -> stream.step("told").await(any -> true);
+    }
+
+    assertThat(stream.hasNext()).isTrue();
+    assertThat(requestTime()).isEqualTo(untilHeaders);
+  }
+
+  @Test
+  void timesAnAnswerAcrossAReconnect() throws Exception {
+    serve("/s", "retry: 200\n\n");
+    EventStream stream = events("/s").reconnects(1);
+    serve("/s", "data: 1\n\n");
+
+    assertThat(all(stream)).containsExactly("1");
+    assertThat(requestTime()).isGreaterThan(ofMillis(200));
+    assertThat(it.failedSteps()).isEmpty();
+  }
+
+  /** Lets as much time pass again as has passed since an instant, and returns the time then. */
+  private static long doubleTimeSince(long begin) throws Exception {
+    long passed = System.nanoTime() - begin;
+    until(() -> System.nanoTime() - begin > 2 * passed);
+    return System.nanoTime();
+  }
+
+  private Duration requestTime() {
+    return it.events().stream()
+        .filter(each -> each instanceof IterationEvent.Step step && step.name().equals("s"))
+        .map(each -> ((IterationEvent.Step) each).duration())
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test

@@ -12,6 +12,7 @@ public final class Gaps {
   private final String step;
   private final String firstName;
   private final String gapName;
+  private long first;
   private long last;
   private long longest;
   private long count;
@@ -33,6 +34,7 @@ public final class Gaps {
     long gap = Math.max(0, nanos - last);
     recorder.recordPhase(step, count == 0 ? firstName : gapName, last, last + gap);
     recorder.received();
+    first = count == 0 ? nanos : first;
     longest = count++ == 0 ? 0 : Math.max(longest, gap);
     last += gap;
   }
@@ -51,6 +53,11 @@ public final class Gaps {
       recorder.recordPhase(step, gapName, last, nanos);
       last = nanos;
     }
+  }
+
+  /** Returns when the first message arrived, provided that one has. */
+  public synchronized long first() {
+    return first;
   }
 
   /** Returns how many messages have arrived. */

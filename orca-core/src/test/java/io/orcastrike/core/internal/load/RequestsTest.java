@@ -19,6 +19,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ConnectionRecorder;
+import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.StatsTree;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -489,6 +491,87 @@ class RequestsTest {
 
     assertThat(run.step("job").failed()).isEqualTo(1);
     assertThat(run.iterations().failed()).isZero();
+  }
+
+  @Test
+  void extendsADeferredRequestWithItsStatusAndLateStart() {
+    Stats run =
+        measured(
+            run(
+                ONE,
+                400,
+                it -> {
+                  DeferredRequest answer = it.step("ask", () -> deferred(it));
+                  answer.resume(ofMinutes(1));
+                  take(90);
+                  answer.record(notBeforeNow(), null);
+                  answer.record();
+                }));
+
+    assertThat(outcomes(run)).containsExactly(1L, 0L);
+    assertThat(millis(run.step("answer"))).isEqualTo(500);
+    assertThat(millis(run.step("ask"))).isEqualTo(410);
+    assertThat(run.statuses()).isEqualTo(Map.of("200", 1L));
+  }
+
+  @Test
+  void countsADeferredRequestThatFailsOnce() {
+    Stats run =
+        once(
+            it ->
+                it.step(
+                    "ask",
+                    () -> {
+                      IOException failure = new IOException("no event");
+                      deferred(it).record(notBeforeNow(), failure);
+                      throw failure;
+                    }));
+
+    assertThat(outcomes(run)).containsExactly(0L, 1L);
+    assertThat(outcomes(run.step("ask"))).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void recordsAForgottenDeferredRequestWithTheTimeOfItsRun() {
+    Stats run =
+        once(
+            it -> {
+              deferred(it);
+              take(5_000);
+            });
+
+    assertThat(outcomes(run)).containsExactly(1L, 0L);
+    assertThat(millis(run.step("answer"))).isEqualTo(10);
+  }
+
+  @Test
+  void failsAResumedRequestThatIsStuckButNotItsEndedGroup() {
+    bench =
+        Bench.started(
+            Plans.of(
+                ONE,
+                it -> {
+                  it.step("ask", () -> deferred(it)).resume(ofSeconds(1));
+                  isDone = true;
+                  new CountDownLatch(1).await();
+                }));
+    Stats run = measured(bench.at(0).until(() -> isDone).at(1_000).at(60_000).ended());
+
+    assertThat(outcomes(run.step("answer"))).containsExactly(0L, 1L);
+    assertThat(outcomes(run.step("ask"))).containsExactly(1L, 0L);
+  }
+
+  private DeferredRequest deferred(Iteration it) throws Exception {
+    ClientRequest request = ClientIteration.of(it).request("answer");
+    DeferredRequest deferred = request.defer();
+    request.responded("200", 0, 0);
+    request.run(() -> take(10));
+    return deferred;
+  }
+
+  /** Returns an instant of the system's clock that counts as now on the simulated one. */
+  private static long notBeforeNow() {
+    return System.nanoTime() + ofMinutes(1).toNanos();
   }
 
   private static Duration delayOf(Iteration it, String name) throws Exception {

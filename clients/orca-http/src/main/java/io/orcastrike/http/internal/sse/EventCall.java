@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.http.internal.call.Action;
@@ -42,6 +43,9 @@ final class EventCall implements Receiver {
   private volatile @Nullable EventReader reader;
   private @Nullable Thread background;
 
+  /** The first request, until it is known whether it lasts until the first event. */
+  private @Nullable DeferredRequest opening;
+
   /** Why the call in the background failed, until the test has been told. */
   private volatile @Nullable Exception failure;
 
@@ -64,6 +68,9 @@ final class EventCall implements Receiver {
   /** Sends the call as a step. Unless that opens a stream, the conversation ends. */
   void send() throws IOException, InterruptedException {
     send(call);
+    if (!hasStream()) {
+      recordUntilHeaders();
+    }
   }
 
   private void send(Call next) throws IOException, InterruptedException {
@@ -87,14 +94,16 @@ final class EventCall implements Receiver {
   /** Sends the call on another thread, and waits for its response for at most the given time. */
   void sendInBackground(Duration wait) throws IOException, InterruptedException {
     background =
-        Thread.startVirtualThread(
-            () -> {
-              try {
-                send();
-              } catch (IOException | InterruptedException | RuntimeException e) {
-                failure = isCancelled() ? null : e;
-              }
-            });
+        Thread.ofVirtual()
+            .unstarted(
+                () -> {
+                  try {
+                    send();
+                  } catch (IOException | InterruptedException | RuntimeException e) {
+                    failure = isCancelled() ? null : e;
+                  }
+                });
+    background.start();
     background.join(wait);
     reportFailure();
   }
@@ -134,6 +143,9 @@ final class EventCall implements Receiver {
       attempt(request, exchange);
       return;
     }
+    if (response == null && background == null) { // late headers come with the first event
+      opening = request.defer();
+    }
     request.run(
         () -> {
           try {
@@ -145,6 +157,29 @@ final class EventCall implements Receiver {
           }
           return true;
         });
+  }
+
+  /** Reports that the test waits for an event. The first request must be recorded afterwards. */
+  void awaitEvent(Duration timeout) {
+    if (opening != null) {
+      opening.resume(timeout);
+    }
+  }
+
+  /** Records the first request as ending with its headers, unless it has been recorded. */
+  void recordUntilHeaders() {
+    if (opening != null) {
+      opening.record();
+      opening = null;
+    }
+  }
+
+  /** Records the first request as ending at an instant, unless it has been recorded. */
+  void recordUntil(long nanos, @Nullable Exception cause) {
+    if (opening != null) {
+      opening.record(nanos, cause);
+      opening = null;
+    }
   }
 
   /** Reconnects. An attempt that the stream will repeat is no failed request. */

@@ -133,10 +133,14 @@ public final class EventSource<E> implements EventReader.Listener {
 
   public void limit(Limit value) {
     limit = value;
+    if (value.isNormal()) {
+      connection.recordUntilHeaders();
+    }
   }
 
   public void allowEmpty() {
     allowsEmpty = true;
+    connection.recordUntilHeaders();
   }
 
   public void reconnects(int max) {
@@ -211,19 +215,29 @@ public final class EventSource<E> implements EventReader.Listener {
 
   /** Waits for the oldest event; null if the stream has ended normally. */
   public @Nullable E oldest(boolean removes) throws IOException, InterruptedException {
+    try {
+      return awaitOldest(removes);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      connection.recordUntil(System.nanoTime(), e);
+      throw e;
+    }
+  }
+
+  private @Nullable E awaitOldest(boolean removes) throws IOException, InterruptedException {
     if (endsWithLoad && state.isKept() && !state.iteration().equals(followed)) {
       followLoad();
     }
     boolean hasDefault = limit.equals(NONE) && followed == null;
     long from = state.isKept() ? System.nanoTime() : begin;
     long until = hasDefault ? from + DEFAULT.time().toNanos() : deadline();
+    Duration timeout = (hasDefault ? DEFAULT : limit).time();
     while (!state.isClosing()) {
       // A step around the reading is waiting for this stream.
-      ClientIteration.of(state.iteration())
-          .request(name)
-          .mayWait((hasDefault ? DEFAULT : limit).time());
+      ClientIteration.of(state.iteration()).request(name).mayWait(timeout);
+      connection.awaitEvent(timeout);
       Message<E> next = state.buffer().oldest(until, removes);
       if (next != null) {
+        connection.recordUntil(gaps.first(), null);
         return next.content();
       }
       if (finished) {
@@ -245,6 +259,7 @@ public final class EventSource<E> implements EventReader.Listener {
 
   /** Starts a wait, whose condition passes through the given wrapper. */
   public Wait<E> step(String step, UnaryOperator<Wait.Condition<Message<E>>> wrapper) {
+    connection.recordUntilHeaders();
     return new MessageWait<>(state, step, Object::toString) {
       @Override
       protected @Nullable Message<E> take(
@@ -276,6 +291,7 @@ public final class EventSource<E> implements EventReader.Listener {
   }
 
   private void followLoad() {
+    connection.recordUntilHeaders();
     followed = state.iteration();
     ClientIteration.of(state.iteration()).loadEnd().thenRun(() -> loadEnd.complete(true));
   }
@@ -304,6 +320,7 @@ public final class EventSource<E> implements EventReader.Listener {
 
   /** Reconnects a kept stream that has ended, and tries for at most the default time limit. */
   public void resume() throws IOException, InterruptedException {
+    connection.recordUntilHeaders();
     long until = System.nanoTime() + DEFAULT.time().toNanos();
     isIdle = true;
     try {
@@ -403,6 +420,7 @@ public final class EventSource<E> implements EventReader.Listener {
   }
 
   private void close() throws IOException {
+    connection.recordUntilHeaders();
     if (finished) {
       return;
     }
@@ -436,6 +454,7 @@ public final class EventSource<E> implements EventReader.Listener {
             ? new EOFException(
                 state.name() + " had no event; call allowEmpty() if that is expected")
             : cause;
+    connection.recordUntil(nanos, failure);
     recordStream(nanos, failure);
     if (failure != null) {
       throw failure;
