@@ -36,7 +36,7 @@ pushd "%_lib%"
 for %%f in (orca-cli-*.jar) do set "_jar=%_lib%\%%f"
 popd
 rem The script "orca" explains these options.
-set "_flags=-XX:MetaspaceSize=128m -XX:-OmitStackTraceInFastThrow"
+set "_flags=-XX:MetaspaceSize=128m -XX:-OmitStackTraceInFastThrow -Dsun.misc.unsafe.memory.access=allow"
 "%_jdk%\bin\java.exe" %_flags% %ORCA_JAVA_OPTS% -jar "%_jar%" %*
 exit /b %errorlevel%
 

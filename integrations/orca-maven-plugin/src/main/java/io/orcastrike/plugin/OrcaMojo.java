@@ -124,7 +124,8 @@ abstract class OrcaMojo extends AbstractMojo {
         List.of(
             "--enable-native-access=ALL-UNNAMED",
             "-XX:MetaspaceSize=128m",
-            "-XX:-OmitStackTraceInFastThrow"));
+            "-XX:-OmitStackTraceInFastThrow",
+            "-Dsun.misc.unsafe.memory.access=allow"));
     words.addAll(split("jvmArgs", jvmArgs));
     words.addAll(List.of("-cp", commandLineClassPath(), "io.orcastrike.cli.Main", command));
     words.add(test == null || test.isEmpty() ? address : address + "#" + test);

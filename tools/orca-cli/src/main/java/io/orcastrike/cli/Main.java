@@ -17,6 +17,9 @@ public final class Main {
   /** Runs a command, and ends the process with its exit code. */
   public static void main(String[] arguments) {
     Locale.setDefault(Locale.ENGLISH); // a test formats the same on every drone, wherever it is
+    // The launchers set this only to silence the JVM, which has read it by now. Netty would take it
+    // as a request to use Unsafe.
+    System.getProperties().remove("sun.misc.unsafe.memory.access", "allow");
     String command = arguments.length > 0 ? arguments[0] : "";
     if (WITH_RUN.contains(command)) {
       Thread.ofPlatform().daemon().name("orca-warm-up").start(CodecWarmUp::run);
