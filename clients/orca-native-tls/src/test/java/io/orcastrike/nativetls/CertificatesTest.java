@@ -66,7 +66,7 @@ class CertificatesTest extends BothProviders {
       assertThat(get(client("my_service", server.port()).trustAll())).isEqualTo("[]");
       assertThatThrownBy(() -> get(client("my_service", server.port()).trust(file("root.pem"))))
           .isInstanceOf(SSLException.class)
-          .hasMessageContaining("Illegal given domain name: my_service");
+          .hasMessageContainingAll("Illegal given domain name: my_service", "needs trustAll()");
     }
   }
 
@@ -75,7 +75,7 @@ class CertificatesTest extends BothProviders {
     try (TlsServer server = server(Line::greet);
         TlsServer stranger = new TlsServer("stranger", protocol, Line::greet)) {
       assertThatThrownBy(() -> get(client("localhost", server.port())))
-          .hasMessageContaining("unable to find valid certification path");
+          .hasMessageContainingAll("unable to find valid certification path", "trust(file)");
       for (TlsServer each : List.of(server, stranger)) {
         HttpBuilder client = client("localhost", each.port());
         assertThat(get(client.trust(file("root.jks"), "secret").trust(file("other-root.pem"))))

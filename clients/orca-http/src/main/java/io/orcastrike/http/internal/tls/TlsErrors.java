@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.tls;
 
+import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -26,7 +27,7 @@ public final class TlsErrors {
       // Netty wraps the trust manager's reason, and for a wrong host name it does so twice.
       Throwable first =
           rejected.getCause() instanceof CertificateException inner ? inner : rejected;
-      return new SSLException(first.getMessage(), first);
+      return new SSLException(first.getMessage() + certificateAdvice(first), first);
     }
     if (message.toLowerCase(Locale.ROOT).contains("no_application_protocol")) { // also the JDK's
       return new SSLException(
@@ -44,6 +45,16 @@ public final class TlsErrors {
     String text = reason.group(1) == null ? name : "Received fatal alert: " + name; // as the JDK
     // Without the cause, whose message reports would append.
     return new SSLException(text + advice(name, true));
+  }
+
+  private static String certificateAdvice(Throwable reason) {
+    if (reason.getCause() instanceof CertPathBuilderException) {
+      return "; the certificate is not trusted, so pass it or its CA to trust(file), or use"
+          + " trustAll() for a test system";
+    }
+    return String.valueOf(reason.getMessage()).matches("Illegal given domain name: .*_.*")
+        ? "; a host name with an underscore needs trustAll()"
+        : "";
   }
 
   private static String advice(String reason, boolean isNative) {
