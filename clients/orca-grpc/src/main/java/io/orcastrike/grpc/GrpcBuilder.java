@@ -46,6 +46,12 @@ public final class GrpcBuilder {
               .formatted(Addresses.rejected(target)));
     }
     this.target = Target.of(address);
+    if (address.contains("_")) {
+      throw new IllegalArgumentException(
+          "grpc-java rejects the underscore in the host name "
+              + this.target.host()
+              + "; use the IP address or another name, such as a network alias in Docker Compose");
+    }
   }
 
   /** Connects without TLS. By default the client uses TLS and trusts what the JVM trusts. */
@@ -150,7 +156,7 @@ public final class GrpcBuilder {
           Grpc.newChannelBuilderForAddress(target.host(), target.port(), credentials)
               .nameResolverFactory(new AddressOrder(number.getAndIncrement()));
       more.accept(builder);
-      return builder.build();
+      return Reconnector.build(builder, System::nanoTime);
     };
   }
 }

@@ -71,7 +71,7 @@ public final class GrpcClient implements AutoCloseable {
    * Begins to configure a client.
    *
    * @param target {@code host:port} or {@code dns:///host:port}
-   * @throws IllegalArgumentException if it is neither
+   * @throws IllegalArgumentException if it is neither, or if the host has an underscore
    */
   public static GrpcBuilder to(String target) {
     return new GrpcBuilder(target);
