@@ -1,13 +1,16 @@
 package io.orcastrike.grpc;
 
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ResponseDetails;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.security.cert.CertPathBuilderException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Why a call's step failed. It becomes the cause of the stub's exception, so both count as one. */
 final class CallFailure extends IOException implements ResponseDetails {
@@ -16,19 +19,26 @@ final class CallFailure extends IOException implements ResponseDetails {
   /** What grpc-java appends to some descriptions for its own maintainers. */
   private static final Pattern DEBUG_TEXT =
       Pattern.compile(
-          "(?s)(\\nChannel Pipeline:|\\. Name resolution delay|\\. \\[(closed|buffered|remote)).*");
+          "(?s)(\\nChannel Pipeline:|\\. Name resolution delay|\\. \\[(closed|buffered|remote)"
+              + "|(?<=not an SSL/TLS record):).*");
+
+  private static final int MAX_CAUSES = 8;
 
   private final int code;
+  private final transient Metadata trailers;
 
   /**
    * Creates the failure.
    *
    * @param origin its stack trace shows where the test made the call
    */
-  CallFailure(Status status, String method, Target target, Throwable origin) {
+  CallFailure(Status status, Metadata trailers, String method, Target target, Throwable origin) {
     super(
-        "%s (%s at %s)%s".formatted(text(status), method, target, hint(status)), status.getCause());
+        "%s%s (%s at %s)%s"
+            .formatted(text(status), details(trailers), method, target, hint(status)),
+        status.getCause());
     this.code = status.getCode().value();
+    this.trailers = trailers;
 
     setStackTrace(
         Arrays.stream(origin.getStackTrace())
@@ -44,9 +54,28 @@ final class CallFailure extends IOException implements ResponseDetails {
   }
 
   static String text(Status status) {
-    String description = Objects.requireNonNullElse(status.getDescription(), "");
-    String brief = DEBUG_TEXT.matcher(description).replaceFirst("");
-    return status.getCode() + (brief.isEmpty() ? "" : ": " + brief);
+    String brief = brief(status.getDescription());
+    String text = status.getCode() + (brief.isEmpty() ? "" : ": " + brief);
+    Throwable cause = status.getCause();
+    String reason = cause == null ? "" : brief(root(cause).getMessage());
+    return text.contains(reason) ? text : text + ": " + reason;
+  }
+
+  private static String brief(@Nullable String text) {
+    return text == null ? "" : DEBUG_TEXT.matcher(text).replaceFirst("");
+  }
+
+  private static Throwable root(Throwable error) {
+    Throwable root = error;
+    for (int i = 0; i < MAX_CAUSES; i++) {
+      root = Objects.requireNonNullElse(root.getCause(), root);
+    }
+    return root;
+  }
+
+  private static String details(Metadata trailers) {
+    String details = Trailers.details(trailers);
+    return details.isEmpty() ? "" : " [" + details + "]";
   }
 
   private static String hintIfUnavailable(Status status) {
@@ -58,6 +87,10 @@ final class CallFailure extends IOException implements ResponseDetails {
     }
     if (cause instanceof ConnectException) {
       return "; check that the server is up";
+    }
+    if (root(cause) instanceof CertPathBuilderException) {
+      return "; the certificate is not trusted, so pass it or its CA to"
+          + " credentials(TlsChannelCredentials.newBuilder().trustManager(file).build())";
     }
     return cause.toString().contains("not an SSL/TLS record")
         ? "; the server has no TLS, so add plaintext()"
@@ -86,6 +119,7 @@ final class CallFailure extends IOException implements ResponseDetails {
 
   @Override
   public String responseText() {
-    return ""; // the message has it all
+    String lines = Trailers.text(trailers);
+    return lines.isEmpty() ? "" : Status.fromCodeValue(code).getCode() + "\n" + lines;
   }
 }

@@ -39,6 +39,7 @@ final class CallRecorder {
   private long received;
   private volatile @Nullable Object request;
   private @Nullable Object response;
+  private volatile Metadata trailers = new Metadata();
 
   CallRecorder(Iteration iteration, MethodDescriptor<?, ?> method, CallSettings settings) {
     this.iteration = iteration;
@@ -80,6 +81,10 @@ final class CallRecorder {
     }
   }
 
+  void receivedTrailers(Metadata value) {
+    trailers = value;
+  }
+
   /** Returns the status, or an error if it is OK although the one response is missing. */
   Status checked(Status status) {
     return status.isOk() && method.getType().serverSendsOneMessage() && received != 1
@@ -88,7 +93,7 @@ final class CallRecorder {
   }
 
   CallFailure failure(Status status, Throwable origin) {
-    return settings.failure(status, method, origin);
+    return settings.failure(status, trailers, method, origin);
   }
 
   /** Runs a wait as the call's step, so that it shows as stuck if the run ends meanwhile. */
@@ -140,7 +145,7 @@ final class CallRecorder {
                         lines("> ", request),
                         CallFailure.text(status)
                             + (received > 1 ? ", last of " + received + ":" : ""),
-                        lines("< ", response))
+                        lines("< ", response) + lines("< ", Trailers.text(trailers)))
                     .stripTrailing());
   }
 

@@ -69,8 +69,9 @@ record CallSettings(
     return status.isOk() || expected.contains(status.getCode());
   }
 
-  CallFailure failure(Status status, MethodDescriptor<?, ?> method, Throwable origin) {
-    return new CallFailure(status, method.getFullMethodName(), target, origin);
+  CallFailure failure(
+      Status status, Metadata trailers, MethodDescriptor<?, ?> method, Throwable origin) {
+    return new CallFailure(status, trailers, method.getFullMethodName(), target, origin);
   }
 
   /** Adds the headers to those of an iteration's call. */

@@ -72,6 +72,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   /** Why the stream could not be opened. */
   private volatile @Nullable Status refusal;
 
+  private volatile Metadata trailers = new Metadata();
   private volatile boolean halfClosed;
 
   /** Whether nothing has arrived since the test last sent a message. */
@@ -120,7 +121,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     if (refused != null) {
       opening.note(() -> refused.getCode().name());
       opening.responded(refused.getCode().name(), 0, 0);
-      throw settings.failure(refused, method, origin);
+      throw settings.failure(refused, trailers, method, origin);
     }
     if (onlyRequest != null && write(onlyRequest)) {
       halfClose();
@@ -303,12 +304,13 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
+      GrpcStream.this.trailers = trailers;
       connection.ended();
       delivery = delivery.thenRun(() -> end(status));
     }
 
     private void end(Status status) {
-      Supplier<CallFailure> error = () -> settings.failure(status, method, origin);
+      Supplier<CallFailure> error = () -> settings.failure(status, trailers, method, origin);
       if (recorder == null) {
         refusal = status;
         state.closed();

@@ -333,6 +333,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
+      recorder.receivedTrailers(trailers);
       Outcome ended = new Outcome(recorder.checked(status), trailers, System.nanoTime());
       outcome = ended;
       connection.ended();

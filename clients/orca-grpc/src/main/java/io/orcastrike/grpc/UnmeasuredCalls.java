@@ -25,7 +25,8 @@ record UnmeasuredCalls(CallSettings settings) implements ClientInterceptor {
             new SimpleForwardingClientCallListener<R>(listener) {
               @Override
               public void onClose(Status status, Metadata trailers) {
-                Throwable cause = status.isOk() ? null : settings.failure(status, method, origin);
+                Throwable cause =
+                    status.isOk() ? null : settings.failure(status, trailers, method, origin);
                 super.onClose(status.withCause(cause), trailers);
               }
             },

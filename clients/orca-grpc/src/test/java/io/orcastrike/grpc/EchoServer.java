@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -28,7 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 /**
  * A grpc-java server that obeys the words of each message: a status code ends the call, "hold"
  * leaves it open, and any other word is sent back. It reads nothing of a call with the header
- * "deaf".
+ * "deaf", and returns the header "echo" as a trailer.
  */
 public final class EchoServer implements AutoCloseable {
   public static final MethodDescriptor<String, String> UNARY =
@@ -92,7 +93,9 @@ public final class EchoServer implements AutoCloseable {
           if (word.equals("hold")) {
             held.add(call);
           } else if (word.matches("[A-Z_]+")) {
-            call.close(Status.Code.valueOf(word).toStatus().withDescription("no"), new Metadata());
+            Metadata trailers = new Metadata();
+            trailers.merge(sent, Set.of(Metadata.Key.of("echo", Metadata.ASCII_STRING_MARSHALLER)));
+            call.close(Status.Code.valueOf(word).toStatus().withDescription("no"), trailers);
           } else if (!word.isEmpty()) {
             call.sendMessage(word);
           }

@@ -392,6 +392,31 @@ class GrpcClientTest {
     assertThatIllegalArgumentException().isThrownBy(() -> GrpcClient.to(target));
   }
 
+  @Test
+  void explainsHostWithUnderscore() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> GrpcClient.to("order_service:1"))
+        .withMessageContainingAll("underscore", "order_service", "alias");
+  }
+
+  @Test
+  void logsTrailers() {
+    call(channel(builder()).header("echo", "4711"), "a OK");
+    assertThat(it.events())
+        .anyMatch(
+            event ->
+                event instanceof IterationEvent.Exchange exchange
+                    && exchange.text().get().endsWith("< a\n< echo: 4711"));
+  }
+
+  @Test
+  void keepsTrailersOfFailedStream() {
+    GrpcChannel channel = channel(builder()).header("echo", "4711");
+    assertThatThrownBy(() -> channel.stream(DOWN, "ABORTED").step("a").await("a"::equals))
+        .isInstanceOfSatisfying(
+            CallFailure.class, e -> assertThat(e.responseText()).isEqualTo("ABORTED\necho: 4711"));
+  }
+
   private static Metadata.Key<String> key(String name) {
     return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
   }

@@ -1,0 +1,133 @@
+package io.orcastrike.grpc;
+
+import static io.grpc.Metadata.ASCII_STRING_MARSHALLER;
+import static io.grpc.Metadata.BINARY_BYTE_MARSHALLER;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.joining;
+
+import io.grpc.Metadata;
+import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.Tokens;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.TreeSet;
+
+/**
+ * Formats the trailers of a call. The channel limits their size, to 8 KiB by default.
+ *
+ * <p>The details of a status are read from the <a
+ * href="https://protobuf.dev/programming-guides/encoding/">wire format</a>, since a test may have
+ * neither their types nor the protobuf library.
+ */
+final class Trailers {
+  private static final Metadata.Key<byte[]> STATUS =
+      Metadata.Key.of("grpc-status-details-bin", BINARY_BYTE_MARSHALLER);
+
+  /** The number of the field {@code details} in {@code google.rpc.Status}. */
+  private static final int DETAILS = 3;
+
+  private static final int MAX_DEPTH = 8;
+
+  /** A field that holds a string, bytes or a message. */
+  private record Field(long number, ByteBuffer value) {}
+
+  private Trailers() {}
+
+  /** Returns a line for each trailer, with credentials masked. */
+  static String text(Metadata trailers) {
+    StringJoiner lines = new StringJoiner("\n");
+    for (String name : new TreeSet<>(trailers.keys())) {
+      lines.add(name + ": " + value(trailers, name));
+    }
+    return Addresses.maskLogins(lines.toString());
+  }
+
+  private static String value(Metadata trailers, String name) {
+    if (Tokens.isName(name) || name.endsWith("authorization")) {
+      return Tokens.MASK;
+    }
+    if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
+      return name.equals(STATUS.name()) ? details(trailers) : "(binary data)";
+    }
+    try {
+      Iterable<String> values = trailers.getAll(Metadata.Key.of(name, ASCII_STRING_MARSHALLER));
+      return String.join(", ", requireNonNullElse(values, List.<String>of()));
+    } catch (IllegalArgumentException e) { // HTTP/2 allows more names than gRPC
+      return "(invalid name)";
+    }
+  }
+
+  /**
+   * Returns the type and the strings of each detail of the status, such as {@code BadRequest zip
+   * needs five digits}; empty if it has none.
+   */
+  static String details(Metadata trailers) {
+    return fields(ByteBuffer.wrap(requireNonNullElse(trailers.get(STATUS), new byte[0]))).stream()
+        .filter(field -> field.number() == DETAILS)
+        .map(any -> strings(any.value(), MAX_DEPTH).replaceFirst("^\\S*[./]", ""))
+        .collect(joining("; "));
+  }
+
+  /** Only a schema tells a string from a message, but nearly all messages have control bytes. */
+  private static String strings(ByteBuffer value, int depth) {
+    String text = UTF_8.decode(value.duplicate()).toString();
+    if (isPrintable(text)) {
+      return text;
+    }
+    List<Field> fields = depth == 0 ? List.of() : fields(value);
+    if (fields.isEmpty()) {
+      return isPrintable(text.replaceAll("\\s", "")) ? text : "";
+    }
+    return fields.stream()
+        .map(field -> strings(field.value(), depth - 1))
+        .filter(each -> !each.isEmpty())
+        .collect(joining(" "));
+  }
+
+  private static boolean isPrintable(String text) {
+    return text.chars().noneMatch(c -> Character.isISOControl(c) || c == 0xfffd);
+  }
+
+  /** Returns the fields of a message except its numbers; none if it is malformed. */
+  private static List<Field> fields(ByteBuffer message) {
+    List<Field> fields = new ArrayList<>();
+    try {
+      while (message.hasRemaining()) {
+        long tag = varint(message);
+        switch ((int) (tag & 7)) {
+          case 0 -> varint(message);
+          case 1 -> take(message, Long.BYTES);
+          case 2 -> fields.add(new Field(tag >>> 3, take(message, (int) varint(message))));
+          case 5 -> take(message, Integer.BYTES);
+          default -> {
+            return List.of();
+          }
+        }
+      }
+      return fields;
+    } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
+      return List.of();
+    }
+  }
+
+  private static ByteBuffer take(ByteBuffer in, int length) {
+    ByteBuffer part = in.slice(in.position(), length);
+    in.position(in.position() + length);
+    return part;
+  }
+
+  private static long varint(ByteBuffer in) {
+    long value = 0;
+    for (int shift = 0; ; shift += 7) {
+      byte next = in.get();
+      value |= (next & 0x7fL) << shift;
+      if (next >= 0) {
+        return value;
+      }
+    }
+  }
+}
