@@ -57,7 +57,10 @@ final class CallFailure extends IOException implements ResponseDetails {
     String brief = brief(status.getDescription());
     String text = status.getCode() + (brief.isEmpty() ? "" : ": " + brief);
     Throwable cause = status.getCause();
-    String reason = cause == null ? "" : brief(root(cause).getMessage());
+    if (cause == null || cause instanceof ConnectException) { // which the hint explains
+      return text;
+    }
+    String reason = brief(root(cause).getMessage());
     return text.contains(reason) ? text : text + ": " + reason;
   }
 
@@ -119,7 +122,7 @@ final class CallFailure extends IOException implements ResponseDetails {
 
   @Override
   public String responseText() {
-    String lines = Trailers.text(trailers);
+    String lines = Trailers.notable(trailers);
     return lines.isEmpty() ? "" : Status.fromCodeValue(code).getCode() + "\n" + lines;
   }
 }

@@ -13,6 +13,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 
@@ -39,9 +40,20 @@ final class Trailers {
 
   /** Returns a line for each trailer, with credentials masked. */
   static String text(Metadata trailers) {
+    return textWithout(trailers, Set.of());
+  }
+
+  /** Returns the lines of {@link #text} that add something to a status and its details. */
+  static String notable(Metadata trailers) {
+    return textWithout(trailers, Set.of("content-type", "content-length", "date", STATUS.name()));
+  }
+
+  private static String textWithout(Metadata trailers, Set<String> omitted) {
     StringJoiner lines = new StringJoiner("\n");
     for (String name : new TreeSet<>(trailers.keys())) {
-      lines.add(name + ": " + value(trailers, name));
+      if (!omitted.contains(name)) {
+        lines.add(name + ": " + value(trailers, name));
+      }
     }
     return Addresses.maskLogins(lines.toString());
   }

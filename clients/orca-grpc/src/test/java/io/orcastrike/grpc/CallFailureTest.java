@@ -74,10 +74,10 @@ class CallFailureTest {
         .containsExactly(
             "ABORTED",
             "authorization: ***",
-            "grpc-status-details-bin: BadRequest zip needs five digits",
             "key-bin: (binary data)",
             "x-auth-token: ***",
             "x-request-id: 4711");
+    assertThat(Trailers.text(trailers)).contains("details-bin: BadRequest zip needs five digits");
   }
 
   @Test
