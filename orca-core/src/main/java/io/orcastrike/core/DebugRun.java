@@ -362,14 +362,17 @@ public record DebugRun(
       Optional<Throwable> failure =
           TestCodeRunner.call("orca-iteration", tests, MAX_TIME, () -> false, iteration::run);
       Duration duration = Duration.ofNanos(System.nanoTime() - begin);
+      List<String> tokens = iteration.tokens();
       ScenarioResult result =
           new ScenarioResult(
               schedule.workload().name(),
               scenario.name(),
               duration,
-              failure.map(mask::exception),
-              errors(scenario.name(), iteration.events(), failure, test),
-              iteration.events().stream().map(event -> withoutSecrets(event, mask)).toList());
+              failure.map(thrown -> mask.exception(thrown, tokens)),
+              errors(scenario.name(), iteration.events(), failure, test.errors().with(tokens)),
+              iteration.events().stream()
+                  .map(event -> withoutSecrets(event, mask, tokens))
+                  .toList());
       tooLong(result, schedule, iteration.wasCutOff()).map(mask).ifPresent(warnings::add);
       return result;
     } finally {
@@ -383,15 +386,14 @@ public record DebugRun(
       String scenario,
       List<IterationEvent> events,
       Optional<Throwable> failure,
-      DroneTestContext test) {
-    ErrorReader reader = test.errors();
+      ErrorReader reader) {
     List<ErrorGroup> errors = new ArrayList<>();
     CountedErrors counted = new CountedErrors();
     for (IterationEvent event : events) {
       if (event instanceof IterationEvent.Step step && step.failure().isPresent()) {
         Throwable thrown = step.failure().get();
         if (counted.isNew(thrown)) {
-          errors.add(reader.group(scenario, test.mask().apply(step.name()), thrown));
+          errors.add(reader.group(scenario, reader.withoutSecrets(step.name()), thrown));
         }
       }
     }
@@ -401,22 +403,23 @@ public record DebugRun(
     return errors;
   }
 
-  private static IterationEvent withoutSecrets(IterationEvent event, SecretMask mask) {
+  private static IterationEvent withoutSecrets(
+      IterationEvent event, SecretMask mask, List<String> tokens) {
     return switch (event) {
       case IterationEvent.Exchange exchange ->
-          new IterationEvent.Exchange(() -> mask.quote(exchange.text().get()));
+          new IterationEvent.Exchange(() -> mask.quote(exchange.text().get(), tokens));
       case IterationEvent.Step step ->
           new IterationEvent.Step(
               mask.apply(step.name()),
               step.duration(),
-              step.failure().map(mask::exception),
-              mask.quote(step.note()),
+              step.failure().map(thrown -> mask.exception(thrown, tokens)),
+              mask.quote(step.note(), tokens),
               step.phase());
       case IterationEvent.Check check ->
           new IterationEvent.Check(
               mask.apply(check.name()),
               check.passed(),
-              TextClipper.text(mask.quote(check.note()), MAX_NOTE_LENGTH));
+              TextClipper.text(mask.quote(check.note(), tokens), MAX_NOTE_LENGTH));
       case IterationEvent.Count count ->
           new IterationEvent.Count(mask.apply(count.name()), count.amount());
       case IterationEvent.Value value ->
@@ -426,7 +429,7 @@ public record DebugRun(
           new IterationEvent.Connection(
               mask.apply(connection.protocol()),
               connection.state(),
-              mask.quote(connection.reason()));
+              mask.quote(connection.reason(), tokens));
       case IterationEvent.Pause pause -> pause;
       case IterationEvent.Write write -> write;
     };

@@ -224,6 +224,21 @@ class GrpcRunTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void masksTheTokenOfAHeaderInErrors() throws Exception {
+    measure(
+        LoadProfile.iterations(1),
+        (channel, it) -> {
+          readAll(channel.header("authorization", "Bearer opensesame"), "a OK");
+          throw new IllegalStateException("rejected opensesame");
+        });
+
+    try (Stream<Path> files = Files.list(requestLog)) {
+      assertThat(files.findFirst().orElseThrow()).content().contains("rejected ***");
+    }
+  }
+
   /** Logs in, names its step after a secret, and fails with one that the server sent back. */
   private static final class Login implements LoadTest {
     private Parameters parameters;

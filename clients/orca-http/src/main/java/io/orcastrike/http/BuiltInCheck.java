@@ -70,8 +70,8 @@ record BuiltInCheck(
 
   static String redirect(Response response) {
     return response
-        .redirect()
-        .map(to -> "was redirected to " + shortened(to.plainPath()))
+        .redirectPath()
+        .map(path -> "was redirected to " + shortened(path))
         .orElse("was status " + response.status());
   }
 

@@ -562,7 +562,8 @@ public final class HttpBuilder {
                     origin -> context.reportTarget(origin.scheme() + "://" + origin.authority())),
                 () -> context.reportSetup("protocol", "HTTP/1.1"),
                 drone::count,
-                context::warn));
+                context::warn,
+                context::withoutSecrets));
     // After closeAtEnd, so that a failed warm-up still frees the TLS context.
     WarmUpClient.warmUp(settings, context);
     context.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");

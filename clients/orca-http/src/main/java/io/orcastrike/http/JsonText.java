@@ -31,7 +31,7 @@ public abstract class JsonText {
   /** Creates a text whose objects the given codec reads. */
   @Experimental
   protected JsonText(JsonCodec codec) {
-    this(codec, Tokens::mask);
+    this(codec, UnaryOperator.identity());
   }
 
   /** Creates a text that errors quote through the given mask for tokens. */

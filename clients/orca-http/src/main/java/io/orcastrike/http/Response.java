@@ -225,4 +225,8 @@ public final class Response extends JsonText implements ResponseDetails {
   public String toString() {
     return reply.toString();
   }
+
+  Optional<String> redirectPath() {
+    return reply.redirectPath();
+  }
 }

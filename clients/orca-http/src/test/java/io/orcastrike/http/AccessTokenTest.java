@@ -2,9 +2,11 @@ package io.orcastrike.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.UsageException;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
@@ -210,7 +212,7 @@ class AccessTokenTest {
                     user.request().acceptStatus(400).post("/xml").json("/t", String.class),
                     Duration.ofHours(1)));
 
-    assertThatThrownBy(() -> token.value(it)).hasMessageContaining("<SessionToken>***<");
+    assertThat(shown(catchThrowable(() -> token.value(it)))).contains("<SessionToken>***<");
   }
 
   @ParameterizedTest
@@ -263,8 +265,8 @@ class AccessTokenTest {
 
       assertThatThrownBy(() -> token.value(it))
           .hasMessageEndingWith("body: (not shown for a login)");
-      assertThatThrownBy(call::call)
-          .hasMessageContaining("\"access_token\": \"***\", \"expires_in\": 300");
+      assertThat(shown(catchThrowable(call::call)))
+          .contains("\"access_token\": \"***\", \"expires_in\": 300");
     }
   }
 
@@ -722,5 +724,10 @@ class AccessTokenTest {
 
       assertThat(it.failedSteps()).containsExactly("POST " + url);
     }
+  }
+
+  /** Returns a message as the engine shows it. */
+  private static String shown(Throwable thrown) {
+    return Tokens.mask(thrown.getMessage(), same -> same, List.of());
   }
 }

@@ -134,6 +134,11 @@ class HttpWarmUpTest {
     ClientContext context =
         new ClientContext() {
           @Override
+          public String withoutSecrets(String text) {
+            return text;
+          }
+
+          @Override
           public Duration warmUpLength() {
             return length;
           }

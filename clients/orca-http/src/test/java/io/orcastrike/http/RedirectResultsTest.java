@@ -62,6 +62,10 @@ class RedirectResultsTest {
       user.step("login by query").get("/wiki");
       user.step("token").header("Authorization", "Bearer opensesame").get("/go?/t/opensesame");
       user.step("secret").get("/go?/s/" + secret);
+      String cookies = "sid=abcdefghijklmnopq; page=dashboard; back=%2Fdashboard%2Foverview";
+      user.step("cookie")
+          .header("Cookie", cookies)
+          .get("/go?/dashboard/overview/abcdefghijklmnopq");
     }
   }
 
@@ -111,7 +115,8 @@ class RedirectResultsTest {
               result("sign-on", "/home", 6, 0),
               result("login by query", "/wiki", 6, 6),
               result("token", "/t/***", 6, 6),
-              result("secret", "/s/***", 6, 6));
+              result("secret", "/s/***", 6, 6),
+              result("cookie", "/dashboard/overview/***", 6, 6));
     }
   }
 

@@ -186,6 +186,11 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
   /** Asks for no warm-up iterations, runs none, and watches no event loops. */
   private final class Client implements ClientContext {
     @Override
+    public String withoutSecrets(String text) {
+      return text;
+    }
+
+    @Override
     public Duration warmUpLength() {
       return Duration.ZERO;
     }

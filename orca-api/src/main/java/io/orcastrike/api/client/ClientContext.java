@@ -64,4 +64,10 @@ public interface ClientContext {
    * affect the verdict. The drone keeps the first ten distinct warnings, and masks their secrets.
    */
   void warn(String text);
+
+  /**
+   * Returns a text with the test's secrets masked. Orca masks all output, so a client needs this
+   * only before it cuts or changes a text: a part of a secret would not be recognised.
+   */
+  String withoutSecrets(String text);
 }

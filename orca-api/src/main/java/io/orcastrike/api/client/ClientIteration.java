@@ -64,6 +64,12 @@ public interface ClientIteration {
   void exchange(Supplier<String> text);
 
   /**
+   * Reports a token of this user. Orca masks the user's last 16 tokens in errors and logs,
+   * whichever client or library quotes them. A token of fewer than six characters is not masked.
+   */
+  void maskToken(String token);
+
+  /**
    * Counts a check, as {@link Iteration#check} does, with a note that {@code orca check --once}
    * shows beside it, such as the expected and the actual value.
    *

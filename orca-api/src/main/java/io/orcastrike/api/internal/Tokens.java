@@ -1,13 +1,20 @@
 package io.orcastrike.api.internal;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Recognises tokens in a text: JWTs, and the values of fields whose names end in {@code token},
- * {@code jwt} or {@code api key}. A token has no white space, so the message in {@code "token": "is
- * missing"} stays readable.
+ * Masks what a server or an exception has said.
+ *
+ * <p>Besides the tokens that it is given, it recognises JWTs, and the values of fields whose names
+ * end in {@code token}, {@code jwt} or {@code api key}. A token has no white space, so the message
+ * in {@code "token": "is missing"} stays readable.
  */
 public final class Tokens {
   /** What takes the place of a token. */
@@ -16,6 +23,13 @@ public final class Tokens {
   /** A regular expression for the end of a field's name. */
   public static final String NAME = "(?i:token|jwt|api[_-]?key)";
 
+  /** A shorter token, as of a stub, would match too much other text. */
+  private static final int MIN_LENGTH = 6;
+
+  /** How much of a token is compared. */
+  private static final int MAX_LENGTH = 1_000;
+
+  private static final Pattern SPECIAL = Pattern.compile("[^\\w.-]");
   private static final Pattern NAMED = Pattern.compile("(?s).*" + NAME);
 
   /** In each, group 1 leads up to the token, and group 2 is the token. A text may be cut off. */
@@ -25,6 +39,11 @@ public final class Tokens {
               "(NAME[\"']?\\s*+:\\s*+(?:\\{[^{}]{0,200}?\"value\"\\s*+:)?"
                   + "\\s*+\"(?:Bearer )?)((?:[^\\s\"\\\\]++|\\\\.?)++)(?=\"|\\z)",
               "(NAME[\"']?\\s*+:\\s*+'(?:Bearer )?)([^\\s']++)(?='|\\z)",
+              // each string of a JSON list, but not a word such as "invalid"
+              "((?:NAMEs?\"\\s*+:\\s*+\\[|\\G(?!\\A)\"\\s*+,)\\s*+\"(?:Bearer )?)"
+                  + "(?=[^\\s\"]{0,200}?(?:[\\d*]|[A-Za-z]{16}))([^\\s\"]++)(?=\"|\\z)",
+              // a JSON number, but not a small count
+              "(NAME\"\\s*+:\\s*+)(\\d{6,}+)",
               // JSON within a JSON string
               "(NAME\\\\\"\\s*+:\\s*+\\\\\")([^\\s\"\\\\]++)",
               // XML
@@ -51,12 +70,71 @@ public final class Tokens {
     return PLACES.stream().flatMap(place -> place.matcher(text).results()).map(at -> at.group(2));
   }
 
-  /** Returns a text with its tokens masked. */
-  public static String mask(String text) {
-    String masked = text;
+  /** Returns the token in a header, without a scheme such as Bearer; empty for other headers. */
+  public static Optional<String> inHeader(String name, String value) {
+    return name.equalsIgnoreCase("authorization") || isName(name)
+        ? Optional.of(value.substring(value.indexOf(' ') + 1))
+        : Optional.empty();
+  }
+
+  /**
+   * Masks a text for output: first secrets and known tokens, then whatever looks like a token. A
+   * pattern may match only a part of a secret, whose rest could then no longer be recognised. For
+   * the same reason, shorten the text only afterwards.
+   *
+   * @param secrets masks the test's secrets
+   */
+  public static String mask(String text, UnaryOperator<String> secrets, List<String> known) {
+    String masked = maskExact(text, secrets, known);
     for (Pattern place : PLACES) {
       masked = place.matcher(masked).replaceAll("$1" + MASK);
     }
     return masked;
+  }
+
+  /** Masks only secrets and known tokens, in a text that will pass {@link #mask} later. */
+  public static String maskExact(String text, UnaryOperator<String> secrets, List<String> known) {
+    String masked = secrets.apply(text);
+    // A token may contain a secret, which is now masked within it.
+    return known.isEmpty() ? masked : replace(known.stream().map(secrets), masked);
+  }
+
+  /** Replaces the longest first, in case one token contains another. */
+  private static String replace(Stream<String> tokens, String text) {
+    return tokens
+        .filter(token -> mayHold(text, token))
+        .distinct()
+        .sorted(Comparator.comparingInt(String::length).reversed())
+        .reduce(
+            text,
+            (rest, token) -> pattern(token).matcher(rest.replace(token, MASK)).replaceAll(MASK));
+  }
+
+  /** A cheap test: the text is long enough, and has the token's start if nothing escapes that. */
+  public static boolean mayHold(String text, String token) {
+    if (token.length() < MIN_LENGTH || text.length() < Math.min(token.length(), MAX_LENGTH)) {
+      return false;
+    }
+    int plain = 0;
+    while (plain < MIN_LENGTH
+        && token.charAt(plain) < 128
+        && Character.isLetterOrDigit(token.charAt(plain))) {
+      plain++;
+    }
+    return text.contains(token.substring(0, plain));
+  }
+
+  /** Matches a token whose special characters may be escaped for a URL, JSON or HTML. */
+  private static Pattern pattern(String token) {
+    String start = token.substring(0, Math.min(token.length(), MAX_LENGTH));
+    String escaped = SPECIAL.matcher(start).replaceAll(Tokens::encodings).replace(".", "\\.");
+    return Pattern.compile(start.equals(token) ? escaped : escaped + "[^\\s\"'&<]*+");
+  }
+
+  /** The group is atomic, or each plus sign would double the work. */
+  private static String encodings(MatchResult special) {
+    String hex = Integer.toHexString(special.group().codePointAt(0));
+    return Matcher.quoteReplacement(
+        "(?>(?i)%(?:25)?HEX|\\\\u0*HEX|&#?\\w+;|\\\\?\\x{HEX}|[ +])".replace("HEX", hex));
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.api.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,23 +28,25 @@ class TokensTest {
         "<meta name='api-token' content='X'>",
         "form-data; name=\"token\"\r\n\r\nX\r\n--edge",
         "{\"accessToken\": {\"type\": \"Bearer\", \"value\": \"X\"}}",
+        "{\"token\": [\"X\"], \"ids\": [\"a1\", \"b2\"]}",
+        "{\"tokens\": [\"***\", \"X\",\"Bearer X\"]}",
         "Login{token=X}"
       })
   void masksOnlyTheToken(String text) {
-    assertThat(Tokens.mask(text.replace("X", "a1/b+c!="))).isEqualTo(text.replace("X", "***"));
+    assertThat(mask(text.replace("X", "a1/b+c!="))).isEqualTo(text.replace("X", "***"));
   }
 
   @Test
   void masksAJwtAnywhere() {
-    assertThat(Tokens.mask("bad eyJhbGc.eyJzdW.x-y_z, or Bearer%20eyJh.e30."))
+    assertThat(mask("bad eyJhbGc.eyJzdW.x-y_z, or Bearer%20eyJh.e30."))
         .isEqualTo("bad ***, or Bearer%20***");
   }
 
   /** The rest of a secret could no longer be recognised. */
   @Test
   void doesNotMaskAPartOfAJsonString() {
-    assertThat(Tokens.mask("{\"token\": \"a\\\"b\\/c\"}")).isEqualTo("{\"token\": \"***\"}");
-    assertThat(Tokens.mask("{\"token\": \"a\\\"b c\"}")).isEqualTo("{\"token\": \"a\\\"b c\"}");
+    assertThat(mask("{\"token\": \"a\\\"b\\/c\"}")).isEqualTo("{\"token\": \"***\"}");
+    assertThat(mask("{\"token\": \"a\\\"b c\"}")).isEqualTo("{\"token\": \"a\\\"b c\"}");
   }
 
   @ParameterizedTest
@@ -57,13 +60,33 @@ class TokensTest {
         "GET /items?pageToken={page}"
       })
   void keepsOtherText(String text) {
-    assertThat(Tokens.mask(text)).isEqualTo(text);
+    assertThat(mask(text)).isEqualTo(text);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"token", "token\":\"", "<token ", "<", "eyJ", "\\\\", "token=", " "})
   @Timeout(30)
   void copesWithAHostileText(String piece) {
-    assertThat(Tokens.mask("{\"token\":\"" + piece.repeat(100_000) + " x")).endsWith(" x");
+    assertThat(mask("{\"token\":\"" + piece.repeat(100_000) + " x")).endsWith(" x");
+  }
+
+  @Test
+  void masksALongNumber() {
+    assertThat(mask("{\"token\": 48151623, \"perToken\": 12}"))
+        .isEqualTo("{\"token\": ***, \"perToken\": 12}");
+  }
+
+  @Test
+  void masksSecretsAndKnownTokensBeforePatterns() {
+    String text = "api_key=Xk;9fj token=abc&defg and one-Xk;9fj-two";
+
+    assertThat(
+            Tokens.mask(
+                text, each -> each.replace("Xk;9fj", "***"), List.of("abc&defg", "one-Xk;9fj-two")))
+        .isEqualTo("api_key=*** token=*** and ***");
+  }
+
+  private static String mask(String text) {
+    return Tokens.mask(text, same -> same, List.of());
   }
 }

@@ -75,6 +75,11 @@ final class EchoServer implements AutoCloseable {
       }
       switch (request.path()) {
         case "/stomp" -> rejectLogin(request, in, out);
+        case "/redirect" ->
+            out.write(
+                "HTTP/1.1 302 -\r\nLocation: %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+                    .formatted(find("X-To: (.*)", request.head()))
+                    .getBytes(ISO_8859_1));
         case "/metrics" -> answer(out, 200, "text/plain", "process_cpu_usage 0.5\n");
         case "/v1/metrics" -> answer(out, 200, "application/x-protobuf", "");
         case "/orders" -> answer(out, 200, "application/json", request.body());

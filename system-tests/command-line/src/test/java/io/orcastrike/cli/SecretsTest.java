@@ -173,6 +173,34 @@ class SecretsTest {
         .allSatisfy(output -> assertThat(output).contains("GET /orders?api_key=***"));
   }
 
+  @Test
+  void quotedSecretsAndTokensAreMaskedWhole() throws IOException {
+    Files.copy(PLANTED.resolveSibling("Quoted.java"), folder.resolve("Quoted.java"));
+    Map.of("SEMICOLON", ";", "QUESTION", "?", "HASH", "#")
+        .forEach(
+            (place, sign) ->
+                environment.put(
+                    "ORCA_SECRET_" + place,
+                    Markers.of("before" + place) + sign + Markers.of("after" + place)));
+
+    String printed =
+        run("run Quoted.java --max-lag 1m --out out --http-log log --request-log requests");
+
+    Map<String, String> outputs = Markers.files(folder);
+    outputs.put("run", printed);
+    outputs.put("once", run("check Quoted.java --once -v"));
+    Markers.assertNoneIn(outputs);
+    assertThat(List.of("out/result.json", "once", "log"))
+        .map(outputs::get)
+        .allSatisfy(
+            output ->
+                assertThat(output)
+                    .contains("X: api_key=***", "GET /named?api_key=***", "wrong ***")
+                    .contains(
+                        "/semicolon/***", "/question/***", "/hash/***", "library rejects ***"));
+    assertThat(outputs.get("out/result.json")).contains("left with ***");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "check, plan, Suppressed: java.lang.Error: ***",

@@ -7,7 +7,9 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.Wait.Condition;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.CheckReturnValue;
+import io.orcastrike.api.internal.Tokens;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
@@ -77,6 +79,8 @@ public final class Stomp implements Conversation<StompFrame> {
           "heart-beat must be milliseconds such as 10000,10000, was " + headers.get("heart-beat"));
     }
     Connection connection = socket.connection();
+    ClientIteration client = ClientIteration.of(connection.state.iteration());
+    headers.forEach((name, value) -> Tokens.inHeader(name, value).ifPresent(client::maskToken));
     connection.speak(new StompCodec(connection, socket.codec()));
     StompFrame connected =
         socket

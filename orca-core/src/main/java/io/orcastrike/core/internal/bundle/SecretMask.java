@@ -123,8 +123,8 @@ public final class SecretMask implements UnaryOperator<String> {
   }
 
   /** Masks what a server or an exception has said, which may also hold tokens. */
-  public String quote(String text) {
-    return Tokens.mask(apply(text));
+  public String quote(String text, List<String> tokens) {
+    return Tokens.mask(text, this, tokens);
   }
 
   private String maskSecrets(String text) {
@@ -154,7 +154,12 @@ public final class SecretMask implements UnaryOperator<String> {
    * quotes a secret or a token.
    */
   public Throwable exception(Throwable thrown) {
-    MaskedException masked = MaskedException.of(thrown, this::quote);
+    return exception(thrown, List.of());
+  }
+
+  /** As {@link #exception(Throwable)}, and also masks the tokens of a user. */
+  public Throwable exception(Throwable thrown, List<String> tokens) {
+    MaskedException masked = MaskedException.of(thrown, text -> quote(text, tokens));
     return masked.differs() ? masked : thrown;
   }
 

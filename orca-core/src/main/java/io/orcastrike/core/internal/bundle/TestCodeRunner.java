@@ -101,7 +101,7 @@ public final class TestCodeRunner {
     String line = AuthorCode.calledIn(thrown).place(List.of(thrown));
     String place = line.isEmpty() ? "" : " (" + line + ")";
     Throwable reason = reason(thrown);
-    String text = Tokens.mask(mask.apply(reason.getClass().getSimpleName() + message(reason)));
+    String text = Tokens.mask(reason.getClass().getSimpleName() + message(reason), mask, List.of());
     return TextClipper.clip(text, MAX_LENGTH) + place;
   }
 

@@ -84,6 +84,11 @@ public final class StandaloneIteration implements AutoCloseable {
     return iteration.context();
   }
 
+  /** Returns the user's tokens, which its events and failures may quote. */
+  public List<String> tokens() {
+    return user.tokens();
+  }
+
   public WeightedScenario scenario() {
     return scenario;
   }

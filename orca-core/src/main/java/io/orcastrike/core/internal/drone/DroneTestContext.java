@@ -124,7 +124,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   /** Returns the warnings of the test's clients, with secrets masked. */
   public synchronized List<String> clientWarnings() {
     return clientWarnings.stream()
-        .map(text -> ForeignText.line(text, mask::quote, MAX_WARNING_LENGTH))
+        .map(text -> ForeignText.line(text, all -> mask.quote(all, List.of()), MAX_WARNING_LENGTH))
         .toList();
   }
 
@@ -288,6 +288,11 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   @Override
   public void reportTarget(String origin) {
     targets.add(origin);
+  }
+
+  @Override
+  public String withoutSecrets(String text) {
+    return mask.apply(text);
   }
 
   @Override

@@ -66,6 +66,11 @@ final class IterationClient implements ClientIteration {
   }
 
   @Override
+  public void maskToken(String token) {
+    state.user().addToken(token);
+  }
+
+  @Override
   public void check(String name, boolean passed, Supplier<String> note) {
     checkName("check", name);
     if (!state.hasEnded()) {
@@ -124,7 +129,7 @@ final class IterationClient implements ClientIteration {
   @Override
   public ConnectionRecorder opened(String protocol) {
     steps.connected();
-    return new OpenConnection(workload, protocol, state.number(), listener);
+    return new OpenConnection(workload, protocol, state.number(), state.user(), listener);
   }
 
   @Override

@@ -196,7 +196,7 @@ final class IterationContext implements Iteration {
   public void leave(String reason) {
     UserLeftException departure = new UserLeftException(reason);
     if (state.leave(departure) && !workload.schedule().hasArrivals()) {
-      workload.counts().left(reason);
+      workload.counts().left(reason, state.user().tokens());
     }
     throw departure;
   }

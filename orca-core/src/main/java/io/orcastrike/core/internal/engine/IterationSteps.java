@@ -222,13 +222,14 @@ final class IterationSteps {
       recordRequest(mark, call);
     }
     if (recorder.logsExchanges()) {
-      recorder.logEnd(state.number(), mark, call);
+      recorder.logEnd(state.number(), mark, call, state.user().tokens());
     }
   }
 
   void logExchange(Supplier<String> text) {
     if (recorder.logsExchanges()) {
-      recorder.logExchange(state.number(), now(), trail.open() != null, text);
+      recorder.logExchange(
+          state.number(), now(), trail.open() != null, text, state.user().tokens());
     }
   }
 
@@ -373,11 +374,12 @@ final class IterationSteps {
     if (!workload.schedule().hasArrivals()) {
       workload.counts().error(state.user().number());
     }
-    recorder.error(step, failure, trace(), state.number(), state.user().number());
+    recorder.error(
+        step, failure, trace(), state.number(), state.user().number(), state.user().tokens());
     // A user who leaves after a failed request would repeat its entry.
     boolean isLogged = failure instanceof UserLeftException && hasFailedRequest;
     if (step == null && !isLogged && recorder.logsExchanges()) {
-      recorder.logFailure(state.number(), failure);
+      recorder.logFailure(state.number(), failure, state.user().tokens());
     }
   }
 

@@ -7,6 +7,7 @@ import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.spi.Clock;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnection {
   private final WorkloadRun workload;
   private final ScenarioRecorder recorder;
+  private final User user;
   private final String protocol;
   private final String sent;
   private final String received;
@@ -25,10 +27,15 @@ final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnec
 
   /** Counts the connection as opened. */
   OpenConnection(
-      WorkloadRun workload, String protocol, long iteration, IterationListener listener) {
+      WorkloadRun workload,
+      String protocol,
+      long iteration,
+      User user,
+      IterationListener listener) {
     Arguments.checkName("protocol", protocol);
     this.workload = workload;
     this.recorder = workload.recorder(workload.schedule().scenarioOf(iteration));
+    this.user = user;
     this.protocol = protocol;
     this.listener = listener;
     this.sent = protocol + " messages sent";
@@ -36,7 +43,7 @@ final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnec
     if (workload.isWarmingUp()) {
       workload.warmConnections().add(this);
     } else {
-      recorder.connection(opened());
+      recorder.connection(opened(), List.of());
     }
     listener.happened(opened());
   }
@@ -97,7 +104,7 @@ final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnec
   private void end(Connection event) {
     if (ended.compareAndSet(false, true)) {
       if (leaveWarmUp()) {
-        recorder.connection(event);
+        recorder.connection(event, user.tokens());
       }
       listener.happened(event);
     }
@@ -107,7 +114,7 @@ final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnec
   public boolean leaveWarmUp() {
     boolean isMeasured = !workload.isWarmingUp();
     if (workload.warmConnections().remove(this) && isMeasured) {
-      recorder.connection(opened());
+      recorder.connection(opened(), List.of());
     }
     return isMeasured;
   }

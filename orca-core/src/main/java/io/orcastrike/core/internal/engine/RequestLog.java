@@ -129,7 +129,9 @@ public final class RequestLog {
                 thread,
                 "",
                 Boolean.toString(failure == null),
-                failure == null ? "" : field(reader.message(failure)),
+                failure == null
+                    ? ""
+                    : field(reader.with(row.iteration.user().tokens()).message(failure)),
                 Long.toString(row.reply.receivedBytes()),
                 Long.toString(row.reply.sentBytes()),
                 Integer.toString(users.users()),

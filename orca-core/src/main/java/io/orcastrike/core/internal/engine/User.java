@@ -2,7 +2,9 @@ package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads: those that an iteration starts act for its user.
  */
 public final class User {
+  private static final int MAX_TOKENS = 16;
+
   private final long number;
+  private volatile List<String> tokens = List.of();
   private volatile @Nullable RunningIteration running;
 
   /** The newest state. A linked list, since there are many users with few keys each. */
@@ -49,6 +54,17 @@ public final class User {
 
   long number() {
     return number;
+  }
+
+  /** Returns the last tokens that clients have reported, which no output may show. */
+  public List<String> tokens() {
+    return tokens;
+  }
+
+  synchronized void addToken(String token) {
+    if (!tokens.contains(token)) {
+      tokens = Stream.concat(Stream.of(token), tokens.stream()).limit(MAX_TOKENS).toList();
+    }
   }
 
   void begins(RunningIteration iteration) {

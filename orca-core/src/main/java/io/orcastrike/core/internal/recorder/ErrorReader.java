@@ -46,6 +46,7 @@ public final class ErrorReader {
 
   private final AuthorCode author;
   private final UnaryOperator<String> mask;
+  private final List<String> tokens;
 
   /**
    * Creates a reader.
@@ -54,8 +55,18 @@ public final class ErrorReader {
    * @param mask takes secrets out of a text
    */
   public ErrorReader(String testClass, UnaryOperator<String> mask) {
-    this.author = new AuthorCode(testClass);
+    this(new AuthorCode(testClass), mask, List.of());
+  }
+
+  private ErrorReader(AuthorCode author, UnaryOperator<String> mask, List<String> tokens) {
+    this.author = author;
     this.mask = mask;
+    this.tokens = tokens;
+  }
+
+  /** Returns a reader that also masks the tokens of a user. */
+  public ErrorReader with(List<String> userTokens) {
+    return new ErrorReader(author, mask, userTokens);
   }
 
   /** Returns the key by which an error is grouped. */
@@ -208,7 +219,7 @@ public final class ErrorReader {
 
   /** Returns what a server or an exception has said, with secrets and tokens masked. */
   String quoted(String text) {
-    return Tokens.mask(withoutSecrets(text));
+    return Tokens.mask(text, mask, tokens);
   }
 
   /** Returns the beginning of a text of any length, with its secrets and tokens masked. */

@@ -48,13 +48,18 @@ public final class ErrorRecorder {
     this.reader = reader;
   }
 
-  /** Counts an error. */
-  void add(String scenario, String step, Throwable error, ErrorGroup.Example iteration) {
+  /** Counts an error of a user who has these tokens. */
+  void add(
+      String scenario,
+      String step,
+      Throwable error,
+      ErrorGroup.Example iteration,
+      List<String> tokens) {
     ErrorKey key = reader.key(scenario, step, error);
-    String message = reader.message(error);
+    String message = reader.with(tokens).message(error);
     boolean isFirst = count(key, message, iteration);
     // Called once, outside the lock: it is test code and may be slow.
-    String response = isFirst ? reader.response(error) : "";
+    String response = isFirst ? reader.with(tokens).response(error) : "";
     if (!response.isEmpty()) {
       lock.lock();
       try {

@@ -69,9 +69,10 @@ final class ExchangeLog {
    * @param isInStep if not, only a request that is recorded next can take it, so it replaces what
    *     the thread holds
    */
-  void add(Source source, long nanos, boolean isInStep, Supplier<String> text) {
+  void add(
+      Source source, long nanos, boolean isInStep, Supplier<String> text, List<String> tokens) {
     if (source.isAmongFirst()) {
-      LOG.trace("{}\n{}", source, reader.quoted(text.get()));
+      LOG.trace("{}\n{}", source, reader.with(tokens).quoted(text.get()));
     } else if (failures.get() < LOGGED_FAILURES) {
       Deque<Exchange> own = held.get();
       if (!isInStep) {
@@ -88,29 +89,35 @@ final class ExchangeLog {
   }
 
   /** Lets go of the exchanges of a step that has ended, and logs them if it is an early failure. */
-  void ended(Source source, String step, long beginNanos, @Nullable Throwable failure) {
+  void ended(
+      Source source,
+      String step,
+      long beginNanos,
+      @Nullable Throwable failure,
+      List<String> tokens) {
     List<Exchange> exchanges = takeSince(beginNanos);
     if (failure != null) {
-      log(source, '"' + step + '"', failure, exchanges);
+      log(source, '"' + step + '"', failure, exchanges, reader.with(tokens));
     }
   }
 
   /** Logs an early error outside any step, with the last exchange of its iteration and thread. */
-  void failed(Source source, Throwable failure) {
+  void failed(Source source, Throwable failure, List<String> tokens) {
     List<Exchange> last =
         Stream.ofNullable(latest.get()).filter(each -> each.source().equals(source)).toList();
-    log(source, "the iteration", failure, last);
+    log(source, "the iteration", failure, last, reader.with(tokens));
   }
 
-  private void log(Source source, String what, Throwable failure, List<Exchange> exchanges) {
+  private void log(
+      Source source, String what, Throwable failure, List<Exchange> exchanges, ErrorReader ofUser) {
     if (failures.incrementAndGet() > LOGGED_FAILURES && !source.isAmongFirst()) {
       return;
     }
     StringBuilder text = new StringBuilder();
     for (Exchange each : exchanges) {
-      text.append('\n').append(reader.quoted(each.text().get()).stripTrailing()).append('\n');
+      text.append('\n').append(ofUser.quoted(each.text().get()).stripTrailing()).append('\n');
     }
-    LOG.trace("{}: {} FAILED: {}{}", source, what, reader.message(failure), text);
+    LOG.trace("{}: {} FAILED: {}{}", source, what, ofUser.message(failure), text);
   }
 
   private List<Exchange> takeSince(long nanos) {

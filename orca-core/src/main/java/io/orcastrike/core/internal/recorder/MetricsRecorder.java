@@ -339,10 +339,12 @@ public final class MetricsRecorder {
     (passed ? cell.passed : cell.failed).increment();
   }
 
-  void connection(String scenario, Connection event) {
+  void connection(String scenario, Connection event, List<String> tokens) {
     Connection masked =
         new Connection(
-            withoutSecrets(event.protocol()), event.state(), reader.clipped(event.reason()));
+            withoutSecrets(event.protocol()),
+            event.state(),
+            reader.with(tokens).clipped(event.reason()));
     connections.add(new MetricsSnapshot.Connections(scenario, connectionNames.admit(0, masked), 1));
   }
 
@@ -358,8 +360,13 @@ public final class MetricsRecorder {
     return Math.max(0, (nanos - t0) / 1_000);
   }
 
-  void error(String scenario, String step, Throwable error, ErrorGroup.Example iteration) {
-    errors.add(scenario, step, error, iteration);
+  void error(
+      String scenario,
+      String step,
+      Throwable error,
+      ErrorGroup.Example iteration,
+      List<String> tokens) {
+    errors.add(scenario, step, error, iteration, tokens);
   }
 
   /** Masks a name, unless a threshold has it: there it can match a secret only by chance. */

@@ -328,8 +328,8 @@ public final class ScenarioRecorder {
   }
 
   /** Counts what happened to a socket or stream. */
-  public void connection(IterationEvent.Connection event) {
-    recorder.connection(scenario, event);
+  public void connection(IterationEvent.Connection event, List<String> tokens) {
+    recorder.connection(scenario, event, tokens);
   }
 
   /**
@@ -379,16 +379,17 @@ public final class ScenarioRecorder {
   }
 
   /** Gives the log what the calling thread has sent or received for an iteration. */
-  public void logExchange(long number, long now, boolean isInStep, Supplier<String> text) {
+  public void logExchange(
+      long number, long now, boolean isInStep, Supplier<String> text, List<String> tokens) {
     recorder
         .exchanges()
-        .add(new ExchangeLog.Source(workload, scenario, number), now, isInStep, text);
+        .add(new ExchangeLog.Source(workload, scenario, number), now, isInStep, text, tokens);
   }
 
   /**
    * Tells the log that a step has ended. A group is no further failure if a request in it failed.
    */
-  public void logEnd(long number, StepRecorder.Mark mark, Call call) {
+  public void logEnd(long number, StepRecorder.Mark mark, Call call, List<String> tokens) {
     boolean hasFailed = call.outcome == IterationOutcome.FAILED && mark.innerFailure() == null;
     recorder
         .exchanges()
@@ -396,12 +397,15 @@ public final class ScenarioRecorder {
             new ExchangeLog.Source(workload, scenario, number),
             mark.step().name(),
             call.begin + mark.delay(),
-            hasFailed ? call.failure : null);
+            hasFailed ? call.failure : null,
+            tokens);
   }
 
   /** Tells the log of an error outside any step. */
-  public void logFailure(long number, Throwable failure) {
-    recorder.exchanges().failed(new ExchangeLog.Source(workload, scenario, number), failure);
+  public void logFailure(long number, Throwable failure, List<String> tokens) {
+    recorder
+        .exchanges()
+        .failed(new ExchangeLog.Source(workload, scenario, number), failure, tokens);
   }
 
   /**
@@ -411,11 +415,18 @@ public final class ScenarioRecorder {
    * @param number of the iteration
    * @param user that ran it
    */
-  public void error(@Nullable Step step, Throwable error, String trace, long number, long user) {
+  public void error(
+      @Nullable Step step,
+      Throwable error,
+      String trace,
+      long number,
+      long user,
+      List<String> tokens) {
     recorder.error(
         scenario,
         step == null ? "" : step.name(),
         error,
-        new ErrorGroup.Example(workload, number, user, trace));
+        new ErrorGroup.Example(workload, number, user, trace),
+        tokens);
   }
 }

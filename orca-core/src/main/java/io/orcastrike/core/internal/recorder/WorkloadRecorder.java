@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.IterationTotals;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -94,8 +95,9 @@ public final class WorkloadRecorder {
   }
 
   /** Counts a user who has left for good. */
-  public void left(String reason) {
-    departures.accumulateAndGet(new Departures(1, reader.clipped(reason)), Departures::plus);
+  public void left(String reason, List<String> tokens) {
+    departures.accumulateAndGet(
+        new Departures(1, reader.with(tokens).clipped(reason)), Departures::plus);
   }
 
   Departures departures() {

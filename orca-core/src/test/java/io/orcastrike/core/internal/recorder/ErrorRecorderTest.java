@@ -27,13 +27,13 @@ class ErrorRecorderTest {
 
   @Test
   void groupsByScenarioStepTypeStatusAndLine() {
-    log.add("a", "", thrown(500, 1), example(0));
-    log.add("a", "", thrown(500, 1), example(0));
-    log.add("a", "", thrown(503, 1), example(0));
-    log.add("a", "", thrown(500, 2), example(0));
-    log.add("a", "step", thrown(500, 1), example(0));
-    log.add("b", "", thrown(500, 1), example(0));
-    log.add("a", "", at(new IOException("status 500"), 1), example(0));
+    log.add("a", "", thrown(500, 1), example(0), List.of());
+    log.add("a", "", thrown(500, 1), example(0), List.of());
+    log.add("a", "", thrown(503, 1), example(0), List.of());
+    log.add("a", "", thrown(500, 2), example(0), List.of());
+    log.add("a", "step", thrown(500, 1), example(0), List.of());
+    log.add("b", "", thrown(500, 1), example(0), List.of());
+    log.add("a", "", at(new IOException("status 500"), 1), example(0), List.of());
 
     assertThat(log.cut())
         .extracting(MetricsSnapshot.Failures::key, MetricsSnapshot.Failures::count)
@@ -48,15 +48,15 @@ class ErrorRecorderTest {
 
   @Test
   void reportsMessagesAndResponseOnce() {
-    log.add("a", "", thrown(500, 1), example(0));
-    log.add("a", "", thrown(500, 1), example(0));
+    log.add("a", "", thrown(500, 1), example(0), List.of());
+    log.add("a", "", thrown(500, 1), example(0), List.of());
 
     assertThat(log.cut())
         .containsExactly(
             new MetricsSnapshot.Failures(
                 key("a", "", 500, 1), 2, List.of("http 500"), "HTTP/1.1 500", List.of(example(0))));
     assertThat(log.cut()).isEmpty();
-    log.add("a", "", thrown(500, 1), example(0));
+    log.add("a", "", thrown(500, 1), example(0), List.of());
     assertThat(log.cut())
         .containsExactly(new MetricsSnapshot.Failures(key("a", "", 500, 1), 1, List.of(), ""));
   }
@@ -74,7 +74,7 @@ class ErrorRecorderTest {
       List<MetricsSnapshot.Failures> sent = new ArrayList<>();
       for (int number : numbers) {
         ErrorRecorder drone = drones.get(number % drones.size());
-        drone.add("a", "", thrown(500, 1), example(number));
+        drone.add("a", "", thrown(500, 1), example(number), List.of());
         sent.addAll(random.nextBoolean() ? drone.cut() : List.of());
       }
       drones.forEach(drone -> sent.addAll(drone.cut()));
@@ -91,10 +91,10 @@ class ErrorRecorderTest {
   void prefersTracedIterationsAsExamples() {
     ErrorGroup.Example traced = new ErrorGroup.Example("load", 900, 0, "4bf9");
     for (int number = 0; number < 10; number++) {
-      log.add("a", "", thrown(500, 1), example(number));
+      log.add("a", "", thrown(500, 1), example(number), List.of());
     }
     log.cut();
-    log.add("a", "", thrown(500, 1), traced);
+    log.add("a", "", thrown(500, 1), traced, List.of());
 
     assertThat(log.cut().getFirst().examples()).containsExactly(traced, example(0), example(1));
   }
@@ -106,10 +106,15 @@ class ErrorRecorderTest {
   @Test
   void keepsThreeMessagesThatDifferInMoreThanNumbersAndIds() {
     for (int i = 0; i < 1_000; i++) {
-      log.add("a", "", new IOException("order %s of 3f%se is gone".formatted(i, i)), example(0));
+      log.add(
+          "a",
+          "",
+          new IOException("order %s of 3f%se is gone".formatted(i, i)),
+          example(0),
+          List.of());
     }
     for (String word : List.of("lost", "gone", "late", "cold")) {
-      log.add("a", "", new IOException("order 7 of 3f7e is " + word), example(0));
+      log.add("a", "", new IOException("order 7 of 3f7e is " + word), example(0), List.of());
     }
 
     assertThat(log.cut())
@@ -128,7 +133,7 @@ class ErrorRecorderTest {
   @Test
   void groupsOverflowAsOther() {
     for (int i = 0; i < 10_000; i++) {
-      log.add("a", "", thrown(500, i % 200), example(0));
+      log.add("a", "", thrown(500, i % 200), example(0), List.of());
     }
     List<MetricsSnapshot.Failures> groups = log.cut();
 
@@ -141,11 +146,11 @@ class ErrorRecorderTest {
   @Test
   void keepsOneMistakeInTheTestBeyondTheLimit() {
     for (int i = 0; i < 200; i++) {
-      log.add("a", "", thrown(500, i), example(0));
+      log.add("a", "", thrown(500, i), example(0), List.of());
     }
     log.cut();
-    log.add("a", "first", new UsageException("no such ledger"), example(0));
-    log.add("a", "second", new UsageException("nor this one"), example(0));
+    log.add("a", "first", new UsageException("no such ledger"), example(0), List.of());
+    log.add("a", "second", new UsageException("nor this one"), example(0), List.of());
 
     assertThat(log.cut())
         .flatMap(MetricsSnapshot.Failures::samples)

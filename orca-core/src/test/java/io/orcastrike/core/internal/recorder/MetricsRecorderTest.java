@@ -195,7 +195,12 @@ class MetricsRecorderTest {
         new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
     scenarioOf(masking)
         .error(
-            scenarioOf(masking).step(null, "step", null), new IOException("with s3cret"), "", 0, 0);
+            scenarioOf(masking).step(null, "step", null),
+            new IOException("with s3cret"),
+            "",
+            0,
+            0,
+            List.of());
 
     assertThat(masking.cut(1, DroneHealthData.UNKNOWN, 0, 0, 0).errors())
         .singleElement()
@@ -298,7 +303,8 @@ class MetricsRecorderTest {
     MetricsRecorder masking =
         new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
     for (int i = 0; i < 1_000; i++) {
-      scenarioOf(masking).connection(new Connection("sse", State.LOST, i + "s3cret".repeat(100)));
+      scenarioOf(masking)
+          .connection(new Connection("sse", State.LOST, i + "s3cret".repeat(100)), List.of());
     }
 
     List<MetricsSnapshot.Connections> cut =
@@ -324,7 +330,8 @@ class MetricsRecorderTest {
               return text;
             });
 
-    scenarioOf(masking).connection(new Connection("sse", State.LOST, "x".repeat(99_000)));
+    scenarioOf(masking)
+        .connection(new Connection("sse", State.LOST, "x".repeat(99_000)), List.of());
 
     assertThat(scanned).isNotEmpty().allMatch(length -> length <= 16_000);
   }

@@ -91,7 +91,7 @@ final class SimulatedDrone {
             : null;
     ScenarioRecorder.Call iteration = new ScenarioRecorder.Call(failure, at - total, at, total);
     if (failure != null) {
-      scenario.error(null, failure, "", number, number);
+      scenario.error(null, failure, "", number, number, List.of());
       scenario.recordUntimed(iteration, false);
     }
     scenario.ended(iteration, false, 0);

@@ -153,7 +153,7 @@ public final class HttpStep {
         !first.method().equals("GET")
             || to.isPageOf(first.address(), received.hop().redirects() > 1)
             || call.checks().expectsRedirect(received);
-    String path = session.client().destination(to.plainPath(), received.request().mask());
+    String path = session.client().destination(to.plainPath(), received);
     request.redirected(path, isExpected);
   }
 

@@ -83,7 +83,7 @@ final class PageResources {
     long characters = 0;
     for (Iterator<RequestAddress> all = addresses().iterator(); all.hasNext(); ) {
       RequestAddress address = all.next();
-      loads.add(() -> load(address).map(why -> "%s (%s)".formatted(address.plainPath(), why)));
+      loads.add(() -> load(address).map(why -> "%s (%s)".formatted(shownPath(address), why)));
       characters += address.target().length();
       if (loads.size() > MAX_RESOURCES || characters > MAX_CHARACTERS) {
         throw new IOException(
@@ -239,5 +239,9 @@ final class PageResources {
     }
     response.discard();
     return null;
+  }
+
+  private String shownPath(RequestAddress address) {
+    return RequestAddress.plainPath(mask.apply(address.target()));
   }
 }

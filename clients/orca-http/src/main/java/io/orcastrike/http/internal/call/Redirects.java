@@ -41,7 +41,7 @@ record Redirects(Exchange next, Call call, HttpSettings settings) implements Exc
       }
       if (redirect.obstacle().isPresent()) {
         RedirectStep to = redirect.to();
-        String url = new RequestAddress(to.origin(), to.address().plainPath()).url();
+        String url = new RequestAddress(to.origin(), reply.shownPath(to)).url();
         throw new IOException(
             "redirect to %s not followed: %s (%s)"
                 .formatted(

@@ -116,6 +116,11 @@ public record RequestAddress(Origin origin, String target) {
 
   /** Returns the path without the parts that may hold a session: query and {@code ;parameters}. */
   public String plainPath() {
+    return plainPath(target);
+  }
+
+  /** Returns a path or URL without its query and {@code ;parameters}. */
+  public static String plainPath(String target) {
     return withoutQuery(target).replaceAll(";[^/]*", "");
   }
 

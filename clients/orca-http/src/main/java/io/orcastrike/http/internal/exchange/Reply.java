@@ -46,13 +46,27 @@ public record Reply(
 
   /** Returns where the call was redirected to, or would be next; empty if it was not redirected. */
   public Optional<RequestAddress> redirect() {
+    return destination().map(RedirectStep::address);
+  }
+
+  /** Returns the path of {@link #redirect} as it may be shown. */
+  public Optional<String> redirectPath() {
+    return destination().map(this::shownPath);
+  }
+
+  /** Returns the path of one of the call's redirects as it may be shown. */
+  public String shownPath(RedirectStep to) {
+    return request.mask().path(to, headers("Set-Cookie"));
+  }
+
+  private Optional<RedirectStep> destination() {
     try {
       RedirectStep next =
           RedirectStep.isRedirect(status)
               ? hop().next(status, header("Location").orElse(null))
               : null;
       RedirectStep last = next == null ? hop() : next;
-      return last.isRedirected() ? Optional.of(last.address()) : Optional.empty();
+      return last.isRedirected() ? Optional.of(last) : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // an invalid Location leads nowhere
     }
@@ -161,8 +175,6 @@ public record Reply(
     String text =
         head == null ? "no response from " + call : "http %s from %s".formatted(status, call);
     String server = hop().isCrossOrigin() ? hop().origin().authority() : "";
-    return hop().isRedirected()
-        ? text + ", redirected to " + server + request.mask().apply(hop().address().plainPath())
-        : text;
+    return hop().isRedirected() ? text + ", redirected to " + server + shownPath(hop()) : text;
   }
 }

@@ -92,6 +92,7 @@ public record Request(
                         ? !losesBody
                         : !next.isCrossOrigin() || field.isSafeForAnyOrigin())
             .toList();
-    return new Request(route, next, kept, losesBody ? null : body, timeouts, upgrade, mask);
+    return new Request(
+        route, next, kept, losesBody ? null : body, timeouts, upgrade, mask.after(next));
   }
 }

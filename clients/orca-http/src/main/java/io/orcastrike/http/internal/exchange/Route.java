@@ -9,6 +9,7 @@ import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireRequest;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +39,11 @@ public final class Route {
    *
    * @param base the URL of the client
    * @param headers the default headers of the client
+   * @param secrets masks the test's secrets
    * @throws IllegalArgumentException if one of them cannot be sent
    */
-  public Route(RequestAddress base, DefaultHeaders headers, Key key) {
+  public Route(
+      RequestAddress base, DefaultHeaders headers, Key key, UnaryOperator<String> secrets) {
     HeaderField.requireToken("method", key.method());
     this.method = key.method();
     String written = FRAGMENT.matcher(key.path()).replaceFirst("");
@@ -59,9 +62,11 @@ public final class Route {
     this.basePath = isUrl || isBaseUrl ? "" : prefix;
     boolean isBelowBase = isOwn && basePath.isEmpty() && rest.startsWith(prefix + "/");
     String shown = isBelowBase ? rest.substring(prefix.length()) : isUrl ? written : rest;
-    // A URL usually comes from a response, so its query and parameters may hold a session.
-    this.name =
-        method + " " + Tokens.mask(isUrl ? new RequestAddress(origin, shown).plainPath() : shown);
+    // A name that loses nothing is left to the engine, which knows whether a threshold has it.
+    boolean isWhole =
+        (!isUrl || RequestAddress.plainPath(shown).equals(shown))
+            && Tokens.find(shown).findAny().isEmpty();
+    this.name = method + " " + (isWhole ? shown : nameOf(shown, isUrl, secrets));
     this.path = PathTemplate.of(rest);
     this.plainTarget = path.needsValues() ? null : basePath + path.with();
     this.plain = plainTarget == null ? null : prebuild(plainTarget, headers);
@@ -118,5 +123,11 @@ public final class Route {
   /** Returns the first request of a call. */
   public RedirectStep hop(String target, boolean hasBody) {
     return new RedirectStep(method, new RequestAddress(origin, target), false, hasBody, "", 0);
+  }
+
+  /** A URL usually comes from a response, so its query and parameters may hold a session. */
+  private static String nameOf(String shown, boolean isUrl, UnaryOperator<String> secrets) {
+    String kept = isUrl ? RequestAddress.plainPath(secrets.apply(shown)) : shown;
+    return Tokens.mask(kept, secrets, List.of());
   }
 }

@@ -9,64 +9,104 @@ import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.PageContext;
 import io.orcastrike.http.internal.wire.WireRequest;
 import java.net.URLDecoder;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Takes tokens out of the texts about a call: whatever {@link Tokens} recognises, and every token
- * that the call has sent, wherever a server repeats it.
+ * Takes secrets out of the texts about a call, and every token that the call has sent, wherever a
+ * server repeats it. What merely looks like a token is left to the engine, which {@linkplain
+ * Tokens#mask masks} all output.
  *
  * <p>Immutable.
  *
+ * @param secrets masks the test's secrets
  * @param known the tokens that Orca has obtained for the user, which may be sent under any name
  * @param sent the call's requests so far; they are searched for tokens only when a text is masked
  * @param isLogin whether a login makes the call
  */
-public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLogin) {
-  /** The mask of a call that has no tokens yet. */
-  public static final TokenMask NONE = new TokenMask(List.of(), List.of(), false);
-
-  /** A shorter token, as of a stub, would match too much other text. */
-  private static final int MIN_LENGTH = 6;
-
-  /** How much of a token is compared. */
-  private static final int MAX_LENGTH = 1_000;
+public record TokenMask(
+    UnaryOperator<String> secrets, List<String> known, List<WireRequest> sent, boolean isLogin) {
 
   /** How much of a request's body is searched for tokens. */
   private static final int MAX_SEARCHED = 4_000;
 
-  private static final Pattern SPECIAL = Pattern.compile("[^\\w.-]");
+  private static final Pattern COOKIES = Pattern.compile("(?im)^Cookie: ?(.*)");
+
+  /** A cookie's value that may be a session, unlike a word or the path of a page to return to. */
+  private static final Pattern SESSION = Pattern.compile("(?!/)(?:(?=.*\\d).{8,}|.{16,})");
+
+  /** Returns the mask of a call that has no tokens yet. */
+  public static TokenMask of(UnaryOperator<String> secrets) {
+    return new TokenMask(secrets, List.of(), List.of(), false);
+  }
+
+  /** Returns a copy for the calls of a login. */
+  public TokenMask inLogin(List<String> refreshTokens) {
+    return new TokenMask(secrets, join(known, refreshTokens), sent, true);
+  }
 
   /** Returns a copy that knows more tokens. */
   public TokenMask and(List<String> tokens) {
-    return new TokenMask(join(known, tokens), sent, isLogin);
+    return new TokenMask(secrets, join(known, tokens), sent, isLogin);
   }
 
   /** Returns a copy that also masks the tokens in a request. */
   public TokenMask and(WireRequest request) {
-    return new TokenMask(known, join(sent, List.of(request)), isLogin);
+    return new TokenMask(secrets, known, join(sent, List.of(request)), isLogin);
   }
 
   private static <T> List<T> join(List<T> list, List<T> more) {
     return list.isEmpty() ? more : Stream.concat(list.stream(), more.stream()).toList();
   }
 
-  /** Returns a text with all tokens masked. */
+  /** Returns a text with the secrets and the call's tokens masked. */
   public String apply(String text) {
     Stream<String> all = Stream.concat(known.stream(), sent.stream().flatMap(TokenMask::tokensOf));
-    return Tokens.mask(replace(all, text));
+    return Tokens.maskExact(text, secrets, all.toList());
+  }
+
+  /**
+   * Returns the {@linkplain RequestAddress#plainPath plain path} of a redirect, also without the
+   * values of session cookies. It is masked before it is cut, since a secret may contain # ? or ;.
+   *
+   * @param setCookies the {@code Set-Cookie} headers of the last response
+   */
+  String path(RedirectStep to, List<String> setCookies) {
+    Stream<String> sentCookies =
+        sent.stream()
+            .flatMap(request -> COOKIES.matcher(new String(request.head(), ISO_8859_1)).results())
+            .flatMap(header -> Stream.of(header.group(1).split(";", -1)));
+    List<String> sessions =
+        Stream.concat(sentCookies, setCookies.stream().map(header -> header.split(";", 2)[0]))
+            .map(pair -> decoded(pair.substring(pair.indexOf('=') + 1).replace("\"", "").strip()))
+            .filter(SESSION.asMatchPredicate())
+            .toList();
+    String masked = and(sessions).apply(to.address().target() + to.fragment());
+    return RequestAddress.plainPath(masked.split("#", 2)[0]);
+  }
+
+  /** Returns the mask after a redirect, whose request has only the start of a secret with a #. */
+  TokenMask after(RedirectStep redirect) {
+    if (redirect.fragment().isEmpty()) {
+      return this;
+    }
+    String target = redirect.address().target();
+    String cut = secrets.apply(target);
+    String whole = secrets.apply(target + redirect.fragment());
+    return whole.startsWith(cut)
+        ? this
+        : and(List.of(cut.substring(Arrays.mismatch(cut.toCharArray(), whole.toCharArray()))));
   }
 
   /** Returns a text with only the known tokens masked. */
   public String withoutKnown(String text) {
     for (String token : known) { // most texts have none, and every call's name comes here
-      if (mayHold(text, token)) {
-        return replace(known.stream(), text);
+      if (Tokens.mayHold(text, token)) {
+        return Tokens.maskExact(text, UnaryOperator.identity(), known);
       }
     }
     return text;
@@ -79,7 +119,7 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
 
   /** Tells whether a text holds a token, as it is or percent-encoded. */
   public static boolean holds(String text, String token) {
-    return mayHold(text, token)
+    return Tokens.mayHold(text, token)
         && (text.contains(token) || text.contains(PercentEncoding.encode(token)));
   }
 
@@ -116,45 +156,5 @@ public record TokenMask(List<String> known, List<WireRequest> sent, boolean isLo
     } catch (IllegalArgumentException e) {
       return token; // it is not percent-encoded
     }
-  }
-
-  /** Replaces the longest first, in case one token contains another. */
-  private static String replace(Stream<String> tokens, String text) {
-    return tokens
-        .filter(token -> mayHold(text, token))
-        .distinct()
-        .sorted(Comparator.comparingInt(String::length).reversed())
-        .reduce(
-            text,
-            (rest, token) ->
-                pattern(token).matcher(rest.replace(token, Tokens.MASK)).replaceAll(Tokens.MASK));
-  }
-
-  /** A cheap test: the text is long enough, and has the token's start if nothing escapes that. */
-  private static boolean mayHold(String text, String token) {
-    if (token.length() < MIN_LENGTH || text.length() < Math.min(token.length(), MAX_LENGTH)) {
-      return false;
-    }
-    int plain = 0;
-    while (plain < MIN_LENGTH
-        && token.charAt(plain) < 128
-        && Character.isLetterOrDigit(token.charAt(plain))) {
-      plain++;
-    }
-    return text.contains(token.substring(0, plain));
-  }
-
-  /** Matches a token whose special characters may be escaped for a URL, JSON or HTML. */
-  private static Pattern pattern(String token) {
-    String start = token.substring(0, Math.min(token.length(), MAX_LENGTH));
-    String escaped = SPECIAL.matcher(start).replaceAll(TokenMask::encodings).replace(".", "\\.");
-    return Pattern.compile(start.equals(token) ? escaped : escaped + "[^\\s\"'&<]*+");
-  }
-
-  /** The group is atomic, or each plus sign would double the work. */
-  private static String encodings(MatchResult special) {
-    String hex = Integer.toHexString(special.group().codePointAt(0));
-    return Matcher.quoteReplacement(
-        "(?>(?i)%(?:25)?HEX|\\\\u0*HEX|&#?\\w+;|\\\\?\\x{HEX}|[ +])".replace("HEX", hex));
   }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.InvalidArgumentException;
-import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,6 +123,6 @@ public final class JsonTemplate {
   }
 
   private static String shown(String template) {
-    return HeaderField.quoted(Tokens.mask(template.strip().replaceAll("\\s+", " ")));
+    return HeaderField.quoted(template.strip().replaceAll("\\s+", " "));
   }
 }

@@ -6,6 +6,7 @@ import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.BodyFiles;
+import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.exchange.Route;
 import io.orcastrike.http.internal.exchange.TokenMask;
 import io.orcastrike.http.internal.session.HttpSettings.Owner;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * What all users of an HTTP client share.
@@ -33,6 +35,7 @@ public final class Client implements AutoCloseable {
   private final WireClient wire;
   private final ObjLongConsumer<String> counters;
   private final ClientTokens tokens;
+  private final TokenMask mask;
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
   private final BoundedCache<Route.Key, Route> routes = new BoundedCache<>(this::newRoute);
@@ -46,7 +49,13 @@ public final class Client implements AutoCloseable {
 
   /** Creates a client that connects to any origin, and reports to no drone. */
   public Client(HttpSettings settings) {
-    this(settings, origin -> {}, () -> {}, (counter, amount) -> {}, warning -> {});
+    this(
+        settings,
+        origin -> {},
+        () -> {},
+        (counter, amount) -> {},
+        warning -> {},
+        UnaryOperator.identity());
   }
 
   /**
@@ -54,19 +63,22 @@ public final class Client implements AutoCloseable {
    *
    * @param onFallback called when an origin gets HTTP/1.1 instead of HTTP/2
    * @param counters adds to a counter of the drone
+   * @param secrets masks the test's secrets
    */
   public Client(
       HttpSettings settings,
       Consumer<Origin> permission,
       Runnable onFallback,
       ObjLongConsumer<String> counters,
-      Consumer<String> warnings) {
+      Consumer<String> warnings,
+      UnaryOperator<String> secrets) {
     WireClient.Http2 http2 =
         settings.http2()
             ? new WireClient.Http2(Http2Engine.create(), settings.origin(), onFallback)
             : null;
     this.settings = settings;
     this.counters = counters;
+    this.mask = TokenMask.of(secrets);
     this.tokens = new ClientTokens(warnings);
     this.wire = new WireClient(settings.wire(), permission, http2, warnings);
     this.shared = wire.connections(settings.limit());
@@ -88,11 +100,11 @@ public final class Client implements AutoCloseable {
    * Returns the masked path at which a call ended. Searching a call for its tokens costs more than
    * sending it, so the first path stands for all that differ from it only in their ids.
    */
-  public String destination(String path, TokenMask mask) {
+  public String destination(String path, Reply reply) {
     String key = PathIds.fold(path);
     String masked = destinations.get(key);
     if (masked == null) {
-      masked = mask.apply(path);
+      masked = reply.redirectPath().orElseThrow();
       if (path.length() <= MAX_CACHED && destinations.size() < BoundedCache.MAX_ENTRIES) {
         destinations.put(key, masked);
       }
@@ -134,7 +146,7 @@ public final class Client implements AutoCloseable {
 
   private Route newRoute(Route.Key key) {
     RequestAddress base = new RequestAddress(settings.origin(), settings.path());
-    return new Route(base, settings.headers(), key);
+    return new Route(base, settings.headers(), key, mask.secrets());
   }
 
   void count(Traffic traffic, long amount) {
@@ -151,6 +163,10 @@ public final class Client implements AutoCloseable {
 
   public Connections connections() {
     return shared;
+  }
+
+  TokenMask mask() {
+    return mask;
   }
 
   public ClientTokens tokens() {

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.session;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.DefaultHeaders;
 import io.orcastrike.http.internal.exchange.TokenMask;
@@ -115,11 +116,13 @@ public final class Session {
   /** Returns the mask for a call that the current thread is about to send. */
   public TokenMask mask() {
     List<RecentToken> recent = recentTokens();
-    TokenMask mask = ClientTokens.mask();
+    TokenMask mask = ClientTokens.mask(client.mask());
     return recent.isEmpty() ? mask : mask.and(recent.stream().map(RecentToken::text).toList());
   }
 
   void remember(TokenSource source, Token token) {
-    state().remember(new RecentToken(source, token, iteration));
+    if (state().remember(new RecentToken(source, token, iteration)) && iteration != null) {
+      ClientIteration.of(iteration).maskToken(token.text());
+    }
   }
 }

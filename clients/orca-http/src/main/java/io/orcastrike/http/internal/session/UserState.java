@@ -58,14 +58,16 @@ public final class UserState implements AutoCloseable {
     return tokens;
   }
 
-  synchronized void remember(RecentToken token) {
+  /** Returns false if the token already was the newest. */
+  synchronized boolean remember(RecentToken token) {
     if (!tokens.isEmpty()
         && tokens.getFirst().token().equals(token.token())
         && Objects.equals(tokens.getFirst().iteration(), token.iteration())) {
-      return;
+      return false;
     }
     Stream<RecentToken> others = tokens.stream().filter(each -> !each.text().equals(token.text()));
     tokens = Stream.concat(Stream.of(token), others).limit(MAX_TOKENS).toList();
+    return true;
   }
 
   @Override

@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
  * <p>Safe for use by many threads.
  */
 public final class ClientTokens {
-  /** The threads that run a login of any client, and the mask for their calls. */
-  private static final Map<Thread, TokenMask> IN_ANY_LOGIN = new ConcurrentHashMap<>();
+  /** The threads that run a login of any client, and their refresh tokens. */
+  private static final Map<Thread, List<String>> IN_ANY_LOGIN = new ConcurrentHashMap<>();
 
   private final Consumer<String> warnings;
   private final BoundedCache<Object, TokenState> shared = newCache();
@@ -55,8 +55,7 @@ public final class ClientTokens {
   Token logIn(TokenLogin login, Optional<String> refreshToken) throws Exception {
     Thread thread = Thread.currentThread();
     boolean isOutermost = loggingIn.add(thread);
-    TokenMask outer =
-        IN_ANY_LOGIN.put(thread, new TokenMask(refreshToken.stream().toList(), List.of(), true));
+    List<String> outer = IN_ANY_LOGIN.put(thread, refreshToken.stream().toList());
     try {
       return login.logIn(refreshToken);
     } finally {
@@ -73,10 +72,10 @@ public final class ClientTokens {
   }
 
   /** Returns the mask for a call of the current thread, which may run a login of any client. */
-  public static TokenMask mask() {
-    return IN_ANY_LOGIN.isEmpty()
-        ? TokenMask.NONE
-        : IN_ANY_LOGIN.getOrDefault(Thread.currentThread(), TokenMask.NONE);
+  public static TokenMask mask(TokenMask ofClient) {
+    List<String> refreshTokens =
+        IN_ANY_LOGIN.isEmpty() ? null : IN_ANY_LOGIN.get(Thread.currentThread());
+    return refreshTokens == null ? ofClient : ofClient.inLogin(refreshTokens);
   }
 
   /** Warns only once, since the reasons vary and would crowd out other warnings. */

@@ -287,7 +287,7 @@ final class Replay {
               group.isEmpty() ? null : scenario.step(null, group, null), call.name(), null);
       scenario.recordRequest(step, recorded(call), Reply.NONE);
       if (call.failed()) {
-        scenario.error(step, FAILURES.get(call.result()), "", 0, call.trip().user());
+        scenario.error(step, FAILURES.get(call.result()), "", 0, call.trip().user(), List.of());
       }
       if (call.failed() && load.hasUsers()) {
         recorder.workload(load.name()).lostToFailure(nanos(load.overlap(call.begin(), call.end())));
