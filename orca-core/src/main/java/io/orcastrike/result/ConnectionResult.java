@@ -2,6 +2,7 @@ package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /**
  * The sockets or streams of one protocol that a scenario opened, excluding those that ended within
@@ -26,6 +27,12 @@ public interface ConnectionResult {
 
   /** Returns how many were lost. */
   long lost();
+
+  /**
+   * Returns how many were open at a time, on average over the scenario's {@linkplain Stats#loadTime
+   * time under load}, ramps included. It is empty if the scenario has no measured figures.
+   */
+  OptionalDouble meanOpen();
 
   /**
    * Returns why they were lost and then why they ended, each with the most frequent first. A run

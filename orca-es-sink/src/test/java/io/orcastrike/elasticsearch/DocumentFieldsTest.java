@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -139,7 +140,10 @@ class DocumentFieldsTest {
   private static List<JsonNode> madeUp() {
     RunReport report =
         RunReportData.toBuilder(Deliveries.probed(SampleReports.failed()))
-            .connections(List.of(new ConnectionResultData("buy", "sse", 9, 1, 4, List.of())))
+            .connections(
+                List.of(
+                    new ConnectionResultData(
+                        "buy", "sse", 9, 1, 4, OptionalDouble.empty(), List.of())))
             .build();
     RunDocuments run = new RunDocuments(report.info(), new DataStreams("test"));
     List<Document> documents = new ArrayList<>();

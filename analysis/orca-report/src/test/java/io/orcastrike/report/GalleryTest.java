@@ -17,7 +17,9 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.Holds;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.result.Fault;
@@ -596,6 +598,52 @@ class GalleryTest {
             });
 
     assertAnswer("failed-connections", report());
+  }
+
+  @Test
+  void saysHowManyUsersOfAFullRoomWereConnected() throws Exception {
+    plan.load("guests", users(20).hold(ofSeconds(30)))
+        .scenario(
+            "chat",
+            it -> {
+              call(it, "connect", 40);
+              ClientIteration client = ClientIteration.of(it);
+              ConnectionRecorder socket = client.opened("websocket");
+              if (it.user() < 5) {
+                it.pause(ofSeconds(30));
+                socket.closed();
+              } else {
+                socket.ended("close code 1000");
+                it.count(Holds.endedEarly("websocket"), 1);
+                it.pause(ofSeconds(1));
+              }
+            });
+
+    assertAnswer("passed-with-full-room", report());
+  }
+
+  @Test
+  void listsAWaitThatIsNoRequest() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              ClientIteration client = ClientIteration.of(it);
+              ConnectionRecorder news = client.opened("sse");
+              client
+                  .request("notified")
+                  .allowSteps()
+                  .run(
+                      () -> {
+                        call(it, "order", 40);
+                        run.sleep(1_960);
+                        return "shipped";
+                      });
+              news.closed();
+            })
+        .threshold(p95().below(ofMillis(500)));
+
+    assertAnswer("passed-with-slow-wait", report());
   }
 
   @Test

@@ -29,6 +29,7 @@ import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
@@ -165,8 +166,10 @@ class MicrometerSinkTest extends ResultSinkContract {
             RunReportData.toBuilder(SampleReports.failed())
                 .connections(
                     List.of(
-                        new ConnectionResultData("buy", "sse", 9, 1, 4, List.of()),
-                        new ConnectionResultData("buy", "grpc", 5, 3, 2, List.of())))
+                        new ConnectionResultData(
+                            "buy", "sse", 9, 1, 4, OptionalDouble.empty(), List.of()),
+                        new ConnectionResultData(
+                            "buy", "grpc", 5, 3, 2, OptionalDouble.empty(), List.of())))
                 .build());
 
     Tags tags = Tags.of("scenario", "buy", "protocol", "sse");

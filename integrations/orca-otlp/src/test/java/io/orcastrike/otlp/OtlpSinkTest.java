@@ -33,6 +33,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -198,7 +199,10 @@ class OtlpSinkTest extends ResultSinkContract {
         export(
             RunReportData.toBuilder(REPORT)
                 .checks(List.of(new CheckResult("buy", "has total", 7, 2)))
-                .connections(List.of(new ConnectionResultData("buy", "sse", 9, 1, 4, List.of())))
+                .connections(
+                    List.of(
+                        new ConnectionResultData(
+                            "buy", "sse", 9, 1, 4, OptionalDouble.empty(), List.of())))
                 .counters(Map.of("orders placed", 12L)));
 
     assertThat(request.values("orca.checks", Map.of("check", "has total", "outcome", "failed")))

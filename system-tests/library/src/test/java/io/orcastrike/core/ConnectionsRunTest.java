@@ -14,6 +14,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ConnectionResultData;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,9 +38,16 @@ class ConnectionsRunTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.connections())
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("meanOpen")
         .containsExactly(
             new ConnectionResultData(
-                "scenario", "mqtt", 3, 0, 3, List.of(new Reason(true, "no answer", 3))));
+                "scenario",
+                "mqtt",
+                3,
+                0,
+                3,
+                OptionalDouble.empty(),
+                List.of(new Reason(true, "no answer", 3))));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ConnectionResultData;
 import io.orcastrike.result.internal.RunReportData;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class ConnectionsReportTest {
@@ -18,7 +19,9 @@ class ConnectionsReportTest {
     RunReport report =
         RunReportData.toBuilder(Reports.full())
             .connections(
-                List.of(new ConnectionResultData("chat", "websocket", 9_876, 0, 4_321, reasons)))
+                List.of(
+                    new ConnectionResultData(
+                        "chat", "websocket", 9_876, 0, 4_321, OptionalDouble.empty(), reasons)))
             .build();
 
     String markdown = SummaryMarkdown.text(report);
@@ -40,7 +43,9 @@ class ConnectionsReportTest {
     RunReport report =
         RunReportData.toBuilder(Reports.full())
             .connections(
-                List.of(new ConnectionResultData("chat", "websocket", 40, 25, 10, reasons)))
+                List.of(
+                    new ConnectionResultData(
+                        "chat", "websocket", 40, 25, 10, OptionalDouble.empty(), reasons)))
             .build();
 
     assertThat(SummaryMarkdown.text(report))

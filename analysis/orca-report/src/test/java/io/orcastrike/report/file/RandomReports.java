@@ -121,6 +121,7 @@ final class RandomReports {
                         whole(),
                         whole(),
                         whole(),
+                        OptionalDouble.of(2.5),
                         list(() -> new Reason(true, text(), whole())))))
         .redirects(
             list(

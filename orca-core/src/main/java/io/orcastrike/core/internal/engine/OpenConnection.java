@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.recorder.Arguments;
+import io.orcastrike.core.internal.recorder.OpenTime;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationEvent.Connection;
@@ -19,6 +20,7 @@ final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnec
   private final WorkloadRun workload;
   private final ScenarioRecorder recorder;
   private final User user;
+  private final OpenTime openTime;
   private final String protocol;
   private final String sent;
   private final String received;
@@ -40,6 +42,8 @@ final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnec
     this.listener = listener;
     this.sent = protocol + " messages sent";
     this.received = protocol + " messages received";
+    this.openTime = recorder.openTime(protocol);
+    openTime.opened(workload.clock().nanos());
     if (workload.isWarmingUp()) {
       workload.warmConnections().add(this);
     } else {
@@ -97,12 +101,21 @@ final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnec
 
   @Override
   public void closed() {
-    ended.set(true);
+    endOnce();
     leaveWarmUp();
   }
 
+  /** Notes the end, and tells whether it is the first. */
+  private boolean endOnce() {
+    boolean isFirst = ended.compareAndSet(false, true);
+    if (isFirst) {
+      openTime.closed(workload.clock().nanos());
+    }
+    return isFirst;
+  }
+
   private void end(Connection event) {
-    if (ended.compareAndSet(false, true)) {
+    if (endOnce()) {
       if (leaveWarmUp()) {
         recorder.connection(event, user.tokens());
       }

@@ -113,6 +113,7 @@ final class MessageLimits {
       text("protocol", connections.event().protocol(), MAX_NAME_LENGTH);
       text("reason", connections.event().reason(), MAX_NAME_LENGTH);
       count("connections", connections.count());
+      sum("time of connections", connections.openMicros());
     }
     snapshot.redirects().forEach(this::check);
     snapshot.counters().forEach(counter -> text("counter name", counter.name(), MAX_NAME_LENGTH));

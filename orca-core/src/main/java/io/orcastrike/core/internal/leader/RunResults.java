@@ -241,7 +241,7 @@ public final class RunResults {
         .slowest(aggregation.slowest())
         .slowestTraced(aggregation.slowestTraced())
         .checks(order().checks(aggregation.checks()))
-        .connections(run.whole().connections())
+        .connections(run.whole().connections(run.measured()))
         .redirects(run.whole().redirects(run.measured()))
         .counters(aggregation.counters())
         .distributions(aggregation.distributions())

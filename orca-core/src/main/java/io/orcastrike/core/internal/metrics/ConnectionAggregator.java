@@ -7,10 +7,14 @@ import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.ConnectionResultData;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -25,42 +29,45 @@ public final class ConnectionAggregator {
           .thenComparingLong(each -> -each.count())
           .thenComparing(Reason::text);
 
-  private final Map<Key, Long> counts = new ConcurrentHashMap<>();
+  private final Map<Key, Connections> sums = new ConcurrentHashMap<>();
 
   private record Key(String scenario, Connection event) {}
 
   /** Adds a count whose texts have passed a {@link ConnectionLimit}. */
   public void add(Connections part) {
-    counts.merge(new Key(part.scenario(), part.event()), part.count(), Long::sum);
+    if (part.count() > 0 || part.openMicros() > 0) {
+      sums.merge(new Key(part.scenario(), part.event()), part, Connections::plus);
+    }
   }
 
   /** Takes what was added since the last cut. */
   public List<Connections> cut() {
-    List<Connections> taken = sums();
-    taken.forEach(part -> add(new Connections(part.scenario(), part.event(), -part.count())));
-    return taken;
+    return List.copyOf(sums.keySet()).stream().map(sums::remove).toList();
   }
 
   List<Connections> sums() {
-    return counts.entrySet().stream()
-        .filter(each -> each.getValue() > 0)
-        .map(each -> new Connections(each.getKey().scenario, each.getKey().event, each.getValue()))
-        .toList();
+    return List.copyOf(sums.values());
   }
 
+  /** Returns the results without their means. */
   List<ConnectionResult> results() {
+    return results(scenario -> Duration.ZERO);
+  }
+
+  List<ConnectionResult> results(Function<String, Duration> loadTimeOfScenario) {
     return sums().stream()
         .collect(Collectors.groupingBy(each -> List.of(each.scenario(), each.event().protocol())))
         .values()
         .stream()
-        .map(ConnectionAggregator::result)
+        .map(parts -> result(parts, loadTimeOfScenario.apply(parts.getFirst().scenario())))
+        .filter(each -> each.opened() > 0)
         .sorted(
             Comparator.comparing(ConnectionResult::scenario)
                 .thenComparing(ConnectionResult::protocol))
         .toList();
   }
 
-  private static ConnectionResult result(List<Connections> parts) {
+  private static ConnectionResult result(List<Connections> parts, Duration loadTime) {
     List<Reason> reasons =
         parts.stream()
             .filter(each -> each.event().state() != State.OPENED)
@@ -74,9 +81,13 @@ public final class ConnectionAggregator {
     long lost = count(parts, State.LOST);
     // The snapshot in which they were opened may be missing.
     long opened = Math.max(count(parts, State.OPENED), ended + lost);
+    double openMicros = parts.stream().mapToDouble(Connections::openMicros).sum();
+    long loadMicros = TimeUnit.MICROSECONDS.convert(loadTime);
+    OptionalDouble meanOpen =
+        loadMicros > 0 ? OptionalDouble.of(openMicros / loadMicros) : OptionalDouble.empty();
     Connections any = parts.getFirst();
     return new ConnectionResultData(
-        any.scenario(), any.event().protocol(), opened, ended, lost, reasons);
+        any.scenario(), any.event().protocol(), opened, ended, lost, meanOpen, reasons);
   }
 
   private static long count(List<Connections> parts, State state) {

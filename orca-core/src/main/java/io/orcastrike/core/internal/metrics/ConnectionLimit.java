@@ -32,6 +32,11 @@ public final class ConnectionLimit {
           case ENDED -> ends.admit(from, event.reason());
           case LOST -> losses.admit(from, event.reason());
         };
-    return new Connection(protocols.admit(from, event.protocol()), event.state(), reason);
+    return new Connection(protocol(from, event.protocol()), event.state(), reason);
+  }
+
+  /** Returns a protocol of the sender with this index, within the limit. */
+  public String protocol(int from, String name) {
+    return protocols.admit(from, name);
   }
 }

@@ -278,9 +278,14 @@ public final class MetricsAggregator {
         .toList();
   }
 
-  /** Returns the sockets and streams, by scenario and protocol. */
+  /** Returns the sockets and streams, by scenario and protocol, without their means. */
   public List<ConnectionResult> connections() {
     return connections.results();
+  }
+
+  /** Returns the sockets and streams of the run that has these figures. */
+  public List<ConnectionResult> connections(Stats measured) {
+    return connections.results(scenario -> measured.scenario(scenario).loadTime());
   }
 
   /** Returns the redirects of the run that has these figures. */

@@ -108,8 +108,32 @@ public record MetricsSnapshot(
     }
   }
 
-  /** How often the same happened to a scenario's sockets or streams. */
-  public record Connections(String scenario, IterationEvent.Connection event, long count) {}
+  /**
+   * How often the same happened to a scenario's sockets or streams.
+   *
+   * @param openMicros the sum of the times that they were open during the measured load, whenever
+   *     they were opened
+   */
+  public record Connections(
+      String scenario, IterationEvent.Connection event, long count, long openMicros) {
+    /** Creates a count without a time. */
+    public Connections(String scenario, IterationEvent.Connection event, long count) {
+      this(scenario, event, count, 0);
+    }
+
+    /** Returns a time without a count. */
+    public static Connections open(String scenario, String protocol, long micros) {
+      var opened =
+          new IterationEvent.Connection(protocol, IterationEvent.Connection.State.OPENED, "");
+      return new Connections(scenario, opened, 0, micros);
+    }
+
+    /** Adds another. The time, which is never negative, cannot overflow. */
+    Connections plus(Connections other) {
+      long micros = openMicros + Math.min(other.openMicros, Long.MAX_VALUE - openMicros);
+      return new Connections(scenario, event, count + other.count, micros);
+    }
+  }
 
   /** How often the requests of a name were redirected in the same way. */
   public record Redirects(String scenario, String request, Redirect to, long count) {}

@@ -117,7 +117,7 @@ final class TeamNameLimit {
 
   private MetricsSnapshot.Connections limited(int drone, MetricsSnapshot.Connections part) {
     return new MetricsSnapshot.Connections(
-        part.scenario(), connections.admit(drone, part.event()), part.count());
+        part.scenario(), connections.admit(drone, part.event()), part.count(), part.openMicros());
   }
 
   private MetricsSnapshot.Redirects limited(int drone, MetricsSnapshot.Redirects part) {

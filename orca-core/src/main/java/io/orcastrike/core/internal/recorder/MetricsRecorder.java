@@ -230,6 +230,7 @@ public final class MetricsRecorder {
         series.add(part);
       }
     }
+    cut(scenario -> scenario.cutOpenTimes(t0 + to * SECOND)).forEach(connections::add);
     MetricsSnapshot snapshot =
         MetricsSnapshotBuilder.builder()
             .from(from)
@@ -346,6 +347,11 @@ public final class MetricsRecorder {
             event.state(),
             reader.with(tokens).clipped(event.reason()));
     connections.add(new MetricsSnapshot.Connections(scenario, connectionNames.admit(0, masked), 1));
+  }
+
+  /** Returns the name under which a protocol's connections are counted. */
+  String protocol(String given) {
+    return connectionNames.protocol(0, withoutSecrets(given));
   }
 
   void redirect(String scenario, String request, Redirect to) {

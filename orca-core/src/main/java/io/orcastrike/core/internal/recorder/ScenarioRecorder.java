@@ -42,6 +42,7 @@ public final class ScenarioRecorder {
   private final String workload;
   private final String scenario;
   private final MeasuredPeriod period;
+  private final Map<String, OpenTime> openTimes = new ConcurrentHashMap<>();
   private final SlowIterationRecorder slowestUntraced = new SlowIterationRecorder();
   private final SlowIterationRecorder slowestTraced = new SlowIterationRecorder();
   private final AtomicLong nextTraceMicros = new AtomicLong();
@@ -330,6 +331,20 @@ public final class ScenarioRecorder {
   /** Counts what happened to a socket or stream. */
   public void connection(IterationEvent.Connection event, List<String> tokens) {
     recorder.connection(scenario, event, tokens);
+  }
+
+  /** Returns the timer of the scenario's connections of a protocol. */
+  public OpenTime openTime(String protocol) {
+    return openTimes.computeIfAbsent(recorder.protocol(protocol), unused -> new OpenTime(period));
+  }
+
+  List<MetricsSnapshot.Connections> cutOpenTimes(long now) {
+    return openTimes.entrySet().stream()
+        .map(
+            each ->
+                MetricsSnapshot.Connections.open(
+                    scenario, each.getKey(), each.getValue().cutMicros(now)))
+        .toList();
   }
 
   /**

@@ -126,6 +126,12 @@ class HoldTest {
         .containsOnly(
             tuple(new Connection("sse", State.OPENED, ""), 3L),
             tuple(new Connection("sse", State.LOST, "late"), 1L));
+    // After the warm-up, two were open for 3 s, and one for 1 s.
+    assertThat(
+            snapshot.connections().stream()
+                .mapToLong(MetricsSnapshot.Connections::openMicros)
+                .sum())
+        .isEqualTo(7_000_000);
     assertThat(snapshot.counters())
         .containsExactly(new MetricsSnapshot.Counter("sse messages received", 1));
     assertThat(snapshot.series())

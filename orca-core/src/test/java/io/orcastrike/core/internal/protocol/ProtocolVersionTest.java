@@ -36,7 +36,8 @@ class ProtocolVersionTest {
           entry(21, "e4f2b666d96451d3"),
           entry(22, "4db6b27efd8fd207"),
           entry(23, "665fc7476ff4de5a"),
-          entry(24, "beeb592e44381671"));
+          entry(24, "beeb592e44381671"),
+          entry(25, "302c1bc62625eb17"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

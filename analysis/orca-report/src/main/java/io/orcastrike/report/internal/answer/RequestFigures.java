@@ -19,9 +19,10 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The table of a run's requests, the worst first. */
+/** The tables of a run's requests and waits, the worst first. */
 final class RequestFigures {
   private static final int MAX_ROWS = 10;
+  private static final int MAX_WAITS = 4;
 
   private final RunReport report;
   private final boolean hasTimes;
@@ -50,33 +51,71 @@ final class RequestFigures {
             .findFirst();
   }
 
-  Figures<?> figures() {
-    List<Row> all =
-        rows()
-            .sorted(
-                Comparator.comparingInt(
-                        (Row row) -> isBlamed(row) ? blamed.indexOf(row.name) : blamed.size())
-                    .thenComparingLong(row -> -row.stats.failed())
-                    .thenComparing(
-                        row -> percentile(row).orElse(Duration.ZERO), Comparator.reverseOrder()))
-            .toList();
-    Table<Row> table =
-        Table.of(all.stream().limit(MAX_ROWS).toList())
-            .text("request", Row::name)
-            .count("count", row -> row.stats.count())
-            .count("failed", row -> row.stats.failed());
+  Figures<?> requests() {
+    List<Row> all = worstFirst(rows(), this::percentile);
+    Table<Row> table = counts("request", all, MAX_ROWS);
     boolean showsTimes = hasTimes && report.measured().succeeded() > 0;
     if (showsTimes) {
-      addTime(table, "median", row -> row.stats.p50());
-      addTime(table, title(), this::percentile);
-      addTime(table, "max", row -> row.stats.max());
+      addTimes(table, title(), this::percentile);
     }
-    return new Figures<>(
-        "requests",
-        table,
-        row -> Optional.of(StatusStyle.BAD).filter(any -> isBlamed(row)),
-        note(all.size(), showsTimes),
-        true);
+    return new Figures<>("requests", table, this::status, note(all.size(), showsTimes), true);
+  }
+
+  /**
+   * Returns the groups of the scenarios that have sockets or streams, if there are any. A wait
+   * whose trigger sends a request is recorded as a group.
+   */
+  Optional<Figures<?>> waits() {
+    Function<Row, Optional<Duration>> percentile = row -> row.stats.percentile(percent());
+    Stream<Row> groups =
+        report.connections().stream()
+            .flatMap(each -> groupNames(report.measured().scenario(each.scenario())))
+            .distinct()
+            .map(name -> new Row(name, report.measured().step(name)))
+            .filter(row -> row.stats.count() > 0);
+    List<Row> all = worstFirst(groups, percentile);
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    Table<Row> table = counts("wait or group", all, MAX_WAITS);
+    if (hasTimes) {
+      addTimes(table, "p" + Formats.exact(percent()), percentile);
+    }
+    String note =
+        "a limit on their times must name the step"
+            + (all.size() > MAX_WAITS ? "; " + more(all.size() - MAX_WAITS) : "");
+    return Optional.of(new Figures<>("waits", table, this::status, note, true));
+  }
+
+  private static Stream<String> groupNames(Stats parent) {
+    return parent.children().stream()
+        .filter(each -> each.kind() == Stats.Kind.GROUP)
+        .flatMap(each -> Stream.concat(Stream.of(each.name()), groupNames(each)));
+  }
+
+  private List<Row> worstFirst(Stream<Row> rows, Function<Row, Optional<Duration>> time) {
+    return rows.sorted(
+            Comparator.comparingInt(
+                    (Row row) -> isBlamed(row) ? blamed.indexOf(row.name) : blamed.size())
+                .thenComparingLong(row -> -row.stats.failed())
+                .thenComparing(
+                    row -> time.apply(row).orElse(Duration.ZERO), Comparator.reverseOrder()))
+        .toList();
+  }
+
+  private static Table<Row> counts(String title, List<Row> rows, int max) {
+    return Table.of(rows.stream().limit(max).toList())
+        .text(title, Row::name)
+        .count("count", row -> row.stats.count())
+        .count("failed", row -> row.stats.failed());
+  }
+
+  private Optional<StatusStyle> status(Row row) {
+    return Optional.of(StatusStyle.BAD).filter(any -> isBlamed(row));
+  }
+
+  private static String more(int names) {
+    return Formats.plural(names, "more name") + " in the report";
   }
 
   /** Returns the requests of each name, and those of each scenario that have none. */
@@ -122,6 +161,13 @@ final class RequestFigures {
         .orElse(List.of());
   }
 
+  private static void addTimes(
+      Table<Row> table, String title, Function<Row, Optional<Duration>> percentile) {
+    addTime(table, "median", row -> row.stats.p50());
+    addTime(table, title, percentile);
+    addTime(table, "max", row -> row.stats.max());
+  }
+
   private static void addTime(
       Table<Row> table, String title, Function<Row, Optional<Duration>> time) {
     table.number(
@@ -135,7 +181,7 @@ final class RequestFigures {
     Stats all = report.measured();
     StringJoiner note = new StringJoiner("; ");
     if (rows > MAX_ROWS) {
-      note.add(Formats.plural(rows - MAX_ROWS, "more name") + " in the report");
+      note.add(more(rows - MAX_ROWS));
     }
     if (rows > 1) {
       String failed =

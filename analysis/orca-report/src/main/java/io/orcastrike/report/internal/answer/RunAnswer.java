@@ -5,6 +5,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.Texts;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Fault;
@@ -19,6 +20,7 @@ import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -84,15 +86,22 @@ public final class RunAnswer {
         outcome == Verdict.PASSED,
         headline(),
         tested(),
-        List.of(
-            new RequestFigures(report, breaches, trust.hasTimes()).figures(),
-            LimitFigures.of(report)),
+        figures(),
         why.toList(),
         cause.lines(),
         warningTexts(),
         trust.text(),
         outcome == report.verdict() ? next() : NextSteps.SOLVE_IT,
         "");
+  }
+
+  private List<Figures<?>> figures() {
+    RequestFigures steps = new RequestFigures(report, breaches, trust.hasTimes());
+    List<Figures<?>> figures = new ArrayList<>();
+    figures.add(steps.requests());
+    steps.waits().ifPresent(figures::add);
+    figures.add(LimitFigures.of(report));
+    return List.copyOf(figures);
   }
 
   private String headline() {
@@ -132,10 +141,13 @@ public final class RunAnswer {
     if (!warnings.isEmpty() && warnings.getFirst().faults().getFirst() instanceof Fault.Stall) {
       return text(warnings.getFirst());
     }
-    String served =
-        "%s served %s within %s limits"
-            .formatted(plan, report.info().peak(), hasOwnLimits() ? "its" : "Orca's default");
-    return served + shortFirst(warningTexts()).map(", but "::concat).orElse("");
+    String limits = hasOwnLimits() ? "its limits" : "Orca's default limits";
+    // A server that ends a connection, even normally, may have turned its user away.
+    String lead =
+        report.connections().stream().anyMatch(each -> each.ended() + each.lost() > 0)
+            ? "%s stayed within %s at %s".formatted(plan, limits, report.info().peak())
+            : "%s served %s within %s".formatted(plan, report.info().peak(), limits);
+    return lead + shortFirst(warningTexts()).map(", but "::concat).orElse("");
   }
 
   /** Returns the first clause, if it fits into a headline. */
@@ -176,7 +188,25 @@ public final class RunAnswer {
               .formatted(
                   Period.clock(report.elapsed()), byLimit ? ", because a limit failed" : ""));
     }
+    lines.addAll(Texts.few(openConnections()));
     return lines;
+  }
+
+  private List<String> openConnections() {
+    return report.connections().stream()
+        .filter(each -> each.meanOpen().isPresent())
+        .sorted(Comparator.comparingDouble(each -> -each.meanOpen().orElseThrow()))
+        .map(this::openConnections)
+        .toList();
+  }
+
+  private String openConnections(ConnectionResult of) {
+    boolean isOnlyScenario = report.measured().children().size() == 1;
+    return "open %s connections%s: %s on average"
+        .formatted(
+            of.protocol(),
+            isOnlyScenario ? "" : " of \"%s\"".formatted(of.scenario()),
+            Formats.number(of.meanOpen().orElseThrow(), 2));
   }
 
   private boolean isOtherReason(Notice reason) {
