@@ -155,6 +155,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-stub</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.eclipse.jetty.http2</groupId>
           <artifactId>jetty-http2-server</artifactId>
           <version>${jetty.version}</version>

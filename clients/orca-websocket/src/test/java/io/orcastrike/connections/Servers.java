@@ -35,7 +35,7 @@ import org.eclipse.jetty.websocket.server.WebSocketUpgradeHandler;
  * {@link Peer}. Public, since Jetty calls the sockets by reflection.
  */
 public final class Servers {
-  static final MethodDescriptor<String, String> TALK =
+  public static final MethodDescriptor<String, String> TALK =
       MethodDescriptor.newBuilder(new Text(), new Text())
           .setFullMethodName("t.Chat/Talk")
           .setType(MethodDescriptor.MethodType.BIDI_STREAMING)

@@ -15,5 +15,9 @@ enum Behaviour {
   BECOMES_SLOW,
   /** It grants tokens for an hour, and forgets them soon. */
   REJECTS_TOKENS,
-  CUTS_RESPONSES
+  CUTS_RESPONSES;
+
+  boolean isHealthy() {
+    return this == HEALTHY || this == EXPIRES_TOKENS || this == LOGS_USERS_OUT;
+  }
 }

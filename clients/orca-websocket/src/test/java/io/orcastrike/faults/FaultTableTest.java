@@ -7,6 +7,8 @@ import static io.orcastrike.result.ThresholdResult.State.FAILED;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
@@ -24,13 +26,18 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.OrcaAssertions;
 import io.orcastrike.testkit.RunReportAssert;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs each {@link Behaviour} of a service over each protocol, on real sockets. With the limits
@@ -46,17 +53,39 @@ class FaultTableTest {
   private static final Threshold FEW_FAILED_VISITS = errorRate().iterations().below(0.01);
 
   private static Stream<Column> columns() {
-    return Stream.of(HttpColumn.http1(), HttpColumn.http2());
+    return Stream.concat(
+        Stream.of(HttpColumn.http1(), HttpColumn.http2(), new SocketColumn(), new EventsColumn()),
+        Stream.of(GrpcColumn.Style.values()).map(GrpcColumn::new));
   }
 
-  static Stream<Arguments> cells() {
-    return Stream.of(Behaviour.values())
-        .flatMap(row -> columns().map(column -> Arguments.of(row, column)));
+  /** A row's cells mostly wait, so they run together, unless they have to be quick to pass. */
+  @ParameterizedTest
+  @EnumSource
+  void passesOnlyAHealthyService(Behaviour row) {
+    List<Column> columns = columns().filter(each -> each.has(row)).toList();
+    Map<Column, Future<?>> checks = new LinkedHashMap<>();
+    try (ExecutorService threads =
+        Executors.newFixedThreadPool(row.isHealthy() ? 1 : columns.size())) {
+      for (Column column : columns) {
+        checks.put(
+            column,
+            threads.submit(
+                () -> {
+                  check(row, column);
+                  return null;
+                }));
+      }
+    }
+    assertAll(
+        checks.entrySet().stream()
+            .map(
+                cell ->
+                    () ->
+                        assertDoesNotThrow(
+                            () -> cell.getValue().get(), row + " over " + cell.getKey())));
   }
 
-  @ParameterizedTest(name = "{0} over {1}")
-  @MethodSource("cells")
-  void passesOnlyAHealthyService(Behaviour row, Column column) throws Exception {
+  private static void check(Behaviour row, Column column) throws Exception {
     Service service = new Service(row);
     RunReport report = run(row, column, service);
 
@@ -73,11 +102,14 @@ class FaultTableTest {
       case EXPIRES_TOKENS -> assertThat(service.rejections()).isPositive();
       case DOWN_FROM_THE_START -> result.succeededRequests().isZero();
       case HANGS, ONE_REQUEST_HANGS -> assertThat(report.measured().timeouts()).isPositive();
-      case ONE_REQUEST_FAILS ->
-          result.failedRequests().isEqualTo(report.measured().step("pay").failed());
+      case ONE_REQUEST_FAILS -> {
+        result.failedRequests().isEqualTo(service.failures() * column.requestsPerRefusal());
+        assertThat(report.measured().step("pay").failed()).isEqualTo(service.failures());
+      }
       case REJECTS_TOKENS -> {
-        result.failedRequests().isEqualTo(service.rejections());
-        assertThat(report.measured().statuses()).containsEntry("401", report.measured().failed());
+        result.failedRequests().isEqualTo(service.rejections() * column.requestsPerRefusal());
+        assertThat(report.measured().statuses())
+            .containsEntry(column.unauthorized(), service.rejections());
       }
       case DIES, BECOMES_SLOW, CUTS_RESPONSES ->
           assertThat(report.measured().step("home").succeeded()).isPositive();
@@ -85,7 +117,8 @@ class FaultTableTest {
   }
 
   private static RunReport run(Behaviour row, Column column, Service service) throws Exception {
-    int port = row == Behaviour.DOWN_FROM_THE_START ? FreePort.find() : column.start(service);
+    int listening = column.start(service);
+    int port = row == Behaviour.DOWN_FROM_THE_START ? FreePort.find() : listening;
     try (Run run =
         Orca.test(() -> new Visits(row, column, port))
             .maxLag(Duration.ofHours(1))

@@ -20,7 +20,6 @@ final class Service {
   enum Reaction {
     ANSWER,
     FAIL,
-    REJECT_TOKEN,
     NEVER_ANSWER,
     /** Send the first part of a successful response, and abort it. */
     CUT,
@@ -33,7 +32,8 @@ final class Service {
   private final Map<String, Integer> usesOfTokens = new HashMap<>();
   private int logins;
   private int calls;
-  private int rejections;
+  private long rejections;
+  private long failures;
 
   Service(Behaviour behaviour) {
     this.behaviour = behaviour;
@@ -51,17 +51,27 @@ final class Service {
         : Optional.of(Duration.ofHours(1));
   }
 
-  synchronized int rejections() {
+  synchronized long rejections() {
     return rejections;
   }
 
-  /** Returns the reaction to a call, once it is due. */
-  Reaction call(String request, String token) throws InterruptedException {
+  /** Returns how many calls it has answered with {@link Reaction#FAIL}. */
+  synchronized long failures() {
+    return failures;
+  }
+
+  /** Tells whether a call's token is valid. If not, the server has to reject the call. */
+  synchronized boolean admits(String request, String token) {
+    boolean isValid = use(token, request.equals("logout"));
+    if (!isValid) {
+      rejections++;
+    }
+    return isValid;
+  }
+
+  /** Returns the reaction to a call that was admitted, once it is due. */
+  Reaction call(String request) throws InterruptedException {
     synchronized (this) {
-      if (!use(token, request.equals("logout"))) {
-        rejections++;
-        return Reaction.REJECT_TOKEN;
-      }
       if (++calls <= HEALTHY_CALLS) {
         return Reaction.ANSWER;
       }
@@ -71,13 +81,18 @@ final class Service {
       case DOWN_FROM_THE_START, DIES -> Reaction.DIE;
       case HANGS -> Reaction.NEVER_ANSWER;
       case ONE_REQUEST_HANGS -> request.equals("pay") ? Reaction.NEVER_ANSWER : Reaction.ANSWER;
-      case ONE_REQUEST_FAILS -> request.equals("pay") ? Reaction.FAIL : Reaction.ANSWER;
+      case ONE_REQUEST_FAILS -> request.equals("pay") ? fail() : Reaction.ANSWER;
       case CUTS_RESPONSES -> Reaction.CUT;
       case BECOMES_SLOW -> {
         clock.sleepUntil(clock.nanos() + SLOW.toNanos());
         yield Reaction.ANSWER;
       }
     };
+  }
+
+  private synchronized Reaction fail() {
+    failures++;
+    return Reaction.FAIL;
   }
 
   /** Counts a use of a token, and tells whether it was valid. */
