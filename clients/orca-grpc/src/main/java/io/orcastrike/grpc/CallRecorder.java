@@ -13,7 +13,6 @@ import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +26,7 @@ final class CallRecorder {
   private final MethodDescriptor<?, ?> method;
   private final String name;
   private final BuiltCall built;
-
-  /** The sizes of the messages on the wire. The transport's threads add to them. */
-  final AtomicLong sentBytes = new AtomicLong();
-
-  final AtomicLong receivedBytes = new AtomicLong();
+  private @Nullable CallTracer tracer;
   private @Nullable ClientRequest step;
   private long begin;
   private long firstArrival;
@@ -49,7 +44,8 @@ final class CallRecorder {
     this.built = ClientIteration.of(iteration).built(name);
   }
 
-  void started(Metadata headers, GrpcClient.Connection connection) {
+  void started(Metadata headers, GrpcClient.Connection connection, CallTracer tracer) {
+    this.tracer = tracer;
     settings.addTo(headers, iteration);
     built.sent();
     connection.started(iteration);
@@ -119,12 +115,12 @@ final class CallRecorder {
   /** Describes the outcome from within {@link #step(Deadline, Iteration.Action)}. */
   void stepEnded(Status status, long end) {
     startedStep().arrived(Duration.ofNanos(System.nanoTime() - end));
-    report(status);
+    report(status, end);
   }
 
   /** Records a call that did not run in {@link #step(Deadline, Iteration.Action)}. */
   void ended(Status status, long end, @Nullable CallFailure failure) {
-    report(status);
+    report(status, end);
     startedStep().record(begin, end, failure);
     if (lastArrival - firstArrival > 0) {
       double rate = (received - 1) * 1e9 / (lastArrival - firstArrival);
@@ -132,9 +128,8 @@ final class CallRecorder {
     }
   }
 
-  private void report(Status status) {
-    startedStep().note(() -> status.getCode().name());
-    startedStep().responded(status.getCode().name(), sentBytes.get(), receivedBytes.get());
+  private void report(Status status, long end) {
+    Objects.requireNonNull(tracer).report(startedStep(), status, end);
     ClientIteration.of(iteration)
         .exchange(
             () ->

@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +140,7 @@ public final class GrpcClient implements AutoCloseable {
   final class Connection implements AutoCloseable {
     final ManagedChannel channel = factory.get();
     private final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicLong ended = new AtomicLong();
 
     Connection() {
       open.add(this);
@@ -150,6 +152,15 @@ public final class GrpcClient implements AutoCloseable {
 
     void ended() {
       inFlight.decrementAndGet();
+      ended.incrementAndGet();
+    }
+
+    long endedCalls() {
+      return ended.get();
+    }
+
+    boolean hasSeveralCalls() {
+      return inFlight.get() > 1;
     }
 
     /** Tells whether the client has begun to close it. */

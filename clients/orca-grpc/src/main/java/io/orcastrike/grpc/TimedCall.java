@@ -6,7 +6,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ClientStreamTracer;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
@@ -36,6 +35,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
   private final MethodDescriptor.MethodType type;
   private final CallRecorder recorder;
   private final SizingMarshaller<Q, R> sizes;
+  private final CallTracer tracer;
   private final OpenCalls calls;
   private final Deadline deadline;
   private final Context context = Context.current();
@@ -79,11 +79,12 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     this.origin = isBlockingUnary() ? null : new Throwable();
     this.deadline = recorder.settings.deadlineOf(options);
     this.sizes = new SizingMarshaller<>(method);
+    this.tracer = new CallTracer(connection, this::placed);
     CallOptions timed = options.withDeadline(deadline).withExecutor(Runnable::run);
     this.call =
         connection.channel.newCall(
             type.serverSendsOneMessage() ? method : sizes.method().build(),
-            timed.withStreamTracerFactory(new Tracers()));
+            timed.withStreamTracerFactory(tracer));
   }
 
   boolean isStream() {
@@ -105,7 +106,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
   @Override
   public void start(Listener<R> listener, Metadata headers) {
     inbox = new Inbox<>(this, listener, executor, isBlockingUnary());
-    recorder.started(headers, connection);
+    recorder.started(headers, connection, tracer);
     if (isStream()) {
       stream = recorder.stream();
       readAhead = type.serverSendsOneMessage() ? null : new ReadAhead(stream);
@@ -279,29 +280,9 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     calls.remove(this);
   }
 
-  /** Reports what a listener does not learn: when a stream opens, and the sizes on the wire. */
-  private final class Tracers extends ClientStreamTracer.Factory {
-    @Override
-    public ClientStreamTracer newClientStreamTracer(
-        ClientStreamTracer.StreamInfo info, Metadata headers) {
-      return new ClientStreamTracer() {
-        @Override
-        public void outboundHeaders() {
-          if (stream != null) {
-            stream.opened();
-          }
-        }
-
-        @Override
-        public void outboundWireSize(long bytes) {
-          recorder.sentBytes.addAndGet(bytes);
-        }
-
-        @Override
-        public void inboundWireSize(long bytes) {
-          recorder.receivedBytes.addAndGet(bytes);
-        }
-      };
+  private void placed() {
+    if (stream != null) {
+      stream.opened();
     }
   }
 

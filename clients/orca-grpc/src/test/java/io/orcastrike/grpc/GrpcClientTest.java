@@ -85,7 +85,7 @@ class GrpcClientTest {
       assertThat(call(channel, "a OK")).isEqualTo("a");
     }
     assertThat(Set.copyOf(server.peers)).hasSize(3);
-    assertThat(it.steps()).hasSize(6).containsOnly("t.Echo/One");
+    assertThat(it.stepsWithoutPhases()).hasSize(6).containsOnly("t.Echo/One");
   }
 
   @Test
@@ -131,6 +131,46 @@ class GrpcClientTest {
   }
 
   @Test
+  void recordsWaitForPlaceOnConnection() throws Exception {
+    try (EchoServer narrow = new EchoServer(InsecureServerCredentials.create(), 2)) {
+      GrpcChannel channel = channel(GrpcClient.to(narrow.target()).plaintext());
+      call(channel, "a OK");
+      List<Future<String>> calls =
+          List.of(hold(channel), hold(channel), hold(channel.step("queued")));
+      var placed = List.of(narrow.held.take(), narrow.held.take());
+      timeOut(channel.step("never placed"));
+      placed.forEach(EchoServer::answer);
+      EchoServer.answer(narrow.held.take());
+      for (Future<String> each : calls) {
+        assertThat(each.get()).isEqualTo("late");
+      }
+      assertThat(it.steps())
+          .contains("queued > response")
+          .doesNotContain("never placed > response")
+          .filteredOn(step -> step.endsWith("pool wait"))
+          .containsExactly("never placed > pool wait", "queued > pool wait");
+    }
+  }
+
+  @Test
+  void takesNoOutageForWaitForPlace() throws Exception {
+    GrpcChannel channel = channel(GrpcClient.to("127.0.0.1:" + FreePort.find()).plaintext());
+    blockingServerStreamingCall(channel, DOWN, DEFAULT.withWaitForReady(), "a");
+    timeOut(channel.step("patient"));
+    assertThatThrownBy(() -> call(channel.step("refused"), "a"))
+        .hasMessageContaining("UNAVAILABLE");
+
+    assertThat(it.steps()).containsExactly("patient", "refused");
+    channel.cancelStreams();
+  }
+
+  private static void timeOut(GrpcChannel channel) {
+    var brief = DEFAULT.withWaitForReady().withDeadlineAfter(Duration.ofMillis(500));
+    assertThatThrownBy(() -> blockingUnaryCall(channel, UNARY, brief, "a"))
+        .hasMessageContaining("DEADLINE_EXCEEDED");
+  }
+
+  @Test
   void drainsBeforeClosing() throws Exception {
     GrpcClient client = open(builder());
     Future<String> running = hold(client.channel(it));
@@ -151,7 +191,7 @@ class GrpcClientTest {
     assertThatThrownBy(() -> call(channel.step("broken"), "INTERNAL"))
         .hasRootCauseMessage("INTERNAL: no (t.Echo/One at " + server.target() + ")");
     assertThatThrownBy(() -> call(channel.step("empty"), "OK")).hasMessageContaining("RST_STREAM");
-    assertThat(it.steps()).containsExactly("absent", "broken", "empty");
+    assertThat(it.stepsWithoutPhases()).containsExactly("absent", "broken", "empty");
     assertThat(it.failedSteps()).containsExactly("broken", "empty");
   }
 
@@ -204,6 +244,7 @@ class GrpcClientTest {
             "t.Echo/Down > first message",
             "t.Echo/Down > message gap",
             "t.Echo/Down > message gap",
+            "t.Echo/Down > response",
             "t.Echo/Down");
     assertThat(it.counters()).containsEntry("grpc messages received", 3L);
     assertThat(it.values("t.Echo/Down messages per second")).hasSize(1);

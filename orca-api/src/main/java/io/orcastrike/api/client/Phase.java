@@ -12,8 +12,8 @@ import java.util.Optional;
 @Experimental
 public enum Phase {
   /**
-   * Waiting for a connection from the client's own pool. If a limit on time failed only because of
-   * this wait, the result says so.
+   * Waiting for a connection from the client's own pool, or for a place on one. If a limit on time
+   * failed only because of this wait, the result says so.
    */
   POOL_WAIT("pool wait"),
   /** Waiting for the lookup of a host name. */
@@ -28,6 +28,8 @@ public enum Phase {
   FIRST_BYTE("first byte"),
   /** Receiving the rest of the response. */
   BODY("body"),
+  /** Sending the request and receiving the whole response, if a client times them as one. */
+  RESPONSE("response"),
   /** Loading the resources of a page. */
   RESOURCES("resources");
 

@@ -95,7 +95,7 @@ class JsonStubTest {
     assertThat(reply.json("/due", Instant.class)).isEqualTo(Instant.ofEpochSecond(60));
     assertThat(reply.json("/extras/0/orderId")).hasValue("0");
     assertThat(reply.json("/extras/1/value")).hasValue("2s");
-    assertThat(it.steps()).containsExactly(ECHO);
+    assertThat(it.stepsWithoutPhases()).containsExactly(ECHO);
   }
 
   @Test

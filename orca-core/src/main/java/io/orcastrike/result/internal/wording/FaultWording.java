@@ -263,7 +263,7 @@ public record FaultWording(int drones) {
                   time(it.serviceTime()))
               .advising(
                   "if real callers have more connections, raise sharedConnections or"
-                      + " connectionsPerUser");
+                      + " connectionsPerUser, or channels(...) for gRPC");
       case Fault.ScenarioNotRun it ->
           say(
                   Kind.TEST,

@@ -1,0 +1,115 @@
+package io.orcastrike.grpc;
+
+import io.grpc.Attributes;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.Phase;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Learns what a call's listener does not: its sizes on the wire, and how long it waited for a place
+ * on its connection.
+ *
+ * <p>gRPC creates a stream only once it is connected, and holds its headers back while the server's
+ * limit on streams is reached. So the wait lies between the two, and never includes connecting.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class CallTracer extends ClientStreamTracer.Factory {
+  /** Handing the headers to the transport's thread takes a moment, even if there is a place. */
+  private static final long MIN_WAIT = Duration.ofMillis(1).toNanos();
+
+  private final GrpcClient.Connection connection;
+  private final Runnable onPlaced;
+  private @Nullable Long queuedAt;
+  private @Nullable Long placedAt;
+  private long endedBefore;
+  private long waited;
+  private long sentBytes;
+  private long receivedBytes;
+
+  CallTracer(GrpcClient.Connection connection, Runnable onPlaced) {
+    this.connection = connection;
+    this.onPlaced = onPlaced;
+  }
+
+  /** Reports the status, the sizes and the phases of a request that has ended at this instant. */
+  synchronized void report(ClientRequest request, Status status, long end) {
+    request.note(() -> status.getCode().name());
+    request.responded(status.getCode().name(), sentBytes, receivedBytes);
+    reportWait(request);
+    if (placedAt != null && end - placedAt >= 0) {
+      request.phase(Phase.RESPONSE.label(), placedAt, end, null);
+    }
+  }
+
+  /** Reports the wait for a place, unless there was none or it has been reported. */
+  synchronized void reportWait(ClientRequest request) {
+    leaveQueue();
+    if (waited >= MIN_WAIT) {
+      request.phase(Phase.POOL_WAIT.label(), Duration.ofNanos(waited));
+    }
+    waited = 0;
+  }
+
+  private synchronized void created() {
+    endedBefore = connection.endedCalls();
+    queuedAt = connection.hasSeveralCalls() ? System.nanoTime() : null;
+  }
+
+  private synchronized void placed() {
+    if (connection.endedCalls() == endedBefore) {
+      queuedAt = null; // no call has made room, so there was room all along
+    }
+    leaveQueue();
+    placedAt = System.nanoTime();
+  }
+
+  private synchronized void leaveQueue() {
+    if (queuedAt != null) {
+      waited += System.nanoTime() - queuedAt;
+      queuedAt = null;
+    }
+  }
+
+  private synchronized void transferred(long sent, long received) {
+    sentBytes += sent;
+    receivedBytes += received;
+  }
+
+  /** Returns the tracer of one attempt. */
+  @Override
+  public ClientStreamTracer newClientStreamTracer(
+      ClientStreamTracer.StreamInfo info, Metadata headers) {
+    return new ClientStreamTracer() {
+      @Override
+      public void streamCreated(Attributes transport, Metadata sent) {
+        created();
+      }
+
+      @Override
+      public void outboundHeaders() {
+        placed();
+        onPlaced.run();
+      }
+
+      @Override
+      public void outboundWireSize(long bytes) {
+        transferred(bytes, 0);
+      }
+
+      @Override
+      public void inboundWireSize(long bytes) {
+        transferred(0, bytes);
+      }
+
+      @Override
+      public void streamClosed(Status status) {
+        leaveQueue();
+      }
+    };
+  }
+}
