@@ -10,6 +10,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.util.List;
 import java.util.Set;
@@ -90,8 +91,12 @@ public final class GrpcChannel extends Channel {
   }
 
   /**
-   * Opens a stream on which the test sends. Opening is a step, which ends when the stream has a
-   * place on a connection. It does not wait for the server to answer.
+   * Opens a stream on which the test sends. This returns when the stream has a place on a
+   * connection, and does not wait for the server to answer.
+   *
+   * <p>The stream counts as one request. If only the client streams, it lasts until the reply.
+   * Otherwise it has the time of this call, and fails on an error status that arrives before any
+   * message, within this iteration and the client's deadline.
    *
    * @throws UsageException if the method takes only one request
    * @throws java.io.IOException if the channel cannot connect
@@ -109,10 +114,14 @@ public final class GrpcChannel extends Channel {
     calls.requireRunning();
     ClientRequest opening =
         ClientIteration.of(iteration).request(settings.stepOf(method)).timeout(settings.deadline());
-    return opening.run(
-        () ->
-            new GrpcStream<>(iteration, connections.get(), method, settings, opening.delay())
-                .open(opening, request));
+    DeferredRequest deferred = opening.defer();
+    GrpcStream<Q, R> stream =
+        opening.run(
+            () ->
+                new GrpcStream<>(iteration, connections.get(), method, settings, opening, deferred)
+                    .open(opening, request));
+    stream.request.opened(settings.deadline());
+    return stream;
   }
 
   private static UsageException wrongType(MethodDescriptor<?, ?> method) {

@@ -15,6 +15,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
@@ -53,6 +54,8 @@ import org.jspecify.annotations.Nullable;
 @Experimental
 public final class GrpcStream<Q, R> implements Conversation<R> {
   final ConversationState<R> state;
+  final StreamRequest request;
+  private final CallTracer tracer;
   private final GrpcClient.Connection connection;
   private final MethodDescriptor<Q, R> method;
   private final CallSettings settings;
@@ -73,6 +76,10 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   private volatile @Nullable Status refusal;
 
   private volatile Metadata trailers = new Metadata();
+
+  /** When the reply to an upload arrived. */
+  private volatile @Nullable Long repliedAt;
+
   private volatile boolean halfClosed;
 
   /** Whether nothing has arrived since the test last sent a message. */
@@ -83,17 +90,20 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       GrpcClient.Connection connection,
       MethodDescriptor<Q, R> method,
       CallSettings settings,
-      Duration delay) {
+      ClientRequest opening,
+      DeferredRequest deferred) {
     this.connection = connection;
     this.method = method;
     this.settings = settings;
-    this.due = System.nanoTime() - delay.toNanos();
+    this.due = System.nanoTime() - opening.delay().toNanos();
+    this.tracer = new CallTracer(connection, () -> {});
+    this.request = new StreamRequest(opening, deferred, tracer, isUpload());
     this.sizes = new SizingMarshaller<>(method);
     // All types are the same on the wire, but gRPC reports readiness only if the client streams.
     this.call =
         connection.channel.newCall(
             sizes.method().setType(MethodType.BIDI_STREAMING).build(),
-            CallOptions.DEFAULT.withExecutor(Runnable::run));
+            CallOptions.DEFAULT.withExecutor(Runnable::run).withStreamTracerFactory(tracer));
     this.state =
         new ConversationState<>(
             iteration,
@@ -109,18 +119,19 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     Metadata headers = new Metadata();
     settings.addTo(headers, state.iteration());
     state.onClose(this::cancel);
-    ClientIteration.of(state.iteration()).onEnd(this::awaitStatusUnlessKept);
+    ClientIteration.of(state.iteration()).onEnd(this::leaveFirstIteration);
     connection.started(state.iteration());
     call.start(new Arrivals(), headers);
     call.request(1);
-    if (!await(() -> recorder != null || refusal != null)) {
+    boolean inTime = await(() -> recorder != null || refusal != null);
+    tracer.reportWait(opening);
+    if (!inTime) {
       state.close();
       throw timeout("opening", "if the server limits the streams of a connection, add channels");
     }
     Status refused = refusal;
     if (refused != null) {
-      opening.note(() -> refused.getCode().name());
-      opening.responded(refused.getCode().name(), 0, 0);
+      tracer.report(opening, refused, System.nanoTime());
       throw settings.failure(refused, trailers, method, origin);
     }
     if (onlyRequest != null && write(onlyRequest)) {
@@ -143,7 +154,9 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
           "cannot send on %s: it is half-closed".formatted(state.name()));
     }
     if (!await(() -> !state.isOpen() || call.isReady())) {
-      throw timeout("send on", "the server is not reading");
+      TimeoutException failure = timeout("send on", "the server is not reading");
+      request.ended(Status.DEADLINE_EXCEEDED, System.nanoTime(), failure);
+      throw failure;
     }
     if (!write(message)) {
       throw state.failure();
@@ -176,6 +189,10 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       }
       halfClosed = true;
     }
+  }
+
+  private boolean isUpload() {
+    return method.getType().serverSendsOneMessage();
   }
 
   private boolean isWritable() {
@@ -225,8 +242,10 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     state.close();
   }
 
-  private void awaitStatusUnlessKept() {
-    if (!state.isKept()) {
+  private void leaveFirstIteration() {
+    if (state.isKept()) {
+      endRequest(); // it cannot outlast its iteration
+    } else {
       awaitStatus();
     }
   }
@@ -235,7 +254,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   private void awaitStatus() {
     if ((halfClosed || unanswered) && !method.getType().clientSendsOneMessage()) {
       // A server that answers only once would take half of an upload for all of it.
-      if (!method.getType().serverSendsOneMessage() && !Thread.currentThread().isInterrupted()) {
+      if (!isUpload() && !Thread.currentThread().isInterrupted()) {
         halfClose();
       }
       try {
@@ -246,7 +265,24 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     }
   }
 
+  /** Counts the request, if the server's status has not done so. */
+  private void endRequest() {
+    Long replied = repliedAt;
+    if (replied != null) {
+      request.ended(Status.OK, replied, null);
+    } else if (isUpload() && halfClosed && isOpen() && state.isClosing()) {
+      Status status = TimedCall.UNANSWERED;
+      request.ended(
+          status,
+          System.nanoTime(),
+          settings.isSuccess(status) ? null : settings.failure(status, trailers, method, origin));
+    } else {
+      request.accepted();
+    }
+  }
+
   private void cancel() {
+    endRequest();
     StreamRecorder opened = recorder;
     if (opened != null) {
       opened.cancelled();
@@ -283,6 +319,11 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     public void onMessage(R content) {
       Message<R> message = sizes.arrived(content);
       unanswered = false;
+      if (isUpload()) {
+        repliedAt = message.arrived();
+      } else {
+        request.accepted();
+      }
       opened().received(message.arrived());
       if (state.buffer().offer(message)) {
         call.request(1);
@@ -319,10 +360,13 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
         state.closed();
       } else {
         opened().ended(status);
-        if (settings.isSuccess(status)) {
+        // One exception for the request and the iteration, so that the error counts once.
+        CallFailure failure = settings.isSuccess(status) ? null : error.get();
+        request.ended(status, System.nanoTime(), failure);
+        if (failure == null) {
           state.ended(status.getCode().name(), error);
         } else {
-          state.failed(status.getCode().name(), error);
+          state.failed(status.getCode().name(), () -> failure);
         }
       }
       changed.release();

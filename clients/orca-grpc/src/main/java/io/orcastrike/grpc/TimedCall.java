@@ -26,7 +26,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
   private static final Status ABANDONED =
       Status.CANCELLED.withDescription(
           "stream still open at the end of the iteration; read it to its end, or cancel it");
-  private static final Status UNANSWERED =
+  static final Status UNANSWERED =
       Status.CANCELLED.withDescription(
           "stream cancelled before the server answered; if that is normal, expect(CANCELLED)");
 

@@ -1,5 +1,6 @@
 package io.orcastrike.grpc;
 
+import static io.orcastrike.fixtures.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -174,6 +175,55 @@ class GrpcRunTest {
         .containsExactly(tuple(7L, 4L), tuple(9L, 5L));
     assertThat(all.failed()).isOne();
     assertThat(all.timeouts()).isOne();
+  }
+
+  @Test
+  @Tag("slow")
+  void countsEachStreamAsOneRequestThatRejectionFails() throws Exception {
+    Stats all =
+        measure(
+            LoadProfile.iterations(1),
+            (channel, it) -> {
+              channel.step("closed").stream(EchoServer.DOWN, "hold").close();
+              channel.step("silent").stream(EchoServer.DOWN, "hold");
+              GrpcChannel lenient = channel.step("expected").expect(Status.Code.NOT_FOUND);
+              var streams =
+                  List.of(
+                      lenient.stream(EchoServer.DOWN, "NOT_FOUND"),
+                      channel.step("lost").stream(EchoServer.DOWN, "a INTERNAL"),
+                      channel.step("rejected").stream(EchoServer.DOWN, "ABORTED"));
+              until(() -> streams.stream().noneMatch(GrpcStream::isOpen));
+            });
+
+    assertThat(Stream.of("closed", "silent", "expected", "lost").map(all::step))
+        .extracting(Stats::count, Stats::failed)
+        .containsOnly(tuple(1L, 0L));
+    assertThat(all.step("rejected").failed()).isOne();
+    assertThat(all.count()).isEqualTo(5);
+    assertThat(all.statuses()).isEqualTo(Map.of("NOT_FOUND", 1L, "ABORTED", 1L));
+  }
+
+  @Test
+  @Tag("slow")
+  void timesUploadUntilItsReplyButChatOnlyUntilItIsOpen() throws Exception {
+    Duration pause = Duration.ofMillis(300);
+    Stats all =
+        measure(
+            LoadProfile.iterations(1),
+            (channel, it) -> {
+              var upload = channel.step("upload").stream(EchoServer.UP);
+              var chat = channel.step("chat").stream(EchoServer.BOTH);
+              it.pause(pause);
+              chat.step("answer").after(() -> chat.send("a OK")).await("a"::equals);
+              upload.step("stored").after(() -> upload.send("a OK")).await("a"::equals);
+              until(() -> !upload.isOpen());
+            });
+
+    assertThat(all.step("upload").max().orElseThrow())
+        .isGreaterThan(all.step("chat").max().orElseThrow().plus(pause.dividedBy(2)));
+    assertThat(all.step("upload").sentBytes()).isEqualTo(4);
+    assertThat(all.step("answer").kind()).isEqualTo(Stats.Kind.REQUEST);
+    assertThat(List.of(all.count(), all.failed())).containsExactly(4L, 0L);
   }
 
   private static void readAll(GrpcChannel channel, String words) {

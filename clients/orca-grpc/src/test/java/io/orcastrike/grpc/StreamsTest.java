@@ -206,6 +206,17 @@ class StreamsTest {
   }
 
   @Test
+  void failsUploadThatIsCompleteButUnanswered() throws Exception {
+    channel.step("given up").stream(EchoServer.UP).close();
+    channel.step("unanswered").stream(EchoServer.UP).halfClose();
+    client.keep(it, "kept", () -> channel.step("kept").stream(EchoServer.UP)).send("hold");
+    it.close();
+
+    assertThat(it.stepsWithoutPhases()).containsExactly("given up", "unanswered", "kept");
+    assertThat(it.failedSteps()).containsExactly("unanswered");
+  }
+
+  @Test
   void limitsOpeningAndSendingByDeadline() throws Exception {
     try (EchoServer narrow = new EchoServer(InsecureServerCredentials.create(), 1);
         GrpcClient hurried =

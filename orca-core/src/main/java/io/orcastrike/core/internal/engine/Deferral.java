@@ -24,6 +24,10 @@ final class Deferral implements DeferredRequest {
     this.steps = steps;
   }
 
+  boolean isHeld() {
+    return held != null;
+  }
+
   void hold(StepRecorder.Mark mark, Call run) {
     held = new Held(mark, run);
   }

@@ -105,7 +105,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   }
 
   private void requireUnrecorded() {
-    if (mark == null) {
+    if (mark == null && (deferral == null || !deferral.isHeld())) {
       requireUnused();
     }
   }
