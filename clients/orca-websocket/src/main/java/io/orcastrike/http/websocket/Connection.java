@@ -205,10 +205,6 @@ final class Connection implements WebSocketChannel.Events {
     }
   }
 
-  void buffer(Message<Object> message) {
-    state.buffer().push(message, state.recorder()::dropped);
-  }
-
   @Override
   public void onClose(int code, String text) {
     boolean isNormal = settings.closeCodes().contains(code) || (code == NORMAL && stomp == null);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a test's listeners off the event loop. Once a socket has one, its messages and its end pass
  * through a backlog, which a virtual thread works off in order. Reading pauses while it is full.
+ * Messages that find the buffer full take the same way, since they may have to wait for room.
  *
  * <p>Safe for use by many threads.
  */
@@ -31,6 +32,10 @@ final class Listeners {
   private long bytes;
   private boolean paused;
   private boolean stopped;
+
+  /** Whether messages may be in the backlog, which later ones must not overtake. */
+  private boolean hasMessages;
+
   private volatile @Nullable Thread thread;
 
   private record Entry(Condition<Object> which, WebSocket.Listener<Object> listener) {}
@@ -68,10 +73,10 @@ final class Listeners {
 
   /** Passes a message on to its listener, or else to the buffer. Called on the loop. */
   synchronized void deliver(Message<Object> message) {
-    if (entries.isEmpty()) {
-      connection.buffer(message);
+    if (entries.isEmpty() && !hasMessages && connection.state.buffer().offer(message)) {
       return;
     }
+    hasMessages = true;
     enqueue(new Task(message.size(), () -> route(message)), false);
     Settings limits = connection.settings;
     if (backlog.size() >= limits.bufferMessages() || bytes >= limits.bufferBytes()) {
@@ -86,7 +91,7 @@ final class Listeners {
         return () -> each.listener().accept(message.content());
       }
     }
-    connection.buffer(message);
+    connection.state.buffer().put(message, connection.state.recorder()::dropped);
     return NOTHING;
   }
 
@@ -128,6 +133,7 @@ final class Listeners {
       return next;
     }
     thread = null;
+    hasMessages = false;
     if (paused) {
       paused = false;
       connection.channel.resume();

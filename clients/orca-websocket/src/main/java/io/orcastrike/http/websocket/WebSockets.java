@@ -221,8 +221,8 @@ public final class WebSockets implements AutoCloseable {
 
     /**
      * Limits the messages that no wait has taken. Beyond either limit, a socket drops and counts
-     * its oldest messages. The defaults are 1,000 messages and 16 MiB. If as much is waiting for
-     * listeners, reading pauses.
+     * its oldest messages, once a wait in progress has tested them. The defaults are 1,000 messages
+     * and 16 MiB. If as much is waiting for listeners, reading pauses.
      */
     public Builder buffer(int messages, long bytes) {
       requirePositive("buffered messages", messages);

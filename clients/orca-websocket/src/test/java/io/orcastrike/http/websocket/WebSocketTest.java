@@ -18,6 +18,7 @@ import io.orcastrike.http.HttpStatusException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -217,6 +218,28 @@ class WebSocketTest {
           .hasMessageEndingWith("no buffered message matched in time");
       chat.close();
       assertThat(client.iteration.lostConnections()).isEmpty();
+    }
+  }
+
+  @Test
+  void waitSeesAllOfABurstThatExceedsTheBuffer() throws Exception {
+    try (Client client = new Client(server.url(), WebSockets.builder().buffer(2, 1_000));
+        WebSocket chat = client.open("/chat")) {
+      chat.step("greeting").await("welcome"::equals);
+      List<String> burst = IntStream.range(0, 100).mapToObj(Integer::toString).toList();
+      List<String> seen = new ArrayList<>();
+
+      chat.step("burst")
+          .after(
+              () -> {
+                for (String text : burst) {
+                  chat.send(text);
+                }
+                until(() -> client.iteration.counters().get("websocket messages received") >= 5);
+              })
+          .await(text -> seen.add(text) && text.equals(burst.getLast()));
+
+      assertThat(seen).isEqualTo(burst);
     }
   }
 

@@ -143,8 +143,8 @@ public final class MessageBuffer<M> {
   }
 
   /**
-   * Adds a message of a stream, and drops the oldest ones to make room. If the test is about to
-   * read those, this waits instead, at most until the {@linkplain #end end}.
+   * Adds a message, and drops the oldest ones to make room. If the test is about to read those,
+   * this waits instead, at most until the {@linkplain #end end}.
    *
    * @param dropped called for each dropped message
    * @return whether it had to wait
@@ -163,7 +163,9 @@ public final class MessageBuffer<M> {
           waited = true;
           room.awaitNanos(nanos);
         } else {
-          dropOldest(dropped);
+          lastDropped = oldest;
+          remove(oldest);
+          dropped.run();
         }
       }
       add(message);
@@ -171,29 +173,6 @@ public final class MessageBuffer<M> {
     } finally {
       lock.unlock();
     }
-  }
-
-  /**
-   * Adds a message of a socket, and drops the oldest ones to make room. Never waits.
-   *
-   * @param dropped called for each dropped message
-   */
-  public void push(Message<M> message, Runnable dropped) {
-    lock.lock();
-    try {
-      while (isFull(message) && !messages.isEmpty()) {
-        dropOldest(dropped);
-      }
-      add(message);
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void dropOldest(Runnable dropped) {
-    lastDropped = messages.firstKey();
-    remove(lastDropped);
-    dropped.run();
   }
 
   private boolean isFull(Message<M> message) {
