@@ -61,9 +61,11 @@ public final class User {
     return tokens;
   }
 
+  /** A token that is still in use moves to the front, so that newer ones do not displace it. */
   synchronized void addToken(String token) {
-    if (!tokens.contains(token)) {
-      tokens = Stream.concat(Stream.of(token), tokens.stream()).limit(MAX_TOKENS).toList();
+    int index = tokens.indexOf(token);
+    if (index < 0 || index >= MAX_TOKENS / 2) {
+      tokens = Stream.concat(Stream.of(token), tokens.stream()).distinct().limit(MAX_TOKENS).toList();
     }
   }
 

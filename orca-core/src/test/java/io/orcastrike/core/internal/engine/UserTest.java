@@ -33,6 +33,16 @@ class UserTest {
   private final List<String> closed = new CopyOnWriteArrayList<>();
   private final Map<Long, List<Basket>> baskets = new ConcurrentHashMap<>();
 
+  @Test
+  void keepsATokenThatIsStillInUse() {
+    User user = new User(0);
+    for (int call = 0; call < 40; call++) {
+      user.addToken("constant");
+      user.addToken("call " + call);
+      assertThat(user.tokens()).contains("constant").hasSizeLessThanOrEqualTo(16);
+    }
+  }
+
   private final class Basket implements AutoCloseable {
     private final String name;
 
