@@ -7,7 +7,6 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
 import io.grpc.Metadata;
-import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Tokens;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -38,7 +37,7 @@ final class Trailers {
 
   private Trailers() {}
 
-  /** Returns a line for each trailer, with credentials masked. */
+  /** Returns a line for each trailer, without the values of credentials. The engine masks the rest. */
   static String text(Metadata trailers) {
     return textWithout(trailers, Set.of());
   }
@@ -55,11 +54,11 @@ final class Trailers {
         lines.add(name + ": " + value(trailers, name));
       }
     }
-    return Addresses.maskLogins(lines.toString());
+    return lines.toString();
   }
 
   private static String value(Metadata trailers, String name) {
-    if (Tokens.isName(name) || name.endsWith("authorization")) {
+    if (Tokens.isHeader(name)) {
       return Tokens.MASK;
     }
     if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {

@@ -2,6 +2,7 @@ package io.orcastrike.api.internal;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -32,6 +33,12 @@ public final class Tokens {
   private static final Pattern SPECIAL = Pattern.compile("[^\\w.-]");
   private static final Pattern NAMED = Pattern.compile("(?s).*" + NAME);
 
+  /** The login of a URL, but not the example in a hint. */
+  private static final Pattern LOGIN = Pattern.compile("://(?!user:password@)[^/\\s\"<>]+@");
+
+  /** What each of the places needs. Most texts lack it, and are searched only once. */
+  private static final Pattern ANY_PLACE = Pattern.compile(NAME + "|eyJ");
+
   /** In each, group 1 leads up to the token, and group 2 is the token. A text may be cut off. */
   private static final List<Pattern> PLACES =
       Stream.of(
@@ -54,7 +61,8 @@ public final class Tokens {
               "(NAME\"\\r\\n\\r\\n)(\\S++)(?=\\r\\n--|\\z)",
               // a query, a form, a cookie or an attribute, but not the {placeholder} of a path
               "(NAME(?:=[\"']?|%3D))([^\\s\"'&<>;{}]++)",
-              "((?<![A-Za-z])|(?<=%\\w\\w))(eyJ[\\w.-]++)")
+              // a JWT, in which a secret may already be masked
+              "((?<![A-Za-z])|(?<=%\\w\\w))(eyJ[\\w.*-]++)")
           .map(place -> Pattern.compile(place.replace("NAME", NAME)))
           .toList();
 
@@ -67,18 +75,23 @@ public final class Tokens {
 
   /** Returns the tokens in a text, as they are written there. */
   public static Stream<String> find(String text) {
-    return PLACES.stream().flatMap(place -> place.matcher(text).results()).map(at -> at.group(2));
+    return placesFor(text).stream().flatMap(place -> place.matcher(text).results()).map(at -> at.group(2));
+  }
+
+  /** Tells whether a header of this name holds a token. */
+  public static boolean isHeader(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith("authorization") || isName(name);
   }
 
   /** Returns the token in a header, without a scheme such as Bearer; empty for other headers. */
   public static Optional<String> inHeader(String name, String value) {
-    return name.equalsIgnoreCase("authorization") || isName(name)
+    return isHeader(name)
         ? Optional.of(value.substring(value.indexOf(' ') + 1))
         : Optional.empty();
   }
 
   /**
-   * Masks a text for output: first secrets and known tokens, then whatever looks like a token. A
+   * Masks a text for output: first secrets and known tokens, then whatever looks like a token or is the login of a URL. A
    * pattern may match only a part of a secret, whose rest could then no longer be recognised. For
    * the same reason, shorten the text only afterwards.
    *
@@ -86,17 +99,24 @@ public final class Tokens {
    */
   public static String mask(String text, UnaryOperator<String> secrets, List<String> known) {
     String masked = maskExact(text, secrets, known);
-    for (Pattern place : PLACES) {
+    for (Pattern place : placesFor(masked)) {
       masked = place.matcher(masked).replaceAll("$1" + MASK);
     }
-    return masked;
+    return masked.contains("@") ? LOGIN.matcher(masked).replaceAll("://" + MASK + "@") : masked;
+  }
+
+  private static List<Pattern> placesFor(String text) {
+    return ANY_PLACE.matcher(text).find() ? PLACES : List.of();
   }
 
   /** Masks only secrets and known tokens, in a text that will pass {@link #mask} later. */
   public static String maskExact(String text, UnaryOperator<String> secrets, List<String> known) {
     String masked = secrets.apply(text);
+    if (known.isEmpty()) {
+      return masked;
+    }
     // A token may contain a secret, which is now masked within it.
-    return known.isEmpty() ? masked : replace(known.stream().map(secrets), masked);
+    return replace(masked.contains(MASK) ? known.stream().map(secrets) : known.stream(), masked);
   }
 
   /** Replaces the longest first, in case one token contains another. */

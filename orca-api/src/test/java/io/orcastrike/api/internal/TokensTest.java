@@ -86,6 +86,20 @@ class TokensTest {
         .isEqualTo("api_key=*** token=*** and ***");
   }
 
+  @Test
+  void masksAllOfAJwtThatHoldsASecret() {
+    assertThat(Tokens.mask("bad eyJh.eyJzYW5uIn0.c2ln", each -> each.replace("YW5u", "***"), List.of()))
+        .isEqualTo("bad ***");
+  }
+
+  @Test
+  void masksTheLoginOfAUrl() {
+    String harmless = "[\"http://shop\",\"ann@shop\"] such as http://user:password@proxy";
+
+    assertThat(mask("no db://ann:s3@cret@host/a@b")).isEqualTo("no db://***@host/a@b");
+    assertThat(mask(harmless)).isEqualTo(harmless);
+  }
+
   private static String mask(String text) {
     return Tokens.mask(text, same -> same, List.of());
   }

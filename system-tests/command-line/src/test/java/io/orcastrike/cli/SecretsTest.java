@@ -1,13 +1,23 @@
 package io.orcastrike.cli;
 
+import static io.grpc.Metadata.ASCII_STRING_MARSHALLER;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.orcastrike.elasticsearch.FaultyElasticsearch;
+import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.redis.RedisServer;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -199,6 +209,46 @@ class SecretsTest {
                     .contains(
                         "/semicolon/***", "/question/***", "/hash/***", "library rejects ***"));
     assertThat(outputs.get("out/result.json")).contains("left with ***");
+  }
+
+  @Test
+  void whatAGrpcServerQuotesIsMaskedWhole() throws IOException {
+    String libraries = DocPage.read("docs/guides/grpc.md").imports();
+Files.writeString(folder.resolve("Rejected.java"), libraries + Files.readString(PLANTED.resolveSibling("Rejected.java")));
+    Server grpc =
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+            .addService(
+                ServerServiceDefinition.builder(HealthGrpc.SERVICE_NAME)
+                    .addMethod(HealthGrpc.getCheckMethod(), SecretsTest::reject)
+                    .build())
+            .build()
+            .start();
+    try {
+      environment.put("ORCA_PARAM_target", "127.0.0.1:" + grpc.getPort());
+      environment.put("ORCA_SECRET_LOGIN", Markers.of("before") + "@/" + Markers.of("after"));
+
+      String printed =
+          run("run Rejected.java --max-lag 1m --out out --http-log log --request-log requests");
+
+      Map<String, String> outputs = Markers.files(folder);
+      outputs.put("run", printed);
+      outputs.put("once", run("check Rejected.java --once -v"));
+      Markers.assertNoneIn(outputs);
+      for (String name : List.of("out/result.json", "once", "log")) {
+        assertThat(outputs.get(name))
+            .as("%s after %s", name, printed)
+            .contains("rejected Bearer ***", "x-source: db://***@host");
+      }
+    } finally {
+      grpc.shutdownNow();
+    }
+  }
+
+  /** Quotes a call's token, and returns its headers as trailers. */
+  private static <Q, A> ServerCall.Listener<Q> reject(ServerCall<Q, A> call, Metadata headers) {
+    String token = headers.get(Metadata.Key.of("authorization", ASCII_STRING_MARSHALLER));
+    call.close(Status.UNAUTHENTICATED.withDescription("rejected " + token), headers);
+    return new ServerCall.Listener<>() {};
   }
 
   @ParameterizedTest
