@@ -29,10 +29,12 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -56,6 +58,19 @@ class FaultTableTest {
     return Stream.concat(
         Stream.of(HttpColumn.http1(), HttpColumn.http2(), new SocketColumn(), new EventsColumn()),
         Stream.of(GrpcColumn.Style.values()).map(GrpcColumn::new));
+  }
+
+  /** Runs each protocol once without judging it, since a cold server would be a slow one. */
+  @BeforeAll
+  @Timeout(120)
+  static void warmUp() throws InterruptedException {
+    Behaviour row = Behaviour.HEALTHY;
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      threads.invokeAll(
+          columns()
+              .<Callable<RunReport>>map(each -> () -> run(row, each, new Service(row)))
+              .toList());
+    }
   }
 
   /** A row's cells mostly wait, so they run together, unless they have to be quick to pass. */

@@ -1,7 +1,6 @@
 package io.orcastrike.faults;
 
 import io.grpc.CallOptions;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -9,7 +8,6 @@ import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
 import io.orcastrike.api.DroneContext;
@@ -80,19 +78,7 @@ final class GrpcColumn implements Column {
                     .build())
             .build()
             .start();
-    warmUp();
     return server.getPort();
-  }
-
-  /** A cold server would be a slow one. */
-  private void warmUp() {
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", server.getPort()).usePlaintext().build();
-    try {
-      ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, "warm-up");
-    } finally {
-      channel.shutdownNow();
-    }
   }
 
   @Override
@@ -139,9 +125,7 @@ final class GrpcColumn implements Column {
 
       @Override
       public void onHalfClose() {
-        if (request.equals("warm-up")) {
-          finish(call);
-        } else if (service.admits(request, headers.get(TOKEN))) {
+        if (service.admits(request, headers.get(TOKEN))) {
           serve(request, call);
         } else {
           call.close(Status.UNAUTHENTICATED, new Metadata());
@@ -157,7 +141,8 @@ final class GrpcColumn implements Column {
           if (!style.type.serverSendsOneMessage()) {
             call.sendMessage("first");
           }
-          finish(call);
+          call.sendMessage("last");
+          call.close(Status.OK, new Metadata());
         }
         case FAIL -> call.close(Status.INTERNAL, new Metadata());
         case NEVER_ANSWER -> {}
@@ -170,11 +155,6 @@ final class GrpcColumn implements Column {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static void finish(ServerCall<String, String> call) {
-    call.sendMessage("last");
-    call.close(Status.OK, new Metadata());
   }
 
   @Override

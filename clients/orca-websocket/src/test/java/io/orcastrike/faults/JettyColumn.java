@@ -53,9 +53,6 @@ abstract class JettyColumn implements Column {
     jetty.start();
     int port = connector.getLocalPort();
     login = "http://127.0.0.1:" + port + "/login";
-    try (Http first = client(port).open()) { // a cold server would be a slow one
-      Grant.of(first.unmeasured().post(login));
-    }
     return port;
   }
 

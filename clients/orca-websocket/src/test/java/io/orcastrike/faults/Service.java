@@ -12,7 +12,9 @@ import java.util.Optional;
  * calls and not at a time, so a slow start cannot skip the healthy part.
  */
 final class Service {
-  private static final int HEALTHY_CALLS = 10;
+  /** More than there are users, and fewer than their first visits make. */
+  private static final int HEALTHY_CALLS = 5;
+
   private static final int USES_OF_SHORT_TOKEN = 3;
   private static final Duration SLOW = Duration.ofMillis(800);
 
