@@ -647,6 +647,33 @@ class GalleryTest {
   }
 
   @Test
+  void listsASlowPollButNoOrdinaryGroup() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it ->
+                it.step(
+                    "checkout",
+                    () -> {
+                      call(it, "order", 200);
+                      it.pause(ofSeconds(1));
+                      var states = List.of("open", "paid").iterator();
+                      it.poll(
+                          "paid",
+                          ofSeconds(2),
+                          ofSeconds(10),
+                          () -> {
+                            call(it, "state", 40);
+                            return states.next();
+                          },
+                          "paid"::equals);
+                    }))
+        .threshold(p95().below(ofMillis(500)));
+
+    assertAnswer("passed-with-slow-poll", report());
+  }
+
+  @Test
   void failsWithoutData() throws Exception {
     buyers().scenario("buy", this::buy).threshold(p95().step("payment").below(ofSeconds(1)));
 

@@ -28,7 +28,7 @@ class SummaryMarkdownTest {
     String text =
         SummaryMarkdown.text(
             SampleReports.builder("shop")
-                .group("buy", "cart", 5, Duration.ofSeconds(2))
+                .group("buy", "cart", 5, Duration.ofMillis(20))
                 .step("buy", "cart", "price", 5, Duration.ofMillis(20))
                 .step("buy", "price", 7, Duration.ofMillis(10))
                 .phase("buy", "price", "first byte", 12, Duration.ofMillis(5))

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class RequestFigures {
   private static final int MAX_ROWS = 10;
   private static final int MAX_WAITS = 4;
+  private static final Duration NOTABLE_WAIT = Duration.ofMillis(100);
 
   private final RunReport report;
   private final boolean hasTimes;
@@ -62,14 +63,15 @@ final class RequestFigures {
   }
 
   /**
-   * Returns the groups of the scenarios that have sockets or streams, if there are any. A wait
-   * whose trigger sends a request is recorded as a group.
+   * Returns the groups that may be waits, if there are any. A poll, or a wait whose trigger sends a
+   * request, is recorded like any other group.
    */
   Optional<Figures<?>> waits() {
     Function<Row, Optional<Duration>> percentile = row -> row.stats.percentile(percent());
     Stream<Row> groups =
-        report.connections().stream()
-            .flatMap(each -> groupNames(report.measured().scenario(each.scenario())))
+        report.measured().children().stream()
+            .flatMap(this::possibleWaits)
+            .map(Stats::name)
             .distinct()
             .map(name -> new Row(name, report.measured().step(name)))
             .filter(row -> row.stats.count() > 0);
@@ -78,19 +80,38 @@ final class RequestFigures {
       return Optional.empty();
     }
     Table<Row> table = counts("wait or group", all, MAX_WAITS);
-    if (hasTimes) {
+    if (hasTimes && all.stream().anyMatch(row -> row.stats.succeeded() > 0)) {
       addTimes(table, "p" + Formats.exact(percent()), percentile);
     }
     String note =
-        "a limit on their times must name the step"
+        "a limit on times covers these only if it names the step"
             + (all.size() > MAX_WAITS ? "; " + more(all.size() - MAX_WAITS) : "");
     return Optional.of(new Figures<>("waits", table, this::status, note, true));
   }
 
-  private static Stream<String> groupNames(Stats parent) {
+  private Stream<Stats> possibleWaits(Stats scenario) {
+    boolean hasConnections =
+        report.connections().stream().anyMatch(each -> each.scenario().equals(scenario.name()));
+    return groups(scenario).filter(each -> hasConnections || outlastsItsSteps(each));
+  }
+
+  private static boolean outlastsItsSteps(Stats group) {
+    Duration own =
+        group.children().stream()
+            .filter(each -> each.kind() != Stats.Kind.PHASE)
+            .map(RequestFigures::totalTime)
+            .reduce(totalTime(group), Duration::minus);
+    return own.compareTo(NOTABLE_WAIT.multipliedBy(group.succeeded())) > 0;
+  }
+
+  private static Duration totalTime(Stats step) {
+    return step.mean().orElse(Duration.ZERO).multipliedBy(step.succeeded());
+  }
+
+  private static Stream<Stats> groups(Stats parent) {
     return parent.children().stream()
         .filter(each -> each.kind() == Stats.Kind.GROUP)
-        .flatMap(each -> Stream.concat(Stream.of(each.name()), groupNames(each)));
+        .flatMap(each -> Stream.concat(Stream.of(each), groups(each)));
   }
 
   private List<Row> worstFirst(Stream<Row> rows, Function<Row, Optional<Duration>> time) {

@@ -202,7 +202,7 @@ public final class RunAnswer {
 
   private String openConnections(ConnectionResult of) {
     boolean isOnlyScenario = report.measured().children().size() == 1;
-    return "open %s connections%s: %s on average"
+    return "open %s connections%s: %s on average, including any ramps"
         .formatted(
             of.protocol(),
             isOnlyScenario ? "" : " of \"%s\"".formatted(of.scenario()),
