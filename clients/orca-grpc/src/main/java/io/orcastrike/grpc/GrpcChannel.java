@@ -94,9 +94,9 @@ public final class GrpcChannel extends Channel {
    * Opens a stream on which the test sends. This returns when the stream has a place on a
    * connection, and does not wait for the server to answer.
    *
-   * <p>The stream counts as one request. If only the client streams, it lasts until the reply.
-   * Otherwise it has the time of this call, and fails on an error status that arrives before any
-   * message, within this iteration and the client's deadline.
+   * <p>The stream counts as one request. If only the client streams, it lasts until the reply, and
+   * the wait for that is one of its phases. Otherwise it has the time of this call, and fails on an
+   * error status that arrives before any message, within this iteration and the client's deadline.
    *
    * @throws UsageException if the method takes only one request
    * @throws java.io.IOException if the channel cannot connect

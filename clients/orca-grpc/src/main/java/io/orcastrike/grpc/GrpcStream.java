@@ -25,6 +25,7 @@ import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import io.orcastrike.api.internal.conversation.MessageWait;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
@@ -81,6 +82,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   private volatile @Nullable Long repliedAt;
 
   private volatile boolean halfClosed;
+  private volatile boolean inFirstIteration = true;
 
   /** Whether nothing has arrived since the test last sent a message. */
   private volatile boolean unanswered;
@@ -223,7 +225,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   @Override
   @CheckReturnValue
   public Wait<R> step(String name) {
-    return new MessageWait<>(state, name, String::valueOf);
+    return new StreamWait(name);
   }
 
   @Override
@@ -243,6 +245,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   }
 
   private void leaveFirstIteration() {
+    inFirstIteration = false;
     if (state.isKept()) {
       endRequest(); // it cannot outlast its iteration
     } else {
@@ -257,11 +260,15 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       if (!isUpload() && !Thread.currentThread().isInterrupted()) {
         halfClose();
       }
-      try {
-        OpenCalls.awaitStatus(nanos -> await(() -> !state.isOpen(), Duration.ofNanos(nanos)));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
+      awaitEnd();
+    }
+  }
+
+  private void awaitEnd() {
+    try {
+      OpenCalls.awaitStatus(nanos -> await(() -> !state.isOpen(), Duration.ofNanos(nanos)));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -270,7 +277,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     Long replied = repliedAt;
     if (replied != null) {
       request.ended(Status.OK, replied, null);
-    } else if (isUpload() && halfClosed && isOpen() && state.isClosing()) {
+    } else if (isUpload() && isOpen() && state.isClosing()) {
       Status status = TimedCall.UNANSWERED;
       request.ended(
           status,
@@ -282,13 +289,57 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   }
 
   private void cancel() {
-    endRequest();
-    StreamRecorder opened = recorder;
-    if (opened != null) {
-      opened.cancelled();
+    try {
+      endRequest();
+    } finally {
+      StreamRecorder opened = recorder;
+      if (opened != null) {
+        opened.cancelled();
+      }
+      synchronized (call) {
+        call.cancel("closed", null);
+      }
     }
-    synchronized (call) {
-      call.cancel("closed", null);
+  }
+
+  /** A wait is a request, unless it is the last part of an upload's request. */
+  private final class StreamWait extends MessageWait<R> {
+    private final String name;
+
+    StreamWait(String name) {
+      super(state, name, String::valueOf);
+      this.name = name;
+    }
+
+    @Override
+    protected R measure(ClientRequest own, Duration limit, Callable<R> wait) throws Exception {
+      if (isUpload() && inFirstIteration) {
+        return finishUpload(limit, wait);
+      }
+      return own.run(
+          () -> {
+            try {
+              return wait.call();
+            } catch (CallFailure e) {
+              own.responded(Status.fromCodeValue(e.status()).getCode().name(), 0, 0);
+              throw e;
+            }
+          });
+    }
+
+    private R finishUpload(Duration limit, Callable<R> wait) throws Exception {
+      long begin = System.nanoTime();
+      request.resume(limit);
+      R reply;
+      try {
+        reply = wait.call();
+      } catch (Throwable e) {
+        request.waited(name, begin, System.nanoTime(), e);
+        throw e;
+      }
+      awaitEnd(); // an error status can still follow the reply
+      request.waited(name, begin, requireNonNull(repliedAt), null);
+      return reply;
     }
   }
 
@@ -360,6 +411,12 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
         state.closed();
       } else {
         opened().ended(status);
+        ClientIteration.of(state.iteration())
+            .exchange(
+                () ->
+                    "%s ended with %s\n%s"
+                        .formatted(state.name(), CallFailure.text(status), Trailers.text(trailers))
+                        .stripTrailing());
         // One exception for the request and the iteration, so that the error counts once.
         CallFailure failure = settings.isSuccess(status) ? null : error.get();
         request.ended(status, System.nanoTime(), failure);

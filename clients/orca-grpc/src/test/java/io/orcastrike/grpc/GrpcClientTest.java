@@ -456,6 +456,11 @@ class GrpcClientTest {
     assertThatThrownBy(() -> channel.stream(DOWN, "ABORTED").step("a").await("a"::equals))
         .isInstanceOfSatisfying(
             CallFailure.class, e -> assertThat(e.responseText()).isEqualTo("ABORTED\necho: 4711"));
+    assertThat(it.events())
+        .anyMatch(
+            event ->
+                event instanceof IterationEvent.Exchange exchange
+                    && exchange.text().get().endsWith("ended with ABORTED: no\necho: 4711"));
   }
 
   private static Metadata.Key<String> key(String name) {

@@ -43,6 +43,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -223,7 +224,32 @@ class GrpcRunTest {
         .isGreaterThan(all.step("chat").max().orElseThrow().plus(pause.dividedBy(2)));
     assertThat(all.step("upload").sentBytes()).isEqualTo(4);
     assertThat(all.step("answer").kind()).isEqualTo(Stats.Kind.REQUEST);
-    assertThat(List.of(all.count(), all.failed())).containsExactly(4L, 0L);
+    assertThat(List.of(all.count(), all.failed())).containsExactly(3L, 0L);
+    assertThat(all.step("upload > stored").count()).isOne();
+  }
+
+  @Test
+  @Tag("slow")
+  void countsUploadThatOutlastsTheRunAsNoSuccess() throws Exception {
+    Stats all =
+        measure(
+            LoadProfile.users(2).hold(Duration.ofSeconds(3)).grace(Duration.ofSeconds(1)),
+            new Body() {
+              private final AtomicBoolean isFirst = new AtomicBoolean(true);
+
+              @Override
+              public void run(GrpcChannel channel, Iteration it) throws Exception {
+                if (isFirst.getAndSet(false)) {
+                  channel.step("stuck").stream(EchoServer.UP).step("reply").await(any -> true);
+                } else {
+                  channel.step("cut off").stream(EchoServer.UP);
+                  it.pause(Duration.ofMinutes(1));
+                }
+              }
+            });
+
+    assertThat(all.step("stuck").failed()).isOne();
+    assertThat(List.of(all.count(), all.failed())).containsExactly(1L, 1L);
   }
 
   private static void readAll(GrpcChannel channel, String words) {

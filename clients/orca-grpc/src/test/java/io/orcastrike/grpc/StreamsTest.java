@@ -23,6 +23,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.orcastrike.api.UsageException;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
@@ -31,6 +33,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -206,14 +210,45 @@ class StreamsTest {
   }
 
   @Test
-  void failsUploadThatIsCompleteButUnanswered() throws Exception {
+  void failsUploadThatIsClosedBeforeItsReply() throws Exception {
     channel.step("given up").stream(EchoServer.UP).close();
+    channel.step("expected").expect(Status.Code.CANCELLED).stream(EchoServer.UP).close();
     channel.step("unanswered").stream(EchoServer.UP).halfClose();
     client.keep(it, "kept", () -> channel.step("kept").stream(EchoServer.UP)).send("hold");
     it.close();
 
-    assertThat(it.stepsWithoutPhases()).containsExactly("given up", "unanswered", "kept");
-    assertThat(it.failedSteps()).containsExactly("unanswered");
+    assertThat(it.stepsWithoutPhases())
+        .containsExactly("given up", "expected", "unanswered", "kept");
+    assertThat(it.failedSteps()).containsExactly("given up", "unanswered");
+  }
+
+  @Test
+  void countsSilentFeedAfterDeadline() throws Exception {
+    CountDownLatch recorded = new CountDownLatch(1);
+    DeferredRequest deferred =
+        new DeferredRequest() {
+          @Override
+          public void resume(Duration timeout) {}
+
+          @Override
+          public void incomplete() {}
+
+          @Override
+          public void record() {
+            recorded.countDown();
+          }
+
+          @Override
+          public void record(long endNanos, Throwable failure) {
+            throw new AssertionError("recorded twice");
+          }
+        };
+    CallTracer tracer = new CallTracer(client.new Connection(), () -> {});
+    var feed = new StreamRequest(ClientIteration.of(it).request("feed"), deferred, tracer, false);
+
+    feed.opened(Duration.ofMillis(1));
+    assertThat(recorded.await(30, TimeUnit.SECONDS)).isTrue();
+    feed.ended(Status.INTERNAL, System.nanoTime(), new IOException("too late"));
   }
 
   @Test

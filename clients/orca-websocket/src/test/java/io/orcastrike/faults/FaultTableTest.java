@@ -124,7 +124,8 @@ class FaultTableTest {
       case REJECTS_TOKENS -> {
         result.failedRequests().isEqualTo(service.rejections() * column.requestsPerRefusal());
         assertThat(report.measured().statuses())
-            .containsEntry(column.unauthorized(), service.rejections());
+            .containsEntry(
+                column.unauthorized(), service.rejections() * column.requestsPerRefusal());
       }
       case DIES, BECOMES_SLOW, CUTS_RESPONSES ->
           assertThat(report.measured().step("home").succeeded()).isPositive();

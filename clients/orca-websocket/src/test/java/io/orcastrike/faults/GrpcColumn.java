@@ -56,10 +56,10 @@ final class GrpcColumn implements Column {
     return row != Behaviour.EXPIRES_TOKENS && row != Behaviour.LOGS_USERS_OUT;
   }
 
-  /** A stream is a request, and so is the wait for its reply. */
+  /** A two-way stream is a request, and so is the wait for its reply. */
   @Override
   public int requestsPerRefusal() {
-    return style.type.clientSendsOneMessage() ? 1 : 2;
+    return style == Style.TWO_WAY_STREAM ? 2 : 1;
   }
 
   @Override

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The methods do nothing until the request has run, or once it has been recorded.
  *
- * <p>Used by one thread at a time. Only Orca implements this interface.
+ * <p>Used by one thread at a time, which need not be the one that ran the request. Only Orca
+ * implements this interface.
  */
 @Experimental
 public interface DeferredRequest {
@@ -22,6 +23,12 @@ public interface DeferredRequest {
    * @param timeout as for {@link ClientRequest#timeout}
    */
   void resume(Duration timeout);
+
+  /**
+   * Reports that the run alone is no success. If the request is still unrecorded at the end of its
+   * iteration, it is not counted, like any step that is cut off.
+   */
+  void incomplete();
 
   /** Records the request as a success, with the time of its run. */
   void record();

@@ -12,6 +12,7 @@ import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.function.Function;
@@ -87,7 +88,9 @@ public class MessageWait<M> implements Wait<M> {
     if (mayBeGroup) {
       request.allowSteps();
     }
-    return request.run(
+    return measure(
+        request,
+        timeout,
         () -> {
           long begin = System.nanoTime();
           Message<M> match = match(begin, wanted);
@@ -97,6 +100,11 @@ public class MessageWait<M> implements Wait<M> {
           request.arrived(Duration.ofNanos(Math.min(now - match.arrived(), now - begin)));
           return match.content();
         });
+  }
+
+  /** Runs the wait as its request. A protocol that counts waits in another way overrides this. */
+  protected M measure(ClientRequest request, Duration limit, Callable<M> wait) throws Exception {
+    return request.run(wait);
   }
 
   private Message<M> match(long begin, Condition<? super M> wanted) throws Exception {

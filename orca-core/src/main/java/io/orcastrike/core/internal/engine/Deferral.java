@@ -42,6 +42,14 @@ final class Deferral implements DeferredRequest {
   }
 
   @Override
+  public void incomplete() {
+    Held request = held;
+    if (request != null) {
+      steps.interruptIfLeft(request.mark(), request.run());
+    }
+  }
+
+  @Override
   public void record() {
     Held request = held;
     if (request != null) {

@@ -175,6 +175,13 @@ final class IterationSteps {
     return known;
   }
 
+  /** Marks a deferred request as cut off, and so not counted, if the iteration ends before it. */
+  void interruptIfLeft(StepRecorder.Mark mark, Call run) {
+    deferred()
+        .replace(
+            mark, new Call(IterationOutcome.INTERRUPTED, null, run.begin(), run.end(), run.took()));
+  }
+
   /** Makes the caller the one to record a deferred request, unless another already is. */
   boolean takeDeferred(StepRecorder.Mark mark) {
     return deferred().remove(mark) != null;
@@ -198,7 +205,7 @@ final class IterationSteps {
     if (left != null) {
       left.forEach(
           (mark, run) -> {
-            if (takeDeferred(mark)) {
+            if (takeDeferred(mark) && run.outcome() != IterationOutcome.INTERRUPTED) {
               recordDeferred(mark, run);
             }
           });
