@@ -37,7 +37,9 @@ final class Trailers {
 
   private Trailers() {}
 
-  /** Returns a line for each trailer, without the values of credentials. The engine masks the rest. */
+  /**
+   * Returns a line for each trailer, without the values of credentials. The engine masks the rest.
+   */
   static String text(Metadata trailers) {
     return textWithout(trailers, Set.of());
   }

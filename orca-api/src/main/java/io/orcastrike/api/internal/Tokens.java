@@ -75,7 +75,9 @@ public final class Tokens {
 
   /** Returns the tokens in a text, as they are written there. */
   public static Stream<String> find(String text) {
-    return placesFor(text).stream().flatMap(place -> place.matcher(text).results()).map(at -> at.group(2));
+    return placesFor(text).stream()
+        .flatMap(place -> place.matcher(text).results())
+        .map(at -> at.group(2));
   }
 
   /** Tells whether a header of this name holds a token. */
@@ -85,15 +87,13 @@ public final class Tokens {
 
   /** Returns the token in a header, without a scheme such as Bearer; empty for other headers. */
   public static Optional<String> inHeader(String name, String value) {
-    return isHeader(name)
-        ? Optional.of(value.substring(value.indexOf(' ') + 1))
-        : Optional.empty();
+    return isHeader(name) ? Optional.of(value.substring(value.indexOf(' ') + 1)) : Optional.empty();
   }
 
   /**
-   * Masks a text for output: first secrets and known tokens, then whatever looks like a token or is the login of a URL. A
-   * pattern may match only a part of a secret, whose rest could then no longer be recognised. For
-   * the same reason, shorten the text only afterwards.
+   * Masks a text for output: first secrets and known tokens, then whatever looks like a token or is
+   * the login of a URL. A pattern may match only a part of a secret, whose rest could then no
+   * longer be recognised. For the same reason, shorten the text only afterwards.
    *
    * @param secrets masks the test's secrets
    */

@@ -88,7 +88,9 @@ class TokensTest {
 
   @Test
   void masksAllOfAJwtThatHoldsASecret() {
-    assertThat(Tokens.mask("bad eyJh.eyJzYW5uIn0.c2ln", each -> each.replace("YW5u", "***"), List.of()))
+    assertThat(
+            Tokens.mask(
+                "bad eyJh.eyJzYW5uIn0.c2ln", each -> each.replace("YW5u", "***"), List.of()))
         .isEqualTo("bad ***");
   }
 

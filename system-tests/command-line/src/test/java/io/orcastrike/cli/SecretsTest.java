@@ -214,7 +214,9 @@ class SecretsTest {
   @Test
   void whatAGrpcServerQuotesIsMaskedWhole() throws IOException {
     String libraries = DocPage.read("docs/guides/grpc.md").imports();
-Files.writeString(folder.resolve("Rejected.java"), libraries + Files.readString(PLANTED.resolveSibling("Rejected.java")));
+    Files.writeString(
+        folder.resolve("Rejected.java"),
+        libraries + Files.readString(PLANTED.resolveSibling("Rejected.java")));
     Server grpc =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
             .addService(

@@ -65,7 +65,8 @@ public final class User {
   synchronized void addToken(String token) {
     int index = tokens.indexOf(token);
     if (index < 0 || index >= MAX_TOKENS / 2) {
-      tokens = Stream.concat(Stream.of(token), tokens.stream()).distinct().limit(MAX_TOKENS).toList();
+      tokens =
+          Stream.concat(Stream.of(token), tokens.stream()).distinct().limit(MAX_TOKENS).toList();
     }
   }
 
