@@ -20,7 +20,11 @@ final class CallFailure extends IOException implements ResponseDetails {
   private static final Pattern DEBUG_TEXT =
       Pattern.compile(
           "(?s)(\\nChannel Pipeline:|\\. Name resolution delay|\\. \\[(closed|buffered|remote)"
-              + "|(?<=not an SSL/TLS record):).*");
+              + "|(?<=not an SSL/TLS record):|\\. Hex dump).*");
+
+  /** How OpenSSL, the JDK and gRPC say that a TLS server does not offer HTTP/2. */
+  private static final Pattern NO_HTTP2 =
+      Pattern.compile("(?i)no_application_protocol|Failed ALPN");
 
   private static final int MAX_CAUSES = 8;
 
@@ -82,6 +86,9 @@ final class CallFailure extends IOException implements ResponseDetails {
   }
 
   private static String hintIfUnavailable(Status status) {
+    if (NO_HTTP2.matcher(text(status)).find()) {
+      return "; the server does not offer HTTP/2, so check that this is its gRPC port";
+    }
     Throwable cause = status.getCause();
     if (cause == null) {
       return String.valueOf(status.getDescription()).startsWith("Network closed")
@@ -108,6 +115,10 @@ final class CallFailure extends IOException implements ResponseDetails {
       case RESOURCE_EXHAUSTED ->
           String.valueOf(status.getDescription()).contains("message exceeds maximum size")
               ? "; for larger replies, add configure(b -> b.maxInboundMessageSize(bytes))"
+              : "";
+      case INTERNAL ->
+          text(status).contains("frame was not SETTINGS")
+              ? "; this is not a gRPC port, or it uses TLS and the client has plaintext()"
               : "";
       case UNAUTHENTICATED -> "; send a valid token with header(\"authorization\", ...)";
       case UNIMPLEMENTED -> "; check that the stub matches the server's version";

@@ -43,6 +43,19 @@ class CallFailureTest {
   }
 
   @Test
+  void explainsAServerWithoutHttp2() {
+    var http1 =
+        new Exception(
+            "First received frame was not SETTINGS. Hex dump for first 5 bytes: 485454502f");
+    assertThat(failure(Status.INTERNAL.withCause(http1), new Metadata()))
+        .hasMessageContaining("not SETTINGS (a/B at c:1); this is not a gRPC port, or it uses TLS");
+
+    var alert = new SSLException("OPENSSL_internal:TLSV1_ALERT_NO_APPLICATION_PROTOCOL");
+    assertThat(failure(Status.UNAVAILABLE.withCause(alert), new Metadata()))
+        .hasMessageContaining("the server does not offer HTTP/2");
+  }
+
+  @Test
   void toleratesMalformedDetails() {
     Random random = new Random(1);
     for (int i = 0; i < 1_000; i++) {
