@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallRecorder {
   final CallSettings settings;
-  private final Iteration iteration;
+  final Iteration iteration;
   private final MethodDescriptor<?, ?> method;
   private final String name;
   private final BuiltCall built;

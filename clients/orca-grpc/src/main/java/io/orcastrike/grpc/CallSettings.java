@@ -10,10 +10,7 @@ import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.api.internal.Tokens;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param step the step's name; null to name it by the method
  * @param expected the codes besides OK that count as success
- * @param tokens those in the headers, by header name
  */
 record CallSettings(
     Target target,
@@ -30,8 +26,7 @@ record CallSettings(
     boolean traced,
     Metadata headers,
     @Nullable String step,
-    Set<Status.Code> expected,
-    Map<String, String> tokens) {
+    Set<Status.Code> expected) {
   private static final Metadata.Key<String> TRACEPARENT =
       Metadata.Key.of("traceparent", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -49,30 +44,16 @@ record CallSettings(
     return copy;
   }
 
-  /** Returns the tokens, and that of a header if it has one. */
-  static Map<String, String> withToken(Map<String, String> tokens, String name, String value) {
-    Map<String, String> all = new HashMap<>(tokens);
-    Tokens.inHeader(name, value).ifPresent(token -> all.put(name, token));
-    return all;
-  }
-
   CallSettings withHeader(String name, String value) {
-    return new CallSettings(
-        target,
-        deadline,
-        traced,
-        with(headers, name, value),
-        step,
-        expected,
-        withToken(tokens, name, value));
+    return new CallSettings(target, deadline, traced, with(headers, name, value), step, expected);
   }
 
   CallSettings withStep(String name) {
-    return new CallSettings(target, deadline, traced, headers, name, expected, tokens);
+    return new CallSettings(target, deadline, traced, headers, name, expected);
   }
 
   CallSettings withExpected(Set<Status.Code> codes) {
-    return new CallSettings(target, deadline, traced, headers, step, codes, tokens);
+    return new CallSettings(target, deadline, traced, headers, step, codes);
   }
 
   String stepOf(MethodDescriptor<?, ?> method) {
@@ -96,9 +77,6 @@ record CallSettings(
   /** Adds the headers to those of an iteration's call. */
   void addTo(Metadata sent, Iteration iteration) {
     sent.merge(headers);
-    for (String token : tokens.values()) {
-      ClientIteration.of(iteration).maskToken(token);
-    }
     if (traced && !sent.containsKey(TRACEPARENT)) {
       ClientIteration.of(iteration).traceparent().ifPresent(value -> sent.put(TRACEPARENT, value));
     }

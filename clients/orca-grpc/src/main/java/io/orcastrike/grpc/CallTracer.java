@@ -4,14 +4,18 @@ import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.Phase;
+import io.orcastrike.api.internal.Tokens;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns what a call's listener does not: its sizes on the wire, and how long it waited for a place
- * on its connection.
+ * Learns what a call's listener does not: its tokens, its sizes on the wire, and how long it waited
+ * for a place on its connection.
  *
  * <p>gRPC creates a stream only once it is connected, and holds its headers back while the server's
  * limit on streams is reached. So the wait lies between the two, and never includes connecting.
@@ -23,6 +27,7 @@ final class CallTracer extends ClientStreamTracer.Factory {
   private static final long MIN_WAIT = Duration.ofMillis(1).toNanos();
 
   private final GrpcClient.Connection connection;
+  private final ClientIteration iteration;
   private final Runnable onPlaced;
   private @Nullable Long queuedAt;
   private @Nullable Long placedAt;
@@ -31,8 +36,9 @@ final class CallTracer extends ClientStreamTracer.Factory {
   private long sentBytes;
   private long receivedBytes;
 
-  CallTracer(GrpcClient.Connection connection, Runnable onPlaced) {
+  CallTracer(GrpcClient.Connection connection, Iteration iteration, Runnable onPlaced) {
     this.connection = connection;
+    this.iteration = ClientIteration.of(iteration);
     this.onPlaced = onPlaced;
   }
 
@@ -80,6 +86,18 @@ final class CallTracer extends ClientStreamTracer.Factory {
     receivedBytes += received;
   }
 
+  /** Only now do the headers include those of interceptors and call credentials. */
+  private void maskTokens(Metadata sent) {
+    for (String name : sent.keys()) {
+      if (Tokens.isHeader(name)) {
+        var key = Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+        for (String value : Objects.requireNonNull(sent.getAll(key))) {
+          Tokens.inHeader(name, value).ifPresent(iteration::maskToken);
+        }
+      }
+    }
+  }
+
   /** Returns the tracer of one attempt. */
   @Override
   public ClientStreamTracer newClientStreamTracer(
@@ -87,6 +105,7 @@ final class CallTracer extends ClientStreamTracer.Factory {
     return new ClientStreamTracer() {
       @Override
       public void streamCreated(Attributes transport, Metadata sent) {
+        maskTokens(sent);
         created();
       }
 

@@ -13,7 +13,6 @@ import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.internal.Addresses;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,7 +32,6 @@ public final class GrpcBuilder {
   private ChannelCredentials credentials = TlsChannelCredentials.create();
   private Consumer<ManagedChannelBuilder<?>> customizer = builder -> {};
   private Metadata headers = new Metadata();
-  private Map<String, String> tokens = Map.of();
   private Duration deadline = Duration.ofSeconds(30);
   private boolean traced;
 
@@ -108,7 +106,6 @@ public final class GrpcBuilder {
    */
   public GrpcBuilder header(String name, String value) {
     headers = CallSettings.with(headers, name, value);
-    tokens = CallSettings.withToken(tokens, name, value);
     return this;
   }
 
@@ -141,8 +138,7 @@ public final class GrpcBuilder {
     ClientContext.of(drone).reportTarget("grpc://" + target);
     ClientContext.of(drone)
         .reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
-    CallSettings settings =
-        new CallSettings(target, deadline, traced, headers, null, Set.of(), tokens);
+    CallSettings settings = new CallSettings(target, deadline, traced, headers, null, Set.of());
     GrpcClient client =
         drone.closeAtEnd(
             new GrpcClient(factory(target, credentials, customizer), channels, settings));

@@ -98,7 +98,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     this.method = method;
     this.settings = settings;
     this.due = System.nanoTime() - opening.delay().toNanos();
-    this.tracer = new CallTracer(connection, () -> {});
+    this.tracer = new CallTracer(connection, iteration, () -> {});
     this.request = new StreamRequest(opening, deferred, tracer, isUpload());
     this.sizes = new SizingMarshaller<>(method);
     // All types are the same on the wire, but gRPC reports readiness only if the client streams.

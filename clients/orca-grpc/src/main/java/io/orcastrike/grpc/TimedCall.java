@@ -79,7 +79,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     this.origin = isBlockingUnary() ? null : new Throwable();
     this.deadline = recorder.settings.deadlineOf(options);
     this.sizes = new SizingMarshaller<>(method);
-    this.tracer = new CallTracer(connection, this::placed);
+    this.tracer = new CallTracer(connection, recorder.iteration, this::placed);
     CallOptions timed = options.withDeadline(deadline).withExecutor(Runnable::run);
     this.call =
         connection.channel.newCall(

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.assertj.core.api.Assertions.tuple;
 
 import example.EchoLoad;
+import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
@@ -43,6 +47,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.jar.JarEntry;
@@ -302,16 +307,35 @@ class GrpcRunTest {
 
   @Test
   @Tag("slow")
-  void masksTheTokenOfAHeaderInErrors() throws Exception {
+  void masksTheTokensOfHeadersInterceptorsAndCredentialsInErrors() throws Exception {
+    var interceptor =
+        MetadataUtils.newAttachHeadersInterceptor(
+            CallSettings.with(new Metadata(), "x-api-key", "abracadabra"));
+    var credentials =
+        new CallCredentials() {
+          @Override
+          public void applyRequestMetadata(
+              RequestInfo info, Executor executor, MetadataApplier applier) {
+            Metadata headers =
+                CallSettings.with(new Metadata(), "authorization", "Bearer swordfish");
+            executor.execute(() -> applier.apply(headers));
+          }
+        };
     measure(
         LoadProfile.iterations(1),
         (channel, it) -> {
-          readAll(channel.header("authorization", "Bearer opensesame"), "a OK");
-          throw new IllegalStateException("rejected opensesame");
+          var withHeader = channel.header("authorization", "Bearer opensesame");
+          ClientCalls.blockingServerStreamingCall(
+                  ClientInterceptors.intercept(withHeader, interceptor),
+                  EchoServer.DOWN,
+                  CallOptions.DEFAULT.withCallCredentials(credentials),
+                  "a OK")
+              .forEachRemaining(message -> {});
+          throw new IllegalStateException("rejected opensesame abracadabra swordfish");
         });
 
     try (Stream<Path> files = Files.list(requestLog)) {
-      assertThat(files.findFirst().orElseThrow()).content().contains("rejected ***");
+      assertThat(files.findFirst().orElseThrow()).content().contains("rejected *** *** ***");
     }
   }
 

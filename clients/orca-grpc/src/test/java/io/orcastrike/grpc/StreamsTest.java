@@ -243,7 +243,7 @@ class StreamsTest {
             throw new AssertionError("recorded twice");
           }
         };
-    CallTracer tracer = new CallTracer(client.new Connection(), () -> {});
+    CallTracer tracer = new CallTracer(client.new Connection(), it, () -> {});
     var feed = new StreamRequest(ClientIteration.of(it).request("feed"), deferred, tracer, false);
 
     feed.opened(Duration.ofMillis(1));

@@ -7,6 +7,7 @@ import static io.orcastrike.http2.internal.WebSocketChannel.TOO_BIG;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.MessageBuffer;
@@ -38,7 +39,7 @@ final class Connection implements WebSocketChannel.Events {
   private static final int FIRST_APPLICATION_CODE = 3000;
   private static final End CLOSED = new End(Kind.ASKED_FOR, NORMAL, "", "is closed");
 
-  /** Takes the tokens of the handshake out of what the server says. */
+  /** Takes the tokens of the handshake and of sent texts out of what the server says. */
   final UnaryOperator<String> mask;
 
   final Settings settings;
@@ -46,6 +47,7 @@ final class Connection implements WebSocketChannel.Events {
   final ConversationState<Object> state;
   final Listeners listeners = new Listeners(this);
   private final Set<Connection> open;
+  private final SentMessages sent = new SentMessages();
   private final CountDownLatch finished = new CountDownLatch(1);
   private final AtomicBoolean hasHeartbeat = new AtomicBoolean();
 
@@ -101,7 +103,7 @@ final class Connection implements WebSocketChannel.Events {
       Settings settings,
       Iteration iteration,
       Set<Connection> open) {
-    this.mask = mask;
+    this.mask = text -> Tokens.maskExact(text, mask, sent.tokens());
     this.channel = channel;
     this.settings = settings;
     this.open = open;
@@ -136,6 +138,9 @@ final class Connection implements WebSocketChannel.Events {
       throw new InterruptedException("interrupted before sending to " + state.name());
     }
     if (!isEnded() && !saidGoodbye) {
+      if (isText) {
+        sent.add(content);
+      }
       try {
         if (channel.send(isText, content, settings.timeout())) {
           state.recorder().sent();

@@ -505,6 +505,20 @@ class BrokenServerTest {
   }
 
   @Test
+  void masksTheTokensOfTheFirstAndLatestMessagesInTheCloseReason() throws Exception {
+    try (Client client = new Client(serve(""))) {
+      WebSocket socket = client.open("/");
+      for (int i = 10; i <= 30; i++) {
+        socket.send("{\"token\": \"hush-" + i + "\"}");
+      }
+      socket.connection().onClose(4001, "neither hush-10 nor hush-30");
+
+      assertThatThrownBy(() -> socket.step("more").await(text -> true))
+          .hasMessageContaining("code 4001: neither *** nor ***");
+    }
+  }
+
+  @Test
   void closesSocketWithItsIteration() throws Exception {
     try (Client client = new Client(serve("880203f3"))) {
       WebSocket socket = client.open("/");
