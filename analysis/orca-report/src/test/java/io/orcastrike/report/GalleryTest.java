@@ -601,6 +601,22 @@ class GalleryTest {
   }
 
   @Test
+  void suspectsNoRestartIfStreamsAreRejected() throws Exception {
+    buyers()
+        .scenario(
+            "chat",
+            it -> {
+              call(it, "connect", 40);
+              ClientIteration.of(it).opened("grpc").lost("NOT_FOUND");
+              IOException rejection = new IOException("NOT_FOUND: no such topic");
+              rejection.setStackTrace(new StackTraceElement[0]); // or the answer names this line
+              throw rejection;
+            });
+
+    assertAnswer("failed-rejected-streams", report());
+  }
+
+  @Test
   void saysHowManyUsersOfAFullRoomWereConnected() throws Exception {
     plan.load("guests", users(20).hold(ofSeconds(30)))
         .scenario(

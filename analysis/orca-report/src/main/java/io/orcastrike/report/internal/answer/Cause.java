@@ -3,6 +3,7 @@ package io.orcastrike.report.internal.answer;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
@@ -30,6 +31,18 @@ import org.jspecify.annotations.Nullable;
 final class Cause {
   private static final int MAX_ERRORS = 2;
   private static final int MAX_QUOTE = 400;
+
+  /** The gRPC statuses that no restart, timeout or limit explains. */
+  private static final Set<String> REJECTIONS =
+      Set.of(
+          "INVALID_ARGUMENT",
+          "NOT_FOUND",
+          "ALREADY_EXISTS",
+          "PERMISSION_DENIED",
+          "FAILED_PRECONDITION",
+          "OUT_OF_RANGE",
+          "UNIMPLEMENTED",
+          "UNAUTHENTICATED");
 
   private final RunReport report;
   private final List<Breach> failed;
@@ -283,11 +296,20 @@ final class Cause {
                   "use require instead of check, so that Orca names an iteration that you can"
                       + " repeat");
       case LOST_CONNECTIONS ->
-          NextSteps.say(
-              "look in the service's log for a restart, a timeout or a limit on connections");
+          lostOnlyByRejection()
+              ? againstErrors(worst)
+              : NextSteps.say(
+                  "look in the service's log for a restart, a timeout or a limit on connections");
       case ERROR_RATE, FAILED_TIME -> againstErrors(worst);
       default -> isSlow() ? againstSlowness(worst) : null;
     };
+  }
+
+  private boolean lostOnlyByRejection() {
+    return report.connections().stream()
+        .flatMap(each -> each.reasons().stream())
+        .filter(ConnectionResult.Reason::lost)
+        .allMatch(reason -> REJECTIONS.contains(reason.text()));
   }
 
   /** Like {@link #remedy}, for a trial: it needs no search, and takes no warm-up from the plan. */
