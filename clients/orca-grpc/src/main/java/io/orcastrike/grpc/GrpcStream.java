@@ -155,6 +155,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       throw new IllegalStateException(
           "cannot send on %s: it is half-closed".formatted(state.name()));
     }
+    leaveOutPauses();
     if (!await(() -> !state.isOpen() || call.isReady())) {
       TimeoutException failure = timeout("send on", "the server is not reading");
       request.ended(Status.DEADLINE_EXCEEDED, System.nanoTime(), failure);
@@ -185,11 +186,19 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
    * closing first waits a second for its status.
    */
   public void halfClose() {
+    leaveOutPauses();
     synchronized (call) {
       if (isWritable() && !halfClosed) {
         call.halfClose();
       }
       halfClosed = true;
+    }
+  }
+
+  /** A server that waits for the rest of an upload is not slow. */
+  private void leaveOutPauses() {
+    if (!halfClosed && repliedAt == null) {
+      request.sending();
     }
   }
 

@@ -69,6 +69,13 @@ final class StreamRequest {
     }
   }
 
+  /** Reports that the test sends a message or the end of its messages. */
+  synchronized void sending() {
+    if (isUpload && outcome == null) {
+      deferred.sending();
+    }
+  }
+
   /** Ends what {@link #resume} began, and records the wait as a phase. */
   synchronized void waited(String name, long from, long to, @Nullable Throwable failure) {
     ended(failure == null ? Status.OK : statusOf(failure), to, failure);

@@ -212,25 +212,44 @@ class GrpcRunTest {
   @Test
   @Tag("slow")
   void timesUploadUntilItsReplyButChatOnlyUntilItIsOpen() throws Exception {
-    Duration pause = Duration.ofMillis(300);
+    Duration work = Duration.ofMillis(300);
     Stats all =
         measure(
             LoadProfile.iterations(1),
             (channel, it) -> {
               var upload = channel.step("upload").stream(EchoServer.UP);
               var chat = channel.step("chat").stream(EchoServer.BOTH);
-              it.pause(pause);
+              long opened = System.nanoTime();
+              until(() -> System.nanoTime() - opened > work.toNanos());
               chat.step("answer").after(() -> chat.send("a OK")).await("a"::equals);
               upload.step("stored").after(() -> upload.send("a OK")).await("a"::equals);
               until(() -> !upload.isOpen());
             });
 
     assertThat(all.step("upload").max().orElseThrow())
-        .isGreaterThan(all.step("chat").max().orElseThrow().plus(pause.dividedBy(2)));
+        .isGreaterThan(all.step("chat").max().orElseThrow().plus(work.dividedBy(2)));
     assertThat(all.step("upload").sentBytes()).isEqualTo(4);
     assertThat(all.step("answer").kind()).isEqualTo(Stats.Kind.REQUEST);
     assertThat(List.of(all.count(), all.failed())).containsExactly(3L, 0L);
     assertThat(all.step("upload > stored").count()).isOne();
+  }
+
+  @Test
+  @Tag("slow")
+  void leavesPausesBeforeTheLastSendOutOfAnUpload() throws Exception {
+    Duration pause = Duration.ofSeconds(2);
+    Stats all =
+        measure(
+            LoadProfile.iterations(1),
+            (channel, it) -> {
+              readAll(channel, "connected OK");
+              var upload = channel.step("upload").stream(EchoServer.UP);
+              it.pause(pause);
+              upload.send("a OK");
+              upload.step("stored").await("a"::equals);
+            });
+
+    assertThat(all.step("upload").max().orElseThrow()).isLessThan(pause);
   }
 
   @Test

@@ -234,6 +234,9 @@ class StreamsTest {
           public void incomplete() {}
 
           @Override
+          public void sending() {}
+
+          @Override
           public void record() {
             recorded.countDown();
           }

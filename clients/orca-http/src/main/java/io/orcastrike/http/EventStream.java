@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>If the test reads with {@link #hasNext} or {@link #next}, the call's request lasts until the
  * first event arrived, and fails if none does. It ends with the response headers if the test first
  * calls {@link #endAfter}, {@link #endWithLoad}, {@link #allowEmpty}, {@link #hold}, {@link #step},
- * {@link #await} or {@link #close}, or uses {@link Http#keep} or {@link HttpCall#lateHeaders}.
+ * {@link #await} or {@link #close}, or uses {@link Http#keep}. It also does if the test pauses and
+ * then sends another request before the first event arrives.
  *
  * <p>Records three phases of the call's request: {@code first event} and {@code stream}, which both
  * begin as the request's time does, and {@code event gap}. A stream that is held, kept or ends with

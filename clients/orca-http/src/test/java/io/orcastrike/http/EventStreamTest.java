@@ -136,10 +136,16 @@ class EventStreamTest {
     }
   }
 
-  @Test
-  void timesAnAnswerUntilItsFirstEventArrivedHoweverLateItIsRead() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void timesAnAnswerUntilItsFirstEventArrivedHoweverLateItIsRead(boolean lateHeaders)
+      throws Exception {
     long begin = System.nanoTime();
-    EventStream stream = events("/live");
+    EventStream stream =
+        lateHeaders
+            ? user.step("s").lateHeaders(ofMillis(1)).events("GET", "/live")
+            : events("/live");
+    until(() -> it.steps().contains("s"));
     long opened = System.nanoTime();
     long silence = doubleTimeSince(begin) - opened;
     live.add("data: 1\n\n");

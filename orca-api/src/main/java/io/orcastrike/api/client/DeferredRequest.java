@@ -30,12 +30,22 @@ public interface DeferredRequest {
    */
   void incomplete();
 
+  /**
+   * Reports that the calling thread sends another part of the request. If that is the iteration's
+   * own thread, its pauses so far are left out of the request's time.
+   */
+  void sending();
+
   /** Records the request as a success, with the time of its run. */
   void record();
 
   /**
    * Records the request as lasting until an instant of {@link System#nanoTime()}, and at least as
    * long as its run.
+   *
+   * <p>If the user paused and then began another request before that instant, the server may have
+   * been waiting for the user. A success then has the time of its run, unless that was {@link
+   * #incomplete}.
    *
    * @param failure why it failed, or null if it succeeded
    */

@@ -18,6 +18,8 @@ final class Deferral implements DeferredRequest {
   /** Null before the request has run, and after it has been recorded. */
   private @Nullable Held held;
 
+  private boolean isIncomplete;
+
   private record Held(StepRecorder.Mark mark, Call run) {}
 
   Deferral(IterationSteps steps) {
@@ -45,7 +47,16 @@ final class Deferral implements DeferredRequest {
   public void incomplete() {
     Held request = held;
     if (request != null) {
+      isIncomplete = true;
       steps.interruptIfLeft(request.mark(), request.run());
+    }
+  }
+
+  @Override
+  public void sending() {
+    Held request = held;
+    if (request != null) {
+      steps.trail().leaveOutPauses(request.mark());
     }
   }
 
@@ -65,6 +76,10 @@ final class Deferral implements DeferredRequest {
       held = null;
       Call run = request.run();
       long end = steps.between(endNanos, endNanos, null).end();
+      if (failure == null && !isIncomplete && request.mark().hasMovedOnBefore(end)) {
+        steps.endDeferred(request.mark(), run);
+        return;
+      }
       long took = Math.max(run.took(), request.mark().timeUntil(end));
       steps.endDeferred(
           request.mark(), new Call(failure, run.begin(), Math.max(run.end(), end), took));

@@ -182,6 +182,14 @@ final class IterationSteps {
             mark, new Call(IterationOutcome.INTERRUPTED, null, run.begin(), run.end(), run.took()));
   }
 
+  /** Tells the deferred requests when a client began another. */
+  void requested(long nanos) {
+    Map<StepRecorder.Mark, Call> waiting = deferred;
+    if (waiting != null) {
+      waiting.keySet().forEach(mark -> trail.requestedBeside(mark, nanos));
+    }
+  }
+
   /** Makes the caller the one to record a deferred request, unless another already is. */
   boolean takeDeferred(StepRecorder.Mark mark) {
     return deferred().remove(mark) != null;
@@ -326,6 +334,7 @@ final class IterationSteps {
   void recordRequest(String name, Call call, StepRecorder.Report report) {
     checkStep(name, call.took());
     if (!state.hasEnded()) {
+      requested(call.begin());
       StepRecorder.Mark mark = trail.request(name, call, report, now());
       record(mark, mark.call(call));
       recordError(mark.step(), call.failure());

@@ -75,6 +75,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
     useOnce();
     StepRecorder.Mark begun = steps.begin(name, allowsSteps ? null : SeriesKey.Kind.REQUEST, this);
     begun.timeout(TimeUnit.NANOSECONDS.convert(timeout));
+    steps.requested(begun.begin());
     mark = begun;
     delay = begun.delay();
     try {

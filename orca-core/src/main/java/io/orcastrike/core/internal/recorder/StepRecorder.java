@@ -53,6 +53,9 @@ public final class StepRecorder {
   private @Nullable Thread owner;
   private volatile @Nullable ConcurrentSteps others;
 
+  /** The sum of the pauses of the iteration's own thread, which alone writes it. */
+  private volatile long ownPauses;
+
   /** By how much the iteration started after it was due. */
   private long delay;
 
@@ -119,6 +122,12 @@ public final class StepRecorder {
     /** The first failure of a request inside it. */
     private volatile @Nullable Throwable innerFailure;
 
+    /** The iteration's own pauses before it began. */
+    private long earlierPauses;
+
+    /** When the user first began another request after a pause, while this one was deferred. */
+    private @Nullable Long movedOnAt;
+
     private long paused;
     private long tookNanos;
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
@@ -153,6 +162,12 @@ public final class StepRecorder {
     /** Returns its response time, if that ends at the given instant. */
     public long timeUntil(long end) {
       return Math.max(0, end - begin - paused) + delay;
+    }
+
+    /** Tells whether the user paused and then began another request before an instant. */
+    public boolean hasMovedOnBefore(long nanos) {
+      Long at = movedOnAt;
+      return at != null && at < nanos;
     }
 
     /** Returns since when it has been waiting for an answer. */
@@ -309,6 +324,7 @@ public final class StepRecorder {
   public Mark begin(String name, SeriesKey.@Nullable Kind kind, Report report, long nanos) {
     Mark mark = inGroup(name, open(), nanos);
     mark.report = report;
+    mark.earlierPauses = ownPauses;
     mark.isCall = kind == SeriesKey.Kind.REQUEST;
     if (kind == SeriesKey.Kind.GROUP) {
       mark.isPoll = true;
@@ -429,6 +445,24 @@ public final class StepRecorder {
   public void paused(long nanos) {
     for (Mark mark = open(); mark != null; mark = mark.around) {
       mark.paused += nanos;
+    }
+    if (isOwner()) {
+      long before = ownPauses;
+      ownPauses = before + nanos;
+    }
+  }
+
+  /** Leaves the pauses so far out of a deferred request, if this is the iteration's own thread. */
+  public void leaveOutPauses(Mark deferred) {
+    if (isOwner()) {
+      deferred.paused = Math.max(deferred.paused, ownPauses - deferred.earlierPauses);
+    }
+  }
+
+  /** Notes that the calling thread began another request while one was deferred. */
+  public void requestedBeside(Mark deferred, long nanos) {
+    if (isOwner() && deferred.movedOnAt == null && ownPauses > deferred.earlierPauses) {
+      deferred.movedOnAt = nanos;
     }
   }
 

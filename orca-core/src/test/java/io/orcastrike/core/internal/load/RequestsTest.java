@@ -30,11 +30,14 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a drone counts as a request, and with which time. */
 @Timeout(30)
@@ -515,6 +518,44 @@ class RequestsTest {
   }
 
   @Test
+  void leavesOnlyPausesBeforeItsLastPartOutOfADeferredRequest() {
+    Stats run =
+        once(
+            it -> {
+              think(it, 7_000);
+              DeferredRequest upload = deferred(it);
+              upload.incomplete();
+              think(it, 1_000);
+              upload.sending();
+              ClientIteration.of(it).request("other").run(() -> take(20));
+              think(it, 1_000);
+              upload.sending();
+              think(it, 300);
+              upload.record(notBeforeNow(), null);
+            });
+
+    assertThat(millis(run.step("answer"))).isEqualTo(330);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, true, 10", "300, false, 400", "0, true, 120"})
+  void takesOnlyARequestAfterAPauseForTheCauseOfAnAnswer(int pause, boolean asks, long expected) {
+    Stats run =
+        once(
+            it -> {
+              DeferredRequest answer = deferred(it);
+              think(it, pause);
+              if (asks) {
+                ClientIteration.of(it).request("other").run(() -> take(20));
+              }
+              it.step("read", () -> take(90));
+              answer.record(notBeforeNow(), null);
+            });
+
+    assertThat(millis(run.step("answer"))).isEqualTo(expected);
+  }
+
+  @Test
   void countsADeferredRequestThatFailsOnce() {
     Stats run =
         once(
@@ -555,10 +596,24 @@ class RequestsTest {
                   isDone = true;
                   new CountDownLatch(1).await();
                 }));
-    Stats run = measured(bench.at(0).until(() -> isDone).at(1_000).at(60_000).ended());
+    bench.at(0).until(() -> isDone).at(1_000).until(bench.load::isStopped);
+    Stats run = measured(bench.at(60_000).ended());
 
     assertThat(outcomes(run.step("answer"))).containsExactly(0L, 1L);
     assertThat(outcomes(run.step("ask"))).containsExactly(1L, 0L);
+  }
+
+  /** Pauses, and moves the clock meanwhile. */
+  private void think(Iteration it, int millis) throws Exception {
+    ClientIteration.of(it)
+        .pauseUntil(
+            new CompletableFuture<Boolean>() {
+              @Override
+              public Boolean get() {
+                take(millis);
+                return true;
+              }
+            });
   }
 
   private DeferredRequest deferred(Iteration it) throws Exception {

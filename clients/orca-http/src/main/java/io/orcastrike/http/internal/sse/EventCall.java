@@ -43,8 +43,14 @@ final class EventCall implements Receiver {
   private volatile @Nullable EventReader reader;
   private @Nullable Thread background;
 
-  /** The first request, until it is known whether it lasts until the first event. */
+  /** The first request, while it belongs to the thread that sends it. */
+  private @Nullable DeferredRequest sending;
+
+  /** That request afterwards, until it is known how long it lasts. Guarded by this. */
   private @Nullable DeferredRequest opening;
+
+  /** Whether that is known, which it can be before late headers arrive. Guarded by this. */
+  private boolean isDecided;
 
   /** Why the call in the background failed, until the test has been told. */
   private volatile @Nullable Exception failure;
@@ -68,9 +74,6 @@ final class EventCall implements Receiver {
   /** Sends the call as a step. Unless that opens a stream, the conversation ends. */
   void send() throws IOException, InterruptedException {
     send(call);
-    if (!hasStream()) {
-      recordUntilHeaders();
-    }
   }
 
   private void send(Call next) throws IOException, InterruptedException {
@@ -79,14 +82,27 @@ final class EventCall implements Receiver {
       response = new HttpStep(next, client.user(state.iteration()), this).run().reply();
       EventReader opened = reader;
       if (opened != null && phase.compareAndSet(Phase.CALLING, Phase.STREAM)) {
+        handOver();
         state.opened();
         opened.start(client.streams().opened());
       }
     } finally {
       phase.compareAndSet(Phase.CALLING, Phase.NO_STREAM);
       if (!hasStream()) {
+        handOver();
         stopReading();
         state.closed();
+      }
+    }
+  }
+
+  /** Leaves the first request to the thread that reads, if it can last until an event. */
+  private synchronized void handOver() {
+    if (sending != null) {
+      opening = sending;
+      sending = null;
+      if (isDecided || !hasStream()) {
+        recordUntilHeaders();
       }
     }
   }
@@ -143,8 +159,8 @@ final class EventCall implements Receiver {
       attempt(request, exchange);
       return;
     }
-    if (response == null && background == null) { // late headers come with the first event
-      opening = request.defer();
+    if (response == null) {
+      sending = request.defer();
     }
     request.run(
         () -> {
@@ -160,14 +176,15 @@ final class EventCall implements Receiver {
   }
 
   /** Reports that the test waits for an event. The first request must be recorded afterwards. */
-  void awaitEvent(Duration timeout) {
+  synchronized void awaitEvent(Duration timeout) {
     if (opening != null) {
       opening.resume(timeout);
     }
   }
 
   /** Records the first request as ending with its headers, unless it has been recorded. */
-  void recordUntilHeaders() {
+  synchronized void recordUntilHeaders() {
+    isDecided = true;
     if (opening != null) {
       opening.record();
       opening = null;
@@ -175,7 +192,8 @@ final class EventCall implements Receiver {
   }
 
   /** Records the first request as ending at an instant, unless it has been recorded. */
-  void recordUntil(long nanos, @Nullable Exception cause) {
+  synchronized void recordUntil(long nanos, @Nullable Exception cause) {
+    isDecided = true;
     if (opening != null) {
       opening.record(nanos, cause);
       opening = null;
