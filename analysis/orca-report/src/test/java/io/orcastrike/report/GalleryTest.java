@@ -19,6 +19,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.Holds;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.internal.answer.RunAnswer;
@@ -309,6 +310,42 @@ class GalleryTest {
         .threshold(FEW_ERRORS);
 
     assertAnswer("failed-hang", report());
+  }
+
+  @Test
+  void blamesNoServiceForLimitOfClient() throws Exception {
+    searchesReachLimit(() -> run.sleep(100));
+
+    assertAnswer("failed-client-limit", report());
+  }
+
+  @Test
+  void blamesNoClientIfServiceTimesOutToo() throws Exception {
+    searchesReachLimit(
+        () -> {
+          run.sleep(100);
+          if (run.millis() >= 55_000) {
+            throw new SocketTimeoutException("no response");
+          }
+        });
+
+    assertAnswer("failed-client-limit-and-hang", report());
+  }
+
+  private void searchesReachLimit(Iteration.Action browse) {
+    Iteration.Action search =
+        () -> {
+          run.sleep(1_000);
+          throw new ClientLimitTimeoutException("never sent; raise channels(...)");
+        };
+    plan.load("clerks", users(5).hold(ofSeconds(60)))
+        .scenario(
+            "work",
+            it -> {
+              it.step("browse", browse);
+              it.step("search", search);
+            })
+        .threshold(FEW_ERRORS);
   }
 
   @Test

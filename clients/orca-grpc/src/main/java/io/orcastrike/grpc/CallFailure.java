@@ -4,6 +4,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.security.cert.CertPathBuilderException;
@@ -110,7 +111,10 @@ final class CallFailure extends IOException implements ResponseDetails {
   private static String hint(Status status) {
     return switch (status.getCode()) {
       case UNAVAILABLE -> hintIfUnavailable(status);
-      case DEADLINE_EXCEEDED -> "; if it may take longer, raise deadline(...)";
+      case DEADLINE_EXCEEDED ->
+          status.getCause() instanceof ClientLimitTimeoutException
+              ? ""
+              : "; if it may take longer, raise deadline(...)";
       case OK -> "; the server has ended the stream";
       case RESOURCE_EXHAUSTED ->
           String.valueOf(status.getDescription()).contains("message exceeds maximum size")

@@ -9,6 +9,7 @@ import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.Objects;
@@ -89,7 +90,14 @@ final class CallRecorder {
   }
 
   CallFailure failure(Status status, Throwable origin) {
-    return settings.failure(status, trailers, method, origin);
+    boolean neverSent =
+        status.getCode() == Status.Code.DEADLINE_EXCEEDED
+            && Objects.requireNonNull(tracer).isHeldBack();
+    Status explained =
+        neverSent
+            ? status.withCause(new ClientLimitTimeoutException(CallTracer.NEVER_SENT))
+            : status;
+    return settings.failure(explained, trailers, method, origin);
   }
 
   /** Runs a wait as the call's step, so that it shows as stuck if the run ends meanwhile. */

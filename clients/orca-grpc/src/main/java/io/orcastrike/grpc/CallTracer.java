@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 final class CallTracer extends ClientStreamTracer.Factory {
+  static final String NEVER_SENT =
+      "the call was never sent, because other calls held every place on its connection;"
+          + " raise channels(...)";
+
   /** Handing the headers to the transport's thread takes a moment, even if there is a place. */
   private static final long MIN_WAIT = Duration.ofMillis(1).toNanos();
 
@@ -31,6 +35,7 @@ final class CallTracer extends ClientStreamTracer.Factory {
   private final Runnable onPlaced;
   private @Nullable Long queuedAt;
   private @Nullable Long placedAt;
+  private boolean isHeldBack;
   private long endedBefore;
   private long waited;
   private long sentBytes;
@@ -61,9 +66,15 @@ final class CallTracer extends ClientStreamTracer.Factory {
     waited = 0;
   }
 
+  /** Tells whether the call has a connection that others use, but has got no place on it. */
+  synchronized boolean isHeldBack() {
+    return isHeldBack;
+  }
+
   private synchronized void created() {
     endedBefore = connection.endedCalls();
     queuedAt = connection.hasSeveralCalls() ? System.nanoTime() : null;
+    isHeldBack = queuedAt != null;
   }
 
   private synchronized void placed() {
@@ -72,6 +83,7 @@ final class CallTracer extends ClientStreamTracer.Factory {
     }
     leaveQueue();
     placedAt = System.nanoTime();
+    isHeldBack = false;
   }
 
   private synchronized void leaveQueue() {

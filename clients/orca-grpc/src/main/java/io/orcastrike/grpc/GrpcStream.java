@@ -18,6 +18,7 @@ import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.api.internal.CheckReturnValue;
+import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.MessageBuffer;
@@ -129,7 +130,9 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     tracer.reportWait(opening);
     if (!inTime) {
       state.close();
-      throw timeout("opening", "if the server limits the streams of a connection, add channels");
+      throw tracer.isHeldBack()
+          ? new ClientLimitTimeoutException(timedOut("opening", CallTracer.NEVER_SENT))
+          : timeout("opening", "the connection was not ready; check that the server is up");
     }
     Status refused = refusal;
     if (refused != null) {
@@ -226,9 +229,12 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   }
 
   private TimeoutException timeout(String action, String advice) {
-    return new TimeoutException(
-        "%s %s timed out after %s: %s"
-            .formatted(action, state.name(), Formats.duration(settings.deadline()), advice));
+    return new TimeoutException(timedOut(action, advice));
+  }
+
+  private String timedOut(String action, String advice) {
+    return "%s %s timed out after %s: %s"
+        .formatted(action, state.name(), Formats.duration(settings.deadline()), advice);
   }
 
   @Override

@@ -35,6 +35,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.Orca;
 import io.orcastrike.fixtures.FreePort;
@@ -138,7 +139,11 @@ class GrpcClientTest {
       List<Future<String>> calls =
           List.of(hold(channel), hold(channel), hold(channel.step("queued")));
       var placed = List.of(narrow.held.take(), narrow.held.take());
-      timeOut(channel.step("never placed"));
+      assertThat(timeOut(channel.step("never placed")))
+          .hasRootCauseInstanceOf(ClientLimitTimeoutException.class)
+          .cause()
+          .hasMessageContainingAll("never sent", "raise channels(...)")
+          .hasMessageNotContaining("raise deadline");
       placed.forEach(EchoServer::answer);
       EchoServer.answer(narrow.held.take());
       for (Future<String> each : calls) {
@@ -156,7 +161,7 @@ class GrpcClientTest {
   void takesNoOutageForWaitForPlace() throws Exception {
     GrpcChannel channel = channel(GrpcClient.to("127.0.0.1:" + FreePort.find()).plaintext());
     blockingServerStreamingCall(channel, DOWN, DEFAULT.withWaitForReady(), "a");
-    timeOut(channel.step("patient"));
+    assertThat(timeOut(channel.step("patient"))).cause().hasMessageNotContaining("channels");
     assertThatThrownBy(() -> call(channel.step("refused"), "a"))
         .hasMessageContaining("UNAVAILABLE");
 
@@ -164,10 +169,11 @@ class GrpcClientTest {
     channel.cancelStreams();
   }
 
-  private static void timeOut(GrpcChannel channel) {
+  private static Throwable timeOut(GrpcChannel channel) {
     var brief = DEFAULT.withWaitForReady().withDeadlineAfter(Duration.ofMillis(500));
-    assertThatThrownBy(() -> blockingUnaryCall(channel, UNARY, brief, "a"))
-        .hasMessageContaining("DEADLINE_EXCEEDED");
+    return assertThatThrownBy(() -> blockingUnaryCall(channel, UNARY, brief, "a"))
+        .hasMessageContaining("DEADLINE_EXCEEDED")
+        .actual();
   }
 
   @Test

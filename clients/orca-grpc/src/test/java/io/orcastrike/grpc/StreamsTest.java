@@ -25,6 +25,7 @@ import io.grpc.Status;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.DeferredRequest;
+import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
@@ -174,6 +175,7 @@ class StreamsTest {
     var wait = chat.step("z").timeout(Duration.ofMillis(200)).after(() -> exchange(chat, 1_500));
     assertThatThrownBy(() -> wait.await("z"::equals))
         .isInstanceOf(TimeoutException.class)
+        .isInstanceOf(ClientLimitTimeoutException.class)
         .hasMessageContaining("more messages arrived during its trigger than the buffer holds");
   }
 
@@ -264,7 +266,8 @@ class StreamsTest {
                 .open(new FakeDrone());
         GrpcStream<String, String> only = hurried.channel(it).header("deaf", "").stream(BOTH)) {
       assertThatThrownBy(() -> hurried.channel(it).stream(BOTH))
-          .hasMessageEndingWith("add channels");
+          .isInstanceOf(ClientLimitTimeoutException.class)
+          .hasMessageEndingWith("raise channels(...)");
       assertThatThrownBy(
               () -> {
                 for (int i = 0; i < 50; i++) {

@@ -6,6 +6,7 @@ import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
@@ -122,7 +123,7 @@ public class MessageWait<M> implements Wait<M> {
           trigger.run();
         }
         if (System.nanoTime() - deadline >= 0 && cursor.hasMissed()) {
-          throw new TimeoutException(
+          throw new ClientLimitTimeoutException(
               timedOut()
                   + ": more messages arrived during its trigger than the buffer holds; trigger"
                   + " fewer at a time"
@@ -135,7 +136,7 @@ public class MessageWait<M> implements Wait<M> {
         }
       } while (repeat != null && System.nanoTime() - deadline < 0);
       if (cursor.hasMissed()) {
-        throw new TimeoutException(
+        throw new ClientLimitTimeoutException(
             timedOut() + ": its full buffer dropped messages that might have matched" + remedy);
       }
     }

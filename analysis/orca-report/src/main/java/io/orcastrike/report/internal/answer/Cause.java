@@ -192,23 +192,32 @@ final class Cause {
 
   List<Line> ofSlowness() {
     List<Line> known = knownSlowness();
+    if (!known.isEmpty() || isLimitedByClient()) {
+      return known;
+    }
     boolean isAboutMore =
         failed.stream()
             .anyMatch(
                 each -> each.topic() == Breach.Topic.ERRORS || each.topic() == Breach.Topic.DATA);
-    String slow =
-        failed.stream()
-            .filter(each -> each.topic() == Breach.Topic.SPEED)
-            .flatMap(Breach::requests)
-            .findFirst()
-            .map(FaultWording::quote)
-            .orElse("the service");
+    String slow = slowRequests().findFirst().map(FaultWording::quote).orElse("the service");
     String lead = isAboutMore ? "why " + slow + " was slow is not known" : "not known";
-    return known.isEmpty()
-        ? Stream.concat(Stream.of(lead + ": " + whyUnknown()), busiestPlace().stream())
-            .map(Line::sentence)
-            .toList()
-        : known;
+    return Stream.concat(Stream.of(lead + ": " + whyUnknown()), busiestPlace().stream())
+        .map(Line::sentence)
+        .toList();
+  }
+
+  /** Tells whether the commonest error is a limit of the client, and nothing else was slow. */
+  private boolean isLimitedByClient() {
+    List<String> limited = failures.timedOutInClient();
+    return !limited.isEmpty()
+        && errors().stream().limit(1).anyMatch(Failures::isClientLimit)
+        && slowRequests().allMatch(limited::contains);
+  }
+
+  private Stream<String> slowRequests() {
+    return failed.stream()
+        .filter(each -> each.topic() == Breach.Topic.SPEED)
+        .flatMap(Breach::requests);
   }
 
   /** Returns where the most threads were, which is worth a look even if it is no finding. */
@@ -325,7 +334,8 @@ final class Cause {
   /** Returns the step against what was measured to be the cause, if anything was. */
   Optional<List<Line>> knownRemedy() {
     return NextSteps.firstAdvice(warnings(this::includes))
-        .or(() -> Remedies.of(findings(report)).filter(any -> isSlow()));
+        .or(() -> Remedies.of(findings(report)).filter(any -> isSlow()))
+        .or(() -> Optional.of(NextSteps.CHANGE_CLIENT).filter(any -> isLimitedByClient()));
   }
 
   private List<Line> againstErrors(Breach worst) {

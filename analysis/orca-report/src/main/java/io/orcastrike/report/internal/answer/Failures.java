@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
@@ -71,6 +72,22 @@ record Failures(RunReport report) {
 
   boolean neverSucceeded() {
     return report.measured().succeeded() + report.warmUp().succeeded() == 0;
+  }
+
+  /**
+   * Returns the requests that timed out at a limit of the test's own client. There are none if
+   * there was any other timeout, since a service that hangs makes a client reach its limits.
+   */
+  List<String> timedOutInClient() {
+    List<ErrorGroup> errors = report.errors().stream().filter(Failures::isClientLimit).toList();
+    long timeouts = report.measured().timeouts() + report.warmUp().timeouts();
+    return errors.stream().mapToLong(ErrorGroup::count).sum() < timeouts
+        ? List.of()
+        : errors.stream().map(each -> each.key().step()).toList();
+  }
+
+  static boolean isClientLimit(ErrorGroup error) {
+    return error.key().type().equals(ClientLimitTimeoutException.class.getName());
   }
 
   boolean mostlyTimedOut() {
