@@ -121,7 +121,7 @@ final class Trailers {
           }
         }
       }
-      return fields;
+      return List.copyOf(fields);
     } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
       return List.of();
     }
