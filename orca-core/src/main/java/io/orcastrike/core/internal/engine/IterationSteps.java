@@ -24,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -126,7 +127,10 @@ final class IterationSteps {
 
   /** Runs the action of a step that has begun, and records the step unless it is deferred. */
   <T extends @Nullable Object> T run(
-      String name, StepRecorder.Mark mark, Callable<T> action, @Nullable Deferral deferral)
+      String name,
+      StepRecorder.Mark mark,
+      Callable<T> action,
+      @Nullable BiConsumer<StepRecorder.Mark, Call> deferral)
       throws Exception {
     listener.stepBegan();
     try {
@@ -158,12 +162,13 @@ final class IterationSteps {
     recordError(mark.step(), thrown);
   }
 
-  private void defer(String name, StepRecorder.Mark mark, Deferral deferral) {
+  private void defer(
+      String name, StepRecorder.Mark mark, BiConsumer<StepRecorder.Mark, Call> deferral) {
     Call run = mark.call(null, now());
     listener.stepEnded(name, run.took(), run.failure(), mark);
     trail.leave(mark, run.end());
     deferred().put(mark, run);
-    deferral.hold(mark, run);
+    deferral.accept(mark, run);
   }
 
   private synchronized Map<StepRecorder.Mark, Call> deferred() {

@@ -79,7 +79,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
     mark = begun;
     delay = begun.delay();
     try {
-      return steps.run(name, begun, action, deferral);
+      return steps.run(name, begun, action, deferral == null ? null : deferral::hold);
     } finally {
       mark = null;
     }
