@@ -239,4 +239,13 @@ public final class Formats {
   private static String plain(BigDecimal value) {
     return value.stripTrailingZeros().toPlainString();
   }
+
+  /**
+   * Begins a clause with a capital letter. A first word with more than letters in it is a name,
+   * such as drone-1 or p95, and stays.
+   */
+  public static String capitalized(String clause) {
+    boolean beginsWithWord = clause.matches("(?s)[a-z]+,? .*");
+    return beginsWithWord ? Character.toUpperCase(clause.charAt(0)) + clause.substring(1) : clause;
+  }
 }
