@@ -65,7 +65,7 @@
               <includes>
                 <include>io/orcastrike/core/internal/verdict/model/**</include>
                 <include>io/orcastrike/core/RandomCases*</include>
-                <include>io/orcastrike/core/ReportNotices*</include>
+                <include>io/orcastrike/core/ReportFaults*</include>
                 <include>io/orcastrike/core/Script*</include>
                 <include>io/orcastrike/core/Threads*</include>
                 <include>io/orcastrike/core/loader/Compiled.class</include>

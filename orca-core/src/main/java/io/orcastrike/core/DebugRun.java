@@ -306,7 +306,7 @@ public record DebugRun(
   }
 
   private static String text(Fault fault) {
-    return FaultWording.ALONE.notice(fault).toString();
+    return FaultWording.ALONE.sentence(fault).inFull();
   }
 
   /** Warns of scenarios without a step, and of thresholds on names that were not recorded. */

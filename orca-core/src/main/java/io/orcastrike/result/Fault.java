@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 
 /**
  * Something that went wrong in a run, as a value that a program can read. There is a record for
- * each kind, and later versions may add kinds. A {@link Notice} puts a fault into words.
+ * each kind, and later versions may add kinds. The {@link Answer} puts them into words.
  *
  * <p>Counts cover the whole run after the warm-up, unless a record says otherwise. A share is
  * between 0 and 1, and {@code since} counts whole seconds from the start of the run.
@@ -486,7 +486,7 @@ public sealed interface Fault {
    * @param text as it was reported
    */
   @Experimental
-  record Message(Notice.Kind topic, String text) implements Fault {}
+  record Message(Topic topic, String text) implements Fault {}
 
   // The parts of faults
 
@@ -518,6 +518,21 @@ public sealed interface Fault {
    */
   @Experimental
   record DefaultLimit(int working, int all) {}
+
+  /** What a message is about. */
+  @Experimental
+  enum Topic {
+    /** The test, its plan or its parameters. */
+    TEST,
+    /** A drone. */
+    DRONE,
+    /** The run, which lost a drone, or whose leader fell behind. */
+    RUN,
+    /** A probe. */
+    PROBE,
+    /** What the probes found, such as a leak. */
+    DIAGNOSIS
+  }
 
   /** What an iteration that was cut off stood for. */
   @Experimental

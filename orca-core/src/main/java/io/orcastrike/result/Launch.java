@@ -40,6 +40,11 @@ public record Launch(Tool tool, String run, String search, String check, String 
     return new Launch(tool, "", "", "", "");
   }
 
+  /** Tells whether a secret was masked in one of these commands, so that it cannot be pasted. */
+  public static boolean isMasked(String command) {
+    return command.contains("***");
+  }
+
   /** Returns a copy that has no command for a search. */
   public Launch withoutSearch() {
     return new Launch(tool, run, "", check, folder);

@@ -48,13 +48,22 @@ public interface RunReport {
   }
 
   /**
-   * Returns in words why the run did not pass; empty if it passed. Thresholds that failed for the
-   * same cause share one reason.
+   * Returns what the run came to, as the terminal says it. Like the verdict, it is about the load
+   * alone, and not about sinks or a baseline.
    */
-  List<Notice> reasons();
+  Answer answer();
 
-  /** Returns in words all else that went wrong. A run that passed may have warnings too. */
-  List<Notice> warnings();
+  /**
+   * Returns all reasons why the run did not pass, each with any advice; empty if it passed. The
+   * {@link #answer} spreads them over its parts. The wording may change.
+   */
+  List<String> reasons();
+
+  /**
+   * Returns all else that went wrong, each with any advice, even if the run passed. The {@link
+   * #answer} has only those that bear on the verdict. The wording may change.
+   */
+  List<String> warnings();
 
   /** Returns the time from the start of the load to its end. */
   Duration elapsed();

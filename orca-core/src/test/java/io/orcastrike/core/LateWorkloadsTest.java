@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.within;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.internal.Durations;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.util.List;
@@ -115,7 +114,6 @@ class LateWorkloadsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
-        .extracting(Notice::text)
         .containsExactly(
             "workload \"late\" did not start within the run's maximum duration",
             "workload \"later\" did not start within the run's maximum duration");

@@ -3,15 +3,15 @@ package io.orcastrike.core;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Rate.perSecond;
-import static io.orcastrike.core.ReportNotices.warnings;
+import static io.orcastrike.core.ReportFaults.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,7 +40,6 @@ class LocalRunFailuresTest {
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons())
-        .map(Notice::toString)
         .singleElement()
         .asString()
         .isEqualTo("setUp failed: IllegalStateException: no target");
@@ -62,7 +61,7 @@ class LocalRunFailuresTest {
                 });
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst().toString())
+    assertThat(report.reasons().getFirst())
         .doesNotContain("joined")
         .contains(": prepare failed: NoClassDefFoundError: com/example/Client");
     assertThat(script.calls("prepare")).isEqualTo(3);
@@ -83,7 +82,7 @@ class LocalRunFailuresTest {
                 });
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst().toString())
+    assertThat(report.reasons().getFirst())
         .startsWith("drone-2: prepare failed: IllegalStateException: no disk");
     assertThat(script.calls("cleanup")).isEqualTo(script.calls("prepare"));
     Threads.assertGone("orca-");
@@ -99,9 +98,7 @@ class LocalRunFailuresTest {
                 });
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst().toString())
-        .contains("no target, nowhere")
-        .hasSizeLessThan(5_000);
+    assertThat(report.reasons().getFirst()).contains("no target, nowhere").hasSizeLessThan(5_000);
   }
 
   @Test
@@ -118,7 +115,7 @@ class LocalRunFailuresTest {
                 });
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst().toString()).contains("secret \"x\" is not set");
+    assertThat(report.reasons().getFirst()).contains("secret \"x\" is not set");
   }
 
   @Test
@@ -136,7 +133,7 @@ class LocalRunFailuresTest {
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(warnings(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .hasSize(3)
         .anySatisfy(text -> assertThat(text).startsWith("tearDown failed: AssertionError: target"))
         .anySatisfy(
@@ -160,7 +157,7 @@ class LocalRunFailuresTest {
       RunReport report =
           script.run().secrets(name -> Optional.of("sesame")).drones(2).start().await();
       assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-      assertThat(report.reasons().getFirst().toString()).contains("setUp returned a secret");
+      assertThat(report.reasons().getFirst()).contains("setUp returned a secret");
       assertThat(report.toString()).doesNotContain("sesame");
       assertThat(script.calls()).containsExactly("setUp", "tearDown");
     }
@@ -172,10 +169,10 @@ class LocalRunFailuresTest {
     values.put("url", null);
     RunReport report = new Script().setUp(parameters -> values).run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst().toString()).contains("setUp", "null", "url");
+    assertThat(report.reasons().getFirst()).contains("setUp", "null", "url");
     RunReport nothing = new Script().setUp(parameters -> null).run().start().await();
     assertThat(nothing.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(nothing.reasons().getFirst().toString()).contains("setUp returned null");
+    assertThat(nothing.reasons().getFirst()).contains("setUp returned null");
   }
 
   @Test
@@ -183,14 +180,14 @@ class LocalRunFailuresTest {
     Script script = new Script().setUp(parameters -> Map.of("x", "y".repeat(40_000)));
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst().toString()).contains("at most 32,768", "40,001");
+    assertThat(report.reasons().getFirst()).contains("at most 32,768", "40,001");
   }
 
   @Test
   void failsFastWhenRunCannotBeAnnounced() throws Exception {
     RunReport report = new Script().run().parameter("body", "x".repeat(300_000)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
-    assertThat(report.reasons().getFirst().toString()).contains("261,120");
+    assertThat(report.reasons().getFirst()).contains("261,120");
   }
 
   @Test
@@ -250,7 +247,6 @@ class LocalRunFailuresTest {
     RunReport report = script.run().clock(new BreakingClock()).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
-        .map(Notice::toString)
         .singleElement()
         .asString()
         .containsPattern("drone drone-1 [^;]*: IllegalStateException: the clock broke");
@@ -287,7 +283,7 @@ class LocalRunFailuresTest {
   void listsAWarningOfSeveralDronesOnce() throws Exception {
     Script script = new Script().prepare(drone -> ClientContext.of(drone).warn("no cache"));
     assertThat(warnings(script.run().drones(5).start().await()))
-        .map(Notice::text)
+        .map(ToldFault::text)
         .filteredOn(text -> text.contains("no cache"))
         .containsExactly("drone-1, drone-2, drone-3 and 2 more drones: no cache");
   }

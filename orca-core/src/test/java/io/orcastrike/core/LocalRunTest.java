@@ -4,8 +4,8 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
-import static io.orcastrike.core.ReportNotices.notices;
-import static io.orcastrike.core.ReportNotices.warnings;
+import static io.orcastrike.core.ReportFaults.notices;
+import static io.orcastrike.core.ReportFaults.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,10 +20,10 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
+import io.orcastrike.result.internal.wording.ToldFault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,7 +151,7 @@ class LocalRunTest {
     RunReport report =
         script.run().parameter("asked in prepare", "1").parameter("raet", "2").start().await();
     assertThat(warnings(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly("parameter \"raet\" is not used; the test reads only [asked in prepare]");
   }
 
@@ -312,7 +312,7 @@ class LocalRunTest {
     assertThat(report.drones().getFirst().results()).containsKey("session");
     assertThat(report.setup().get("login")).startsWith("as ").doesNotContain("sesame");
     assertThat(warnings(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .anyMatch(warning -> warning.contains("still open"));
     assertThat(report.toString()).doesNotContain("sesame").doesNotContain("-open-");
   }
@@ -340,7 +340,6 @@ class LocalRunTest {
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons())
-        .map(Notice::toString)
         .singleElement()
         .asString()
         .doesNotContain("joined")

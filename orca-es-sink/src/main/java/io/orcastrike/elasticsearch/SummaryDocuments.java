@@ -10,7 +10,6 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -65,7 +64,6 @@ final class SummaryDocuments {
             .put(
                 Fields.REASONS,
                 Stream.concat(report.reasons().stream(), report.warnings().stream())
-                    .map(Notice::toString)
                     .collect(Collectors.joining("; ")))
             .put(Fields.COMPLETE, report.hasAllData())
             .put(Fields.DURATION_S, report.elapsed().toNanos() / 1e9)

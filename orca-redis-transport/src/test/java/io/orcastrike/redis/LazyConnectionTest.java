@@ -117,7 +117,7 @@ class LazyConnectionTest {
     RunReport report = Orca.test(() -> TEST).on(brief).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
-    assertThat(report.reasons().getFirst().text())
+    assertThat(report.reasons().getFirst())
         .startsWith("cannot reach the drones: " + reason)
         .contains(server.hostAndPort() + " cannot be reached");
   }

@@ -4,18 +4,18 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.BaselineAnswer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
-import io.orcastrike.report.internal.answer.Line;
 import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
 import io.orcastrike.report.internal.text.RunText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextPage;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 @Experimental
 public final class TextSummary {
-  private final Answer answer;
+  private final StyledAnswer answer;
   private final Consumer<TextPage> details;
   private boolean color;
   private boolean unicode;
@@ -47,7 +47,7 @@ public final class TextSummary {
   private List<Path> files = List.of();
   private List<Line> next = List.of();
 
-  private TextSummary(Answer answer, Consumer<TextPage> details) {
+  private TextSummary(StyledAnswer answer, Consumer<TextPage> details) {
     this.answer = answer;
     this.details = details;
   }
@@ -137,16 +137,16 @@ public final class TextSummary {
 
   /** Returns only the answer and the report's path, ending with a line break. */
   public String brief() {
-    Answer warned = answer.withWarnings(warnings);
+    StyledAnswer warned = answer.withWarnings(warnings);
     AnswerText text = new AnswerText(capabilities());
     return joined(text.lines(next.isEmpty() ? warned : warned.withNext(next)))
         + joined(text.lines(List.of(files())));
   }
 
   /** Names the page, which the other files lie beside, or else all files. */
-  private Answer.Part files() {
+  private StyledAnswer.Part files() {
     List<Path> reports = files.stream().filter(file -> file.toString().endsWith(".html")).toList();
-    return new Answer.Part(
+    return new StyledAnswer.Part(
         reports.isEmpty() ? "Files" : "Report",
         (reports.isEmpty() ? files : reports)
             .stream().map(file -> Line.path(file.toString())).toList());

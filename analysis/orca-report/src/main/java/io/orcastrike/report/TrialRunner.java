@@ -6,7 +6,6 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.result.Deliveries;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -113,9 +112,7 @@ final class TrialRunner {
 
   private void fail(RunReport report, Deliveries deliveries) {
     Optional<String> reason =
-        Stream.concat(
-                deliveries.failures().stream(), report.reasons().stream().map(Notice::toString))
-            .findFirst();
+        Stream.concat(deliveries.failures().stream(), report.reasons().stream()).findFirst();
     deciding = deciding.endedBy(new EarlyEnd(report, deliveries.outcome(report), reason));
   }
 

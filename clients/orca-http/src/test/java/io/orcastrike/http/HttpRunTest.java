@@ -27,7 +27,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
@@ -299,7 +299,7 @@ class HttpRunTest {
       assertThat(ids).hasValue(200);
       assertThat(things).containsExactly("/things/1");
       assertThat(report.warnings())
-          .anySatisfy(warning -> assertThat(warning.toString()).contains("1 not deleted"));
+          .anySatisfy(warning -> assertThat(warning).contains("1 not deleted"));
     }
   }
 
@@ -338,9 +338,7 @@ class HttpRunTest {
               failedTime("load").atMost(1));
 
       assertThat(allowed.verdict()).as("%s", allowed.reasons()).isEqualTo(Verdict.PASSED);
-      assertThat(allowed.warnings())
-          .extracting(Notice::kind)
-          .contains(Notice.Kind.DEFAULT_THRESHOLD);
+      assertThat(allowed.faults(Fault.DefaultExceeded.class)).isNotEmpty();
     }
   }
 

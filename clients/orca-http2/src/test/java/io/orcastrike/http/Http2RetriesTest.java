@@ -37,7 +37,7 @@ class Http2RetriesTest {
   @Test
   void doesNotWarnOfASmallShare() throws Exception {
     assertThat(run(20, peer -> peer.socket.close()).warnings())
-        .noneMatch(warning -> warning.text().contains("retried"));
+        .noneMatch(warning -> warning.contains("retried"));
   }
 
   @Test
@@ -45,7 +45,7 @@ class Http2RetriesTest {
     RunReport report = run(1, peer -> peer.goAway(1));
 
     assertThat(report).passed().counter("http retries").isEqualTo(5);
-    assertThat(report.warnings()).noneMatch(warning -> warning.text().contains("retried"));
+    assertThat(report.warnings()).noneMatch(warning -> warning.contains("retried"));
   }
 
   /** Uses six connections. Each answers some requests, and ends at the next one. */

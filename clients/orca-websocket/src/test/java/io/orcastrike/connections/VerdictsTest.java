@@ -148,7 +148,7 @@ class VerdictsTest {
 
     OrcaAssertions.assertThat(report).passed().hasNoErrors();
     assertThat(report.warnings())
-        .filteredOn(warning -> warning.text().startsWith("the target ended 4 of 4 "))
+        .filteredOn(warning -> warning.startsWith("the target ended 4 of 4 "))
         .hasSize(warns ? 1 : 0);
   }
 

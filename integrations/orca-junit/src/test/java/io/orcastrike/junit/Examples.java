@@ -18,7 +18,6 @@ import io.orcastrike.api.Rate;
 import io.orcastrike.core.Orca;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.file.JUnitXml;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.IntervalSink;
@@ -132,7 +131,6 @@ final class Examples {
     @OrcaTest(value = Shop.class, metrics = "http://127.0.0.1:1/metrics", jvm = "127.0.0.1:1")
     void passesWithWarning(RunReport report) {
       Assertions.assertThat(report.warnings())
-          .map(Notice::toString)
           .anyMatch(warning -> warning.startsWith("http://127.0.0.1:1/metrics: no metrics"))
           .anyMatch(warning -> warning.contains("jmxremote.port=1"));
     }

@@ -12,7 +12,6 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetMetric;
@@ -129,9 +128,8 @@ class MicrometerSinkTest extends ResultSinkContract {
     MicrometerSink.to(registry)
         .ended(
             SampleReports.builder("shop")
-                .fault(
-                    new Fault.Message(Notice.Kind.DEFAULT_THRESHOLD, "8% of the requests failed"))
-                .fault(new Fault.Message(Notice.Kind.DRONE, "late"))
+                .fault(new Fault.Message(Fault.Topic.TEST, "8% of the requests failed"))
+                .fault(new Fault.Message(Fault.Topic.DRONE, "late"))
                 .build());
 
     assertThat(gauge("orca.verdict.warnings", Tags.empty())).isOne();

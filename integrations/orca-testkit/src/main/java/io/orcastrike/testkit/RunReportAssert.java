@@ -5,7 +5,6 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -254,10 +253,9 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
   }
 
   private RunReportAssert contains(
-      List<Notice> notices, List<String> ofSinks, String what, String text) {
+      List<String> ofRun, List<String> ofSinks, String what, String text) {
     boolean found =
-        Stream.concat(notices.stream().map(Notice::toString), ofSinks.stream())
-            .anyMatch(each -> each.contains(text));
+        Stream.concat(ofRun.stream(), ofSinks.stream()).anyMatch(each -> each.contains(text));
     return rule(found, "a %s that contains \"%s\"".formatted(what, text));
   }
 

@@ -16,7 +16,6 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.Remark;
@@ -177,7 +176,7 @@ public final class SampleReports {
     RunReport report(Verdict verdict, List<Fault> reasons) {
       List<Fault> faults = new ArrayList<>(reasons);
       if (drones > 0) {
-        faults.add(new Fault.Message(Kind.TEST, name));
+        faults.add(new Fault.Message(Fault.Topic.TEST, name));
       }
       boolean began = drones > 0;
       boolean lostDrone = began && verdict != Verdict.PASSED;

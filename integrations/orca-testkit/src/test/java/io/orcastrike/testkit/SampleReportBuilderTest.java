@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -88,6 +87,6 @@ class SampleReportBuilderTest {
     assertThat(second.counters()).containsEntry("orders", 2L);
     assertThat(second.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(second.faults()).containsExactly(late);
-    assertThat(second.reasons()).flatMap(Notice::faults).containsExactly(late);
+    assertThat(second.faults(Fault.Decisive.class)).map(Fault.class::cast).containsExactly(late);
   }
 }

@@ -2,7 +2,7 @@ package io.orcastrike.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
@@ -28,8 +28,8 @@ class SampleReportsTest {
         .filteredOn(each -> each.state() == State.FAILED)
         .extracting(ThresholdResult::expression)
         .containsExactly("p95(step shop) < 5 ms");
-    assertThat(report.reasons())
-        .extracting(Notice::subject)
+    assertThat(report.faults(Fault.ThresholdNotPassed.class))
+        .extracting(each -> each.threshold().expression())
         .containsExactly("p95(step shop) < 5 ms");
   }
 }

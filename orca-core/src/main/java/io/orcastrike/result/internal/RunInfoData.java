@@ -1,6 +1,5 @@
 package io.orcastrike.result.internal;
 
-import io.orcastrike.api.Target;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.LockedFile;
@@ -11,7 +10,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The implementation of {@link RunInfo}. */
 @RecordBuilder
@@ -74,14 +72,5 @@ public record RunInfoData(
   /** Returns a builder that begins with the values of another. */
   public static RunInfoDataBuilder toBuilder(RunInfo from) {
     return RunInfoDataBuilder.builder((RunInfoData) from);
-  }
-
-  /** Returns the host and port of one of the {@link #targets}, if it has them. */
-  public static Stream<Target> address(String origin) {
-    try {
-      return Stream.of(Target.of(origin));
-    } catch (IllegalArgumentException e) {
-      return Stream.empty(); // masked, or not an address
-    }
   }
 }

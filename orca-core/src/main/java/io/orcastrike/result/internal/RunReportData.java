@@ -1,10 +1,12 @@
 package io.orcastrike.result.internal;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.orcastrike.result.Answer;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.CustomValues;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
@@ -13,7 +15,6 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Rates;
@@ -29,7 +30,9 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.WorkloadResult;
-import io.orcastrike.result.internal.wording.Notices;
+import io.orcastrike.result.internal.wording.AnswerWording;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFaults;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
@@ -133,13 +136,18 @@ public record RunReportData(
 
   @Override
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
-  public List<Notice> reasons() {
-    return new Notices(this).reasons();
+  public List<String> reasons() {
+    return new ToldFaults(this).reasons().stream().map(ToldFault::toString).toList();
   }
 
   @Override
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
-  public List<Notice> warnings() {
-    return new Notices(this).warnings();
+  public List<String> warnings() {
+    return new ToldFaults(this).warnings().stream().map(ToldFault::toString).toList();
+  }
+
+  @Override
+  public Answer answer() {
+    return new AnswerWording(this, Deliveries.NONE).answer();
   }
 }

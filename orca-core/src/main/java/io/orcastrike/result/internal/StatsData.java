@@ -254,18 +254,6 @@ public record StatsData(
     return joinSteps(wanted, outerSteps(this).filter(each -> each.name().equals(wanted)).toList());
   }
 
-  /**
-   * Tells whether a run or a scenario has failures, but none of them is a request's. In a scenario
-   * without steps, each iteration is a request.
-   */
-  public static boolean failedOnlyBetweenRequests(Stats within) {
-    return within.failed() > 0
-        && within.requests().stream().allMatch(each -> each.failed() == 0)
-        && nodes(within)
-            .filter(each -> each.kind() == Kind.SCENARIO && each.failed() > 0)
-            .noneMatch(each -> each.requests().isEmpty());
-  }
-
   /** Returns {@link #step} of every name at once. */
   public static Map<String, Stats> steps(Stats within) {
     Map<String, Stats> steps = new HashMap<>();

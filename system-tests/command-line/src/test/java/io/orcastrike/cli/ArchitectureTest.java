@@ -470,7 +470,7 @@ class ArchitectureTest {
     assertThat(in("result"))
         .filteredOn(type -> isStable(type) && !type.isInterface() && !type.isEnum())
         .extracting(JavaClass::getSimpleName)
-        .containsOnly("Bucket", "Delivery", "Distribution", "LockedFile", "Notice", "Point");
+        .containsOnly("Answer", "Bucket", "Delivery", "Distribution", "LockedFile", "Point");
   }
 
   @Test

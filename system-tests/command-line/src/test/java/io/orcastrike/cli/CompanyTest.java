@@ -58,7 +58,7 @@ class CompanyTest {
     Stats all = report.measured();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(all.failed()).isZero();
-    assertThat(report.warnings()).anyMatch(each -> each.text().contains("shop.test"));
+    assertThat(report.warnings()).anyMatch(each -> each.contains("shop.test"));
 
     List<String> requests = Files.readAllLines(folder.resolve("access.log"));
     Map.of("order", "/orders", "stock", "/stock")

@@ -128,7 +128,7 @@ class HostileJmxTest {
     Orca.Builder library = Orca.test(() -> parameters -> plan);
 
     assertThat(library.probe(JvmProbe.of("127.0.0.1:" + port)).start().await().warnings())
-        .anyMatch(warning -> warning.text().contains("REJECTED"));
+        .anyMatch(warning -> warning.contains("REJECTED"));
     assertThat(run()).contains("REJECTED", "more than JMX needs");
     assertThat(DESERIALIZED).hasValue(0);
     assertThat(ObjectInputFilter.Config.getSerialFilter()).isNull();

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.fixtures.Await;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -80,7 +79,7 @@ class LiveExportTest {
       RunReport report = run("Shop", SHOP, url, "--drones", "2");
       assertThat(report.drones()).hasSize(2);
       assertThat(report.warmUp().failed()).isPositive();
-      assertThat(report.warnings()).map(Notice::text).noneMatch(text -> text.contains("otlp"));
+      assertThat(report.warnings()).noneMatch(text -> text.contains("otlp"));
 
       Dashboard dashboard = new Dashboard(receiver, report);
       Await.until(() -> receiver.flush() && dashboard.hasVerdict());

@@ -21,7 +21,6 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Finding;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.StatementResult;
 import java.io.IOException;
@@ -428,6 +427,6 @@ class PostgresTest {
   }
 
   private static String warnings(RunReport report) {
-    return report.warnings().stream().map(Notice::text).collect(Collectors.joining("\n"));
+    return report.warnings().stream().collect(Collectors.joining("\n"));
   }
 }

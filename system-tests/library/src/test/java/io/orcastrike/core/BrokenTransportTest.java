@@ -57,6 +57,6 @@ class BrokenTransportTest {
     RunReport report = run.on(Swarm.on(new Broken(failure))).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
-    return report.reasons().getFirst().text();
+    return report.reasons().getFirst();
   }
 }

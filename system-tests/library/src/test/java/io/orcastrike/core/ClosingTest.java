@@ -13,7 +13,6 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.Jar;
 import io.orcastrike.core.loader.JarLoader;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -125,10 +124,7 @@ class ClosingTest {
     RunReport report = script.run().start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.warnings())
-        .map(Notice::text)
-        .filteredOn(text -> text.contains(warning))
-        .hasSize(1);
+    assertThat(report.warnings()).filteredOn(text -> text.contains(warning)).hasSize(1);
     assertClosedInOrder(1);
     assertThat(DebugRun.of(script.run()).warnings()).anyMatch(text -> text.startsWith(warning));
   }

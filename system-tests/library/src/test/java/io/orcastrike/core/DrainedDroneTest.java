@@ -11,7 +11,6 @@ import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -134,9 +133,7 @@ class DrainedDroneTest {
     assertThat(drone.needsRestart()).isFalse();
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons())
-        .map(Notice::toString)
-        .containsExactly("drone a was lost: it was stopped");
+    assertThat(report.reasons()).containsExactly("drone a was lost: it was stopped");
     assertThat(report.iterationTotals().balanced()).isTrue();
   }
 
@@ -158,8 +155,6 @@ class DrainedDroneTest {
     mayClose.countDown();
 
     assertThat(report.iterationTotals().succeeded()).isEqualTo(20);
-    assertThat(report.warnings())
-        .map(Notice::text)
-        .anyMatch(text -> text.contains("cleanup had not finished"));
+    assertThat(report.warnings()).anyMatch(text -> text.contains("cleanup had not finished"));
   }
 }

@@ -9,7 +9,6 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.time.FreezeProofClock;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -94,7 +93,7 @@ class EmbeddedRunTest {
     assertThat(later.state()).isEqualTo(Progress.State.RUNNING);
     assertThat(later.drones()).hasSize(2).allMatch(Progress.DroneStatus::working);
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(report.reasons()).map(Notice::toString).containsExactly("seen enough");
+    assertThat(report.reasons()).containsExactly("seen enough");
     assertThat(run.await(Duration.ZERO)).containsSame(report);
     assertThat(run.report()).containsSame(report);
     assertThat(run.progress().orElseThrow().iterationTotals().started())

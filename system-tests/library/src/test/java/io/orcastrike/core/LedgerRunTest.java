@@ -4,7 +4,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.lost;
-import static io.orcastrike.core.ReportNotices.notices;
+import static io.orcastrike.core.ReportFaults.notices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
@@ -19,11 +19,12 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
 import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -152,13 +153,9 @@ class LedgerRunTest {
     assertThat(orders.resent().orElseThrow()).isEqualTo(6);
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(report))
-        .extracting(Notice::kind)
-        .containsExactly(
-            Notice.Kind.THRESHOLD,
-            Notice.Kind.THRESHOLD,
-            Notice.Kind.THRESHOLD,
-            Notice.Kind.DEFAULT_THRESHOLD);
-    assertThat(report.reasons().getFirst().toString())
+        .extracting(ToldFault::part)
+        .containsExactly(Part.LIMIT, Part.LIMIT, Part.LIMIT, Part.DEFAULT_WARNING);
+    assertThat(report.reasons().getFirst())
         .startsWith(
             "threshold failed: lost(orders) was 6 (default limit 0); 6 acknowledged writes are"
                 + " missing, all written between 00:0");
@@ -194,7 +191,7 @@ class LedgerRunTest {
             .await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.reasons().getFirst().toString())
+    assertThat(report.reasons().getFirst())
         .contains("was 60 (limit 59)")
         .endsWith("check that it reads where they are stored");
   }
@@ -228,7 +225,7 @@ class LedgerRunTest {
     assertThat(report.ledgers().getFirst().lost()).isEmpty();
     assertThat(report.thresholds().getLast().observedText()).isEqualTo("unknown");
     assertThat(notices(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .singleElement()
         .asString()
         .contains("the reader failed: IOException: connection reset");
@@ -248,7 +245,7 @@ class LedgerRunTest {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.ledgers().getFirst().lost().orElseThrow().count()).isZero();
     assertThat(notices(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly(
             "threshold has no data: lost(orders) (default limit 0); no write was acknowledged",
             "scenario \"buy\" failed 60 of 60 times: IOException: refused; errorRate(scenario buy)"
@@ -309,7 +306,7 @@ class LedgerRunTest {
     assertThat(script.calls()).endsWith("cleanup", "read", "check t1", "tearDown");
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .singleElement()
         .asString()
         .startsWith(
@@ -329,7 +326,7 @@ class LedgerRunTest {
                     }));
 
     assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(report.reasons().getFirst().toString()).contains("IOException: no database");
+    assertThat(report.reasons().getFirst()).contains("IOException: no database");
   }
 
   @Test

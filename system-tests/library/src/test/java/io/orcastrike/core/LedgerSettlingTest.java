@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Plan;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -109,7 +108,6 @@ class LedgerSettlingTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(report.reasons())
-        .map(Notice::toString)
         .anyMatch(text -> text.contains("late duplicates are unknown: the reader failed"));
   }
 

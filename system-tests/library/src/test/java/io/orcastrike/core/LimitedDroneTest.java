@@ -15,7 +15,6 @@ import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -103,7 +102,6 @@ class LimitedDroneTest {
     RunReport report = builder(3).on(swarm.size(1)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
-        .map(Notice::toString)
         .containsExactly(
             "0 of 1 drones joined; d1 refused: the drone allows only *.test.example, but the plan"
                 + " targets shop.example:443; add the target to the drone to allow it; the drone's"

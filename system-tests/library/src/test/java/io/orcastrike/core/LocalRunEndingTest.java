@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.nio.file.Path;
@@ -46,7 +45,7 @@ class LocalRunEndingTest {
     finish.countDown();
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(report.reasons()).map(Notice::toString).startsWith("Ctrl-C");
+    assertThat(report.reasons()).startsWith("Ctrl-C");
     assertThat(report.hasAllData()).isTrue();
     assertThat(report.iterationTotals().started()).isGreaterThanOrEqualTo(4);
     assertThat(report.iterationTotals().succeeded()).isEqualTo(report.iterationTotals().started());
@@ -133,10 +132,8 @@ class LocalRunEndingTest {
                         .build());
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
-    assertThat(report.reasons().getFirst().toString())
-        .startsWith("threshold")
-        .endsWith("ended the run early");
-    assertThat(report.reasons().getFirst().kind()).isEqualTo(Notice.Kind.ENDED_BY_THRESHOLD);
+    assertThat(report.reasons().getFirst()).startsWith("threshold").endsWith("ended the run early");
+    assertThat(report.faults().getFirst()).isInstanceOf(Fault.EndedByThreshold.class);
     assertThat(report.hasAllData()).isTrue();
     assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofSeconds(20));
@@ -160,7 +157,6 @@ class LocalRunEndingTest {
     free.set(true);
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
-        .map(Notice::toString)
         .contains("1 iteration of workload \"load\" did not stop when interrupted");
     assertThat(report.iterationTotals().interrupted()).isEqualTo(1);
     assertThat(report.iterationTotals().balanced()).isTrue();

@@ -6,8 +6,8 @@ import static io.orcastrike.api.Metric.checkRate;
 import static io.orcastrike.api.Metric.counter;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
-import static io.orcastrike.core.ReportNotices.notices;
-import static io.orcastrike.core.ReportNotices.warnings;
+import static io.orcastrike.core.ReportFaults.notices;
+import static io.orcastrike.core.ReportFaults.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
@@ -23,11 +23,13 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -98,7 +100,10 @@ class MistakesTest {
 
     String text = unrecorded("a call without a step name, step \"order\"");
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(notices(report)).isEqualTo(warnings(report)).map(Notice::text).containsExactly(text);
+    assertThat(notices(report))
+        .isEqualTo(warnings(report))
+        .map(ToldFault::text)
+        .containsExactly(text);
     assertThat(DebugRun.of(run).warnings()).containsExactly(text);
   }
 
@@ -125,7 +130,7 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(notices(report)).map(Notice::text).containsExactly(unrecorded("step \"pay\""));
+    assertThat(notices(report)).map(ToldFault::text).containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test
@@ -140,7 +145,7 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(notices(report)).map(Notice::text).containsExactly(unrecorded("step \"pay\""));
+    assertThat(notices(report)).map(ToldFault::text).containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test
@@ -181,11 +186,12 @@ class MistakesTest {
         "scenario \"scenario\" recorded no step; send a request, or wrap the work in step(...)";
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons())
-        .map(Notice::text)
-        .containsExactly("check \"has items\" failed 7 of 12 times");
+        .singleElement()
+        .asString()
+        .endsWith(": check \"has items\" failed 7 of 12 times");
     assertThat(warnings(report))
-        .extracting(Notice::kind, Notice::toString)
-        .containsExactly(tuple(Notice.Kind.TEST, noStep));
+        .extracting(ToldFault::part, ToldFault::toString)
+        .containsExactly(tuple(Part.WARNING, noStep));
     assertThat(DebugRun.of(run).warnings()).containsExactly(noStep);
   }
 
@@ -260,8 +266,10 @@ class MistakesTest {
     RunReport report = script.run().secrets(name -> Optional.of("open-sesame")).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
-    assertThat(report.reasons()).map(Notice::kind).containsExactly(Notice.Kind.TEST);
-    assertThat(report.reasons().getFirst().text())
+    assertThat(report.faults(Fault.Decisive.class))
+        .singleElement()
+        .isInstanceOf(Fault.Mistake.class);
+    assertThat(report.reasons().getFirst())
         .contains("no account has ")
         .doesNotContain("open-sesame");
   }

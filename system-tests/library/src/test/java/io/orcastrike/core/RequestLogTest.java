@@ -250,8 +250,7 @@ class RequestLogTest {
         Orca.test(() -> new RemovesFolder(folder)).requestLog(folder).start().await();
 
     assertThat(report.warnings())
-        .anyMatch(
-            warning -> warning.text().matches("drone-1: request log .* 3 of 3 rows missing: .*"));
+        .anyMatch(warning -> warning.matches("drone-1: request log .* 3 of 3 rows missing: .*"));
   }
 
   private record RemovesFolder(Path folder) implements LoadTest {

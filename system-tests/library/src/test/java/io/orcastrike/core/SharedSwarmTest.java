@@ -179,7 +179,7 @@ class SharedSwarmTest {
 
     run.close();
 
-    assertThat(run.await().warnings().getFirst().text())
+    assertThat(run.await().warnings().getFirst())
         .isEqualTo("setUp failed: it had not returned when the run was stopped");
   }
 
@@ -387,7 +387,7 @@ class SharedSwarmTest {
             .await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons().getFirst().text())
+    assertThat(report.reasons().getFirst())
         .startsWith("drone a stopped generating load")
         .contains("--max-duration of 2 s");
     assertThat(report.losses()).isEmpty();

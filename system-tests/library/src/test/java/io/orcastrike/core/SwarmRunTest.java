@@ -15,7 +15,6 @@ import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -123,7 +122,6 @@ class SwarmRunTest {
     RunReport report = lead(2).on(hasty).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
-        .map(Notice::toString)
         .containsExactly("0 of 2 drones joined; the swarm has only 1 drone for this run (a)");
     assertThat(lead(1).start().await().verdict()).isEqualTo(Verdict.PASSED);
   }
@@ -138,7 +136,6 @@ class SwarmRunTest {
     RunReport report = lead(1).on(swarm.size(1)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
-        .map(Notice::toString)
         .containsExactly(
             "0 of 1 drones joined; strict refused: this drone may not run " + loader.name());
   }
@@ -170,7 +167,6 @@ class SwarmRunTest {
     Swarm hasty = swarm.quorumWithin(Duration.ofMillis(500));
     RunReport report = lead(1).on(hasty.namespace("others")).start().await();
     assertThat(report.reasons())
-        .map(Notice::toString)
         .singleElement()
         .asString()
         .startsWith("0 of 1 drones joined; none answered")
@@ -190,11 +186,10 @@ class SwarmRunTest {
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
-        .map(Notice::toString)
         .singleElement()
         .asString()
         .isEqualTo("drone a was lost: it was stopped");
-    assertThat(report.warnings()).map(Notice::text).noneMatch(text -> text.contains("was lost"));
+    assertThat(report.warnings()).noneMatch(text -> text.contains("was lost"));
     // One may have been interrupted before its first instruction.
     long ran = numbers.size();
     assertThat(report.iterationTotals().started())
@@ -214,9 +209,7 @@ class SwarmRunTest {
     stopped.close();
     RunReport report = run.await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(report.warnings())
-        .map(Notice::toString)
-        .contains("drone a was lost: it was stopped");
+    assertThat(report.warnings()).contains("drone a was lost: it was stopped");
     assertThat(numbers).doesNotHaveDuplicates();
     assertThat(report.iterationTotals().started())
         .isBetween((long) numbers.size(), numbers.size() + report.iterationTotals().interrupted());

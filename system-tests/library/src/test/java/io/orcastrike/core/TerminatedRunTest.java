@@ -1,13 +1,14 @@
 package io.orcastrike.core;
 
 import static io.orcastrike.api.LoadProfile.users;
-import static io.orcastrike.core.ReportNotices.warnings;
+import static io.orcastrike.core.ReportFaults.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.leader.NotedRecordSink;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -53,12 +54,11 @@ class TerminatedRunTest {
     RunReport report = terminate(run);
 
     assertThat(report.reasons())
-        .map(Notice::toString)
         .anyMatch(text -> text.startsWith("drone drone-1 was lost: it had not reported the end"));
     assertThat(warnings(report))
         .filteredOn(each -> each.text().contains("when the run was stopped"))
-        .map(Notice::kind)
-        .containsExactly(Notice.Kind.TEST, Notice.Kind.PROBE);
+        .map(each -> ((Fault.Message) each.fault()).topic())
+        .containsExactly(Fault.Topic.TEST, Fault.Topic.PROBE);
     assertThat(run.deliveries().warnings())
         .containsExactly("sink elsewhere had not finished when the run was stopped");
     assertThat(report.iterationTotals().failed()).isEqualTo(1);
@@ -78,7 +78,7 @@ class TerminatedRunTest {
     RunReport report = terminate(script.run().probe(probe).sink(sinkHangingAt("check")).start());
 
     assertThat(warnings(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .singleElement()
         .asString()
         .endsWith("had not started when the run was stopped");

@@ -15,9 +15,11 @@ import io.orcastrike.oracle.Oracle.Range;
 import io.orcastrike.oracle.Oracle.Row;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ToldFaults;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -117,10 +119,16 @@ class FaultOracleTest {
     RunReport report = drawn.run.run(drawn.plan.build(), seed % 3 == 0 ? 1 : 3);
 
     Oracle log = Oracle.read(logs, Instant.EPOCH, 0, drawn.loads);
-    List<Notice> notices =
-        Stream.concat(report.reasons().stream(), report.warnings().stream()).toList();
-    assertThat(notices).flatMap(Notice::faults).isNotEmpty();
-    notices.forEach(each -> checkFaults(drawn, log, each.faults(), each.text()));
+    List<ToldFault> notices =
+        Stream.concat(
+                new ToldFaults(report).reasons().stream(),
+                new ToldFaults(report).warnings().stream())
+            .toList();
+    assertThat(notices).flatMap(ToldFault::faults).isNotEmpty();
+    // The sentence of a limit has its explanation, which is checked next.
+    notices.stream()
+        .filter(each -> each.part() != Part.LIMIT)
+        .forEach(each -> checkFaults(drawn, log, each.faults(), each.text()));
     report.thresholds().forEach(each -> checkFaults(drawn, log, each.faults(), each.explanation()));
     for (Rule rule : RULES) {
       ThresholdResult result =
@@ -149,9 +157,9 @@ class FaultOracleTest {
   }
 
   private static void checkObserved(
-      Rule rule, ThresholdResult result, Oracle log, List<Notice> notices) {
+      Rule rule, ThresholdResult result, Oracle log, List<ToldFault> notices) {
     Oracle period = log;
-    String shown = result.metric() + " was " + result.observedText();
+    String shown = " was " + result.observedText();
     if (result.windowEnd().isPresent()) {
       int end = (int) result.windowEnd().get().toSeconds();
       assertThat(result.windowStart()).contains(ofSeconds(end - WINDOW));
@@ -159,9 +167,10 @@ class FaultOracleTest {
       shown += " in the window from " + Formats.clock(end - WINDOW) + " to " + Formats.clock(end);
     }
     check(shown, result.observed(), rule.figure.apply(period));
-    for (Notice notice : notices) {
-      if (notice.subject().equals(result.expression()) && result.observed().isPresent()) {
-        assertThat(notice.toString()).contains(shown);
+    for (ToldFault notice : notices) {
+      if (notice.fault().equals(new Fault.ThresholdNotPassed(result))
+          && result.observed().isPresent()) {
+        assertThat(notice.toString()).contains(result.description(), shown);
       }
     }
     for (Fault fault : result.faults()) {

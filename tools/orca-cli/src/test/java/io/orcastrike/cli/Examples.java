@@ -13,7 +13,6 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Load;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
@@ -297,7 +296,7 @@ public final class Examples {
                     THRESHOLDS.stream()
                         .filter(each -> each.state() == ThresholdResult.State.FAILED)
                         .map(Fault.ThresholdNotPassed::new),
-                    Stream.of(new Fault.Message(Notice.Kind.DRONE, "the clock of d1 was stepped")))
+                    Stream.of(new Fault.Message(Fault.Topic.DRONE, "the clock of d1 was stepped")))
                 .toList())
         .elapsed(Duration.ofMillis(72_100))
         .iterationTotals(TOTALS)

@@ -4,11 +4,10 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.BaselineAnswer;
-import io.orcastrike.report.internal.answer.Breach;
 import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.result.Deliveries;
@@ -16,6 +15,7 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ public final class JUnitXml implements OutcomeSink {
    * which fails if the run is worse or not comparable, and was not accepted.
    */
   public static void write(Path folder, BaselineResult checked) throws IOException {
-    Answer answer = new BaselineAnswer(checked).answer();
+    StyledAnswer answer = new BaselineAnswer(checked).answer();
     AtomicFile.write(
         folder.resolve("junit.xml"),
         text(checked.report(), checked.deliveries(), answer, checked.comparison()));
@@ -68,7 +68,10 @@ public final class JUnitXml implements OutcomeSink {
   }
 
   private static String text(
-      RunReport report, Deliveries deliveries, Answer answer, Optional<Comparison> comparison) {
+      RunReport report,
+      Deliveries deliveries,
+      StyledAnswer answer,
+      Optional<Comparison> comparison) {
     List<Case> cases = new ArrayList<>();
     report.thresholds().forEach(each -> cases.add(ofThreshold(report, each)));
     String text = AnswerText.plain(answer);

@@ -8,22 +8,21 @@ import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.BaselineAnswer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.LimitFigures;
-import io.orcastrike.report.internal.answer.Line;
 import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
-import io.orcastrike.report.internal.format.Texts;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.TrialTable;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.Texts;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -123,7 +122,7 @@ public final class SummaryMarkdown implements OutcomeSink {
     }
   }
 
-  private static StringBuilder begin(Answer answer) {
+  private static StringBuilder begin(StyledAnswer answer) {
     StringBuilder document =
         new StringBuilder(
             "## %s %s: %s\n"
@@ -137,9 +136,9 @@ public final class SummaryMarkdown implements OutcomeSink {
     return document;
   }
 
-  private static void addParts(StringBuilder to, List<Answer.Part> parts) {
+  private static void addParts(StringBuilder to, List<StyledAnswer.Part> parts) {
     to.append(parts.isEmpty() ? "" : "\n");
-    for (Answer.Part part : parts) {
+    for (StyledAnswer.Part part : parts) {
       String lines =
           part.lines().stream().map(SummaryMarkdown::line).collect(Collectors.joining("\\\n  "));
       to.append("- **%s:** %s\n".formatted(part.label(), lines));
@@ -185,7 +184,7 @@ public final class SummaryMarkdown implements OutcomeSink {
         .append(tables.places())
         .append(tables.connections())
         .append(tables.costs());
-    addTexts(details, "Warnings", report.warnings().stream().map(Notice::toString).toList());
+    addTexts(details, "Warnings", report.warnings());
     addTexts(details, "Sinks", deliveries.sinks().stream().map(Delivery::description).toList());
     return folded("All figures", details.toString())
         + "\nRun `%s` of `%s`, seed %s, Orca %s\n"

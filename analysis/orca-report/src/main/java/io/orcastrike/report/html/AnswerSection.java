@@ -1,19 +1,19 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.Figures;
-import io.orcastrike.report.internal.answer.Line;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.result.Answer.Line;
 import java.util.List;
 
-/** Lays out an {@link Answer}. */
+/** Lays out an {@link StyledAnswer}. */
 final class AnswerSection {
   private AnswerSection() {}
 
-  static void write(HtmlWriter html, String id, Answer answer) {
+  static void write(HtmlWriter html, String id, StyledAnswer answer) {
     begin(html, id, answer.style());
     html.begin("span").element("strong", answer.outcome()).text(" ");
     html.element("span", answer.headline(), "dir", "auto").end().end();
@@ -30,9 +30,9 @@ final class AnswerSection {
     style.write(html, 26);
   }
 
-  static void write(HtmlWriter html, List<Answer.Part> parts) {
+  static void write(HtmlWriter html, List<StyledAnswer.Part> parts) {
     html.begin("dl");
-    for (Answer.Part part : parts) {
+    for (StyledAnswer.Part part : parts) {
       html.element("dt", part.label());
       for (Line line : part.lines()) {
         if (line.kind() == Line.Kind.TEXT) {

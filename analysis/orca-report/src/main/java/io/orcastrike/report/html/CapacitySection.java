@@ -2,15 +2,15 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.answer.TrialFigures;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.TrialTable;
 
 /** The answer of a capacity search, a chart of the figure that decided it, and its trials. */
 record CapacitySection(CapacitySearchResult search, DecidingRuns runs) {
-  Answer answer() {
+  StyledAnswer answer() {
     return CapacityAnswer.of(search, runs);
   }
 

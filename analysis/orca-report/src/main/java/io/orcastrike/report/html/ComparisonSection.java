@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.ComparedFigure;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import java.util.Locale;
 
@@ -14,7 +14,7 @@ final class ComparisonSection {
 
   /** Writes the answer beside a chart of the figure that decided the comparison. */
   static void writeOpening(
-      HtmlWriter html, String plan, Answer answer, ComparisonAnswer comparison) {
+      HtmlWriter html, String plan, StyledAnswer answer, ComparisonAnswer comparison) {
     html.begin("header");
     HeaderSection.title(html, plan, comparison.sides());
     html.begin("div", "class", "opening");

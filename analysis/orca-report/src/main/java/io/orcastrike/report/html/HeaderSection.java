@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.answer.Answer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -11,7 +11,7 @@ import java.time.temporal.ChronoUnit;
 final class HeaderSection {
   private HeaderSection() {}
 
-  static void write(HtmlWriter html, RunReport report, Answer answer) {
+  static void write(HtmlWriter html, RunReport report, StyledAnswer answer) {
     html.begin("header");
     title(html, report.info().plan(), subtitle(report));
     html.begin("div", "class", "opening");

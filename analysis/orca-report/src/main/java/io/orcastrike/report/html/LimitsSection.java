@@ -3,11 +3,11 @@ package io.orcastrike.report.html;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.wording.Limits;
 import java.util.List;
 
 /** Every limit of a run, including the defaults that passed. */

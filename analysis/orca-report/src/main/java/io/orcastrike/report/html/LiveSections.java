@@ -2,7 +2,6 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.answer.Breach;
 import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -16,6 +15,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.wording.Breach;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,6 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.answer.Breach;
-import io.orcastrike.report.internal.answer.Period;
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.ChartTimeline.Mark;
@@ -14,6 +12,8 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Period;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

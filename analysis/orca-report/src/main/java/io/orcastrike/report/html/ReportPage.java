@@ -5,10 +5,10 @@ import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.BaselineAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.Deliveries;
@@ -55,7 +55,7 @@ public final class ReportPage {
 
   /** Returns the page of a run. */
   public static ReportPage of(RunReport report, Deliveries deliveries) {
-    Answer answer = RunAnswer.of(report, deliveries);
+    StyledAnswer answer = RunAnswer.of(report, deliveries);
     return new ReportPage(
         report,
         deliveries,
@@ -68,7 +68,7 @@ public final class ReportPage {
   public static ReportPage of(BaselineResult checked) {
     RunReport report = checked.report();
     BaselineAnswer baseline = new BaselineAnswer(checked);
-    Answer answer = baseline.answer();
+    StyledAnswer answer = baseline.answer();
     Consumer<PageBody> opening =
         body -> {
           baseline
@@ -91,7 +91,7 @@ public final class ReportPage {
   /** Returns the page with an earlier run laid over it, and with what has changed since. */
   public ReportPage against(RunReport earlierReport, Comparison change) {
     ComparisonAnswer compared = new ComparisonAnswer(earlierReport, report, deliveries, change);
-    Answer answer = compared.answer();
+    StyledAnswer answer = compared.answer();
     Consumer<PageBody> both =
         body -> {
           ComparisonSection.writeOpening(body.top(), report.info().plan(), answer, compared);
@@ -134,7 +134,7 @@ public final class ReportPage {
     body.writeTo(html);
   }
 
-  private static String title(RunReport report, Answer answer) {
+  private static String title(RunReport report, StyledAnswer answer) {
     return report.info().plan() + " " + answer.outcome();
   }
 

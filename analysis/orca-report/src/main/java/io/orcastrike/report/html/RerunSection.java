@@ -1,10 +1,10 @@
 package io.orcastrike.report.html;
 
-import static io.orcastrike.report.internal.format.Commands.quote;
+import static io.orcastrike.result.internal.wording.Commands.quote;
 
-import io.orcastrike.report.internal.answer.NextSteps;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.internal.wording.NextSteps;
 
 /** The section with the command that repeats the run. */
 final class RerunSection {

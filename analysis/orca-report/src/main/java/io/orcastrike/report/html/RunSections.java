@@ -1,7 +1,6 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.report.internal.answer.Breach;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepRow;
@@ -9,9 +8,9 @@ import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.Breach;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -71,9 +70,7 @@ final class RunSections {
   /** Lists all warnings, of which the answer has only those that bear on the verdict. */
   private static void writeWarnings(HtmlWriter html, RunReport report, Deliveries deliveries) {
     List<String> warnings =
-        Stream.concat(
-                report.warnings().stream().map(Notice::toString), deliveries.warnings().stream())
-            .toList();
+        Stream.concat(report.warnings().stream(), deliveries.warnings().stream()).toList();
     if (!warnings.isEmpty()) {
       TextList.write(html.section("warnings", "Warnings"), warnings);
       html.end();

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
@@ -273,7 +273,7 @@ class CapacitySearchTest {
     assertThat(found.high()).hasValue(800);
   }
 
-  private static Answer answer(CapacitySearch search, List<Trial> trials) {
+  private static StyledAnswer answer(CapacitySearch search, List<Trial> trials) {
     DecidingRuns runs = DecidingRuns.NONE;
     for (Trial trial : trials) {
       runs = runs.plus(trial, REPORT);
@@ -298,7 +298,7 @@ class CapacitySearchTest {
       }
       assertThat(trials).hasSizeBetween(1, 200);
       Capacity said = search.conclude(List.of(), trials);
-      Answer answer = answer(search, trials);
+      StyledAnswer answer = answer(search, trials);
       if (answer.style() == StatusStyle.GOOD) {
         assertThat(said.low().orElseThrow()).as("the plan's load").isGreaterThanOrEqualTo(100);
       }

@@ -46,7 +46,7 @@ class JourneySearchTest {
 
     assertThat(trial.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(trial.errorRate().orElseThrow()).as("one of two steps").isBetween(0.4, 0.6);
-    assertThat(trial.reasons().toString()).contains("not crowded");
+    assertThat(trial.faults().toString()).contains("not crowded");
     assertThat(ProgressLog.line(1, trial)).contains("%, limit ");
     assertThat(trialTimes).hasSize(2);
     assertThat(trialTimes.getLast()).startsWith("An iteration lasts ");

@@ -20,15 +20,14 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultDataBuilder;
 import io.orcastrike.report.internal.capacity.Journey;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Launch;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.Validity;
@@ -152,7 +151,7 @@ class SearchGalleryTest {
     RunReport withinLimits =
         RunReportData.toBuilder(failure.report()).verdict(Verdict.PASSED).faults(List.of()).build();
 
-    Answer answer =
+    StyledAnswer answer =
         CapacityAnswer.of(found.search(), DecidingRuns.NONE.plus(failure.trial(), withinLimits));
 
     assertThat(answer.cause()).anyMatch(line -> line.text().contains("chargeCard"));
@@ -194,7 +193,7 @@ class SearchGalleryTest {
 
   @Test
   void warnsOfBothDecidingTrialsInEveryOutput() throws Exception {
-    probes = report -> with(report, new Fault.Message(Notice.Kind.PROBE, "a scrape failed"));
+    probes = report -> with(report, new Fault.Message(Fault.Topic.PROBE, "a scrape failed"));
     CapacityFinder.Result found = find();
 
     assertThat(
@@ -223,7 +222,7 @@ class SearchGalleryTest {
       RunReport report = probes.apply(run(load, trials.size()));
       Optional<Trial> trial = evaluator.of(load, report);
       trial.ifPresent(trials::add);
-      Optional<String> reason = report.reasons().stream().map(Notice::text).findFirst();
+      Optional<String> reason = report.reasons().stream().findFirst();
       runs =
           trial.isPresent()
               ? runs.plus(trial.get(), report)

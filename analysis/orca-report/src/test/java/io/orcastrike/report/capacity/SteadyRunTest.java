@@ -30,7 +30,6 @@ import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Load;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
@@ -99,7 +98,7 @@ class SteadyRunTest {
             .await();
     Trial trial = READING.of(100, report).orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
-    assertThat(trial.reasons()).isEqualTo(report.reasons());
+    assertThat(trial.faults()).isNotEmpty().containsAll(report.thresholds().getFirst().faults());
     assertThat(ProgressLog.line(1, trial)).endsWith(" was 50%, limit 10%");
     assertThat(trial.errorRate().orElseThrow()).isEqualTo(0.5);
     assertThat(trial.achieved().orElseThrow()).isEqualTo(100);
@@ -125,10 +124,7 @@ class SteadyRunTest {
             .of(100, tolerated)
             .orElseThrow();
     assertThat(full.outcome()).isEqualTo(Capacity.Outcome.FAILED);
-    assertThat(full.reasons())
-        .flatMap(Notice::faults)
-        .singleElement()
-        .isInstanceOf(Fault.ArrivalsDropped.class);
+    assertThat(full.faults()).singleElement().isInstanceOf(Fault.ArrivalsDropped.class);
     assertThat(READING.of(100, tolerated).orElseThrow().outcome())
         .as("with Orca's default limit")
         .isEqualTo(Capacity.Outcome.PASSED);
@@ -148,9 +144,7 @@ class SteadyRunTest {
             .await();
     Trial trial = READING.of(100, report).orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.INVALID);
-    assertThat(trial.reasons())
-        .flatMap(Notice::faults)
-        .hasAtLeastOneElementOfType(Fault.DroneShortage.class);
+    assertThat(trial.faults()).hasAtLeastOneElementOfType(Fault.DroneShortage.class);
   }
 
   @Test

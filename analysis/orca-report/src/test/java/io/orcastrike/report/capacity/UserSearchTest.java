@@ -20,7 +20,6 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,10 +148,7 @@ class UserSearchTest {
             .getFirst();
 
     assertThat(trial.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(trial.reasons())
-        .flatMap(Notice::faults)
-        .hasOnlyElementsOfType(Fault.PaceMissed.class)
-        .isNotEmpty();
+    assertThat(trial.faults()).hasOnlyElementsOfType(Fault.PaceMissed.class).isNotEmpty();
   }
 
   @Test

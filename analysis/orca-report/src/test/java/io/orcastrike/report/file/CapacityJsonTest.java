@@ -12,10 +12,7 @@ import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.Load;
-import io.orcastrike.result.Notice;
-import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,10 +86,7 @@ class CapacityJsonTest {
                     .p95Micros(OptionalLong.of(2))
                     .p99Micros(OptionalLong.of(3))
                     .outcome(Outcome.INVALID)
-                    .reasons(
-                        List.of(
-                            FaultWording.ALONE.notice(
-                                new Fault.Message(Notice.Kind.DRONE, Reports.HOSTILE))))
+                    .reasons(List.of(Reports.HOSTILE))
                     .runId("run-2")
                     .build())),
         List.of("no latency threshold"));

@@ -12,7 +12,6 @@ import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -74,7 +73,7 @@ final class Reports {
             List.of(
                 new Fault.ThresholdNotPassed(slow),
                 new Fault.RunFailed(HOSTILE),
-                new Fault.Message(Kind.TEST, "nothing to worry about")))
+                new Fault.Message(Fault.Topic.TEST, "nothing to worry about")))
         .iterationTotals(totals)
         .workloadTotals(Map.of("shoppers", totals))
         .measured(measured())

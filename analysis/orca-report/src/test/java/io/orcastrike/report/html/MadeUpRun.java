@@ -11,7 +11,6 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
@@ -115,7 +114,7 @@ public final class MadeUpRun {
         .faults(
             List.of(
                 new Fault.ThresholdNotPassed(thresholds(any).getFirst()),
-                new Fault.Message(Notice.Kind.TEST, any)))
+                new Fault.Message(Fault.Topic.TEST, any)))
         .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
         .iterationTotals(totals)
         .workloadTotals(Map.of("load", totals))

@@ -9,7 +9,6 @@ import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
@@ -67,7 +66,7 @@ class ProfileReportTest {
     RunReport report =
         RunReportData.toBuilder(REPORT)
             .findings(List.of())
-            .faults(List.of(new Fault.Message(Notice.Kind.DIAGNOSIS, "nothing stood out")))
+            .faults(List.of(new Fault.Message(Fault.Topic.DIAGNOSIS, "nothing stood out")))
             .build();
 
     assertThat(ReportPage.of(report).html())

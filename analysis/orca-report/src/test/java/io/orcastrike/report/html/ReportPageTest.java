@@ -11,8 +11,8 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.capacity.LoadUnit;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
@@ -31,7 +31,6 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +114,7 @@ class ReportPageTest {
 
   @Test
   void startsWithTheWholeAnswer() throws Exception {
-    Answer answer = RunAnswer.of(REPORT);
+    StyledAnswer answer = RunAnswer.of(REPORT);
 
     assertThat(body(REPORT).getElementsByTagName("section").item(0).getTextContent().strip())
         .startsWith(answer.outcome() + " " + answer.headline())
@@ -334,7 +333,7 @@ class ReportPageTest {
             .load(800)
             .offered(Load.NONE.with(800, 0))
             .outcome(Capacity.Outcome.INVALID)
-            .reasons(List.of(FaultWording.ALONE.notice(new Fault.RunFailed("<lost>"))))
+            .reasons(List.of("<lost>"))
             .runId("run")
             .build();
     CapacitySearch search =

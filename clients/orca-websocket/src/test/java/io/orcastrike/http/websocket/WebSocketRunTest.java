@@ -53,7 +53,7 @@ class WebSocketRunTest {
     try (TestSwarm swarm = TestSwarm.of(2, () -> new Crowd(server))) {
       RunReport report = swarm.test().start().await();
       OrcaAssertions.assertThat(report).hasNoErrors();
-      assertThat(report.warnings()).noneMatch(warning -> warning.text().contains("closing"));
+      assertThat(report.warnings()).noneMatch(warning -> warning.contains("closing"));
       assertThat(server.sent).as("welcomes").hasValue(CROWD);
       assertThat(server.closes.tryAcquire(CROWD, 30, TimeUnit.SECONDS)).isTrue();
     } finally {

@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.WeightedScenario;
-import io.orcastrike.result.internal.UserLeftException;
+import io.orcastrike.api.internal.UserLeftException;
 import io.orcastrike.spi.Clock;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;

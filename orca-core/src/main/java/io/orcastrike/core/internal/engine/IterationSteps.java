@@ -5,6 +5,7 @@ import static io.orcastrike.core.internal.recorder.Arguments.checkStep;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.api.internal.UserLeftException;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.Arguments;
@@ -14,7 +15,6 @@ import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.internal.UserLeftException;
 import io.orcastrike.spi.Clock;
 import java.util.HexFormat;
 import java.util.Map;

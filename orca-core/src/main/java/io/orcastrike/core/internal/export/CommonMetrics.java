@@ -4,13 +4,14 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.CustomValuesData;
+import io.orcastrike.result.internal.wording.ToldFaults;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -62,9 +63,10 @@ public final class CommonMetrics {
         "verdict.warnings",
         Map.of(),
         (double)
-            report.warnings().stream()
-                .filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
-                .count());
+            new ToldFaults(report)
+                .warnings().stream()
+                    .filter(each -> each.fault() instanceof Fault.DefaultExceeded)
+                    .count());
     out.gauge("complete", Map.of(), report.hasAllData() ? 1 : 0);
     out.count("iterations.not.reached", ITERATION, Map.of(), report.iterationTotals().notReached());
     out.count(

@@ -20,7 +20,7 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.loader.InlineBundle;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ProgressData;
@@ -175,7 +175,7 @@ public final class Leader {
       control.reportEndings();
       reports.fail(StopReason.notPrepared(e.getMessage()));
       if (reports.isEnding()) { // the ending is then the reason
-        reports.warn(Notice.Kind.TEST, e.getMessage());
+        reports.warn(Fault.Topic.TEST, e.getMessage());
       }
     } catch (IOException | RuntimeException e) {
       reports.fail(e);
@@ -183,10 +183,10 @@ public final class Leader {
     } finally {
       state = RunState.FINISHING;
       test.tearDown(termination.begin(Stage.TEAR_DOWN))
-          .ifPresent(text -> reports.warn(Notice.Kind.TEST, text));
+          .ifPresent(text -> reports.warn(Fault.Topic.TEST, text));
     }
-    load.flatMap(RunningLoad::lagWarning).ifPresent(text -> reports.warn(Notice.Kind.RUN, text));
-    probes.warnings().forEach(text -> reports.warn(Notice.Kind.PROBE, text));
+    load.flatMap(RunningLoad::lagWarning).ifPresent(text -> reports.warn(Fault.Topic.RUN, text));
+    probes.warnings().forEach(text -> reports.warn(Fault.Topic.PROBE, text));
     return reports.build(load);
   }
 
@@ -222,7 +222,7 @@ public final class Leader {
     }
     if (load.isEmpty()) {
       if (reports.isEnding()) {
-        machine.stillPreparing().ifPresent(text -> reports.warn(Notice.Kind.DRONE, text));
+        machine.stillPreparing().ifPresent(text -> reports.warn(Fault.Topic.DRONE, text));
       }
       reports.notStarted(machine, outbox.failure(), isLocal);
     }

@@ -23,7 +23,6 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Launch;
-import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
@@ -141,7 +140,7 @@ final class ReportAssembler {
     return ending != null;
   }
 
-  void warn(Kind kind, String text) {
+  void warn(Fault.Topic kind, String text) {
     warnings.add(new Fault.Message(kind, text));
   }
 
@@ -290,7 +289,7 @@ final class ReportAssembler {
         givenBy.computeIfAbsent(text, unused -> new ArrayList<>()).add(drone.name());
       }
     }
-    givenBy.forEach((text, names) -> warn(Kind.DRONE, listed(names) + ": " + text));
+    givenBy.forEach((text, names) -> warn(Fault.Topic.DRONE, listed(names) + ": " + text));
   }
 
   private static String listed(List<String> names) {
@@ -354,7 +353,8 @@ final class ReportAssembler {
             .map(
                 loss ->
                     new Fault.Message(
-                        Kind.RUN, "drone %s was lost: %s".formatted(loss.drone(), loss.reason())))
+                        Fault.Topic.RUN,
+                        "drone %s was lost: %s".formatted(loss.drone(), loss.reason())))
             .toList());
   }
 
@@ -364,6 +364,6 @@ final class ReportAssembler {
       return; // unknown which parameters prepare would have read
     }
     test.unusedParameters(lasts.stream().flatMap(last -> last.asked().stream()).toList())
-        .forEach(text -> warn(Kind.TEST, text));
+        .forEach(text -> warn(Fault.Topic.TEST, text));
   }
 }

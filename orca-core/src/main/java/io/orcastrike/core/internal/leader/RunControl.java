@@ -89,6 +89,6 @@ final class RunControl {
     }
     reports.ending(ending);
     Message.Order order = ending.interrupts() ? Message.Order.ABORT : Message.Order.STOP;
-    return machine.order(order, FaultWording.ALONE.notice(ending.fault()).text(), now);
+    return machine.order(order, FaultWording.ALONE.sentence(ending.fault()).text(), now);
   }
 }

@@ -26,7 +26,6 @@ import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -183,10 +182,9 @@ public final class RunResults {
         .losses(losses)
         .invalid(
             evaluator.invalid(run).stream()
-                .map(new FaultWording(names.size())::notice)
+                .map(new FaultWording(names.size())::sentence)
                 // Without advice: the next step depends on the verdict, so the answer gives it.
-                .map(it -> new Notice(it.kind(), it.subject(), it.text(), it.explanation()))
-                .map(Notice::toString)
+                .map(FaultWording.Words::text)
                 .toList())
         .build();
   }

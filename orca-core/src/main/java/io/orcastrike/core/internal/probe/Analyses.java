@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.ProfileData;
 import io.orcastrike.result.internal.StatementResultData;
@@ -86,7 +85,7 @@ public final class Analyses {
   private static Fault failed(Throwable error) {
     String place = Stream.of(error.getStackTrace()).findFirst().map(at -> " at " + at).orElse("");
     return new Fault.Message(
-        Notice.Kind.DIAGNOSIS,
+        Fault.Topic.DIAGNOSIS,
         "the diagnosis failed with %s%s, so findings may be missing"
             .formatted(error.getClass().getName(), place));
   }

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.text.ForeignText;
-import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.wording.Origins;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -38,7 +38,7 @@ public final class CalledTargets {
 
   /** Returns the host and port of each origin that has them. */
   public List<Target> addresses() {
-    return origins.stream().flatMap(RunInfoData::address).toList();
+    return origins.stream().flatMap(Origins::address).toList();
   }
 
   /** Returns the origins in the order of their first calls, safe to print. */

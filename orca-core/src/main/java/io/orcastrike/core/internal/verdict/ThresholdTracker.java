@@ -11,9 +11,9 @@ import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import io.orcastrike.result.internal.wording.Failures;
 import io.orcastrike.result.internal.wording.MetricWords;
 import java.time.Duration;
 import java.util.HashMap;
@@ -371,7 +371,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
       if (reader instanceof ShareReader.Errors
           && of.step().isEmpty()
           && of.scope() != Selector.Scope.ITERATIONS
-          && StatsData.failedOnlyBetweenRequests(run.select(of))) {
+          && Failures.failedOnlyBetweenRequests(run.select(of))) {
         result.words(Optional.of(MetricWords.betweenRequests(threshold, of)));
       }
     }

@@ -9,8 +9,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Fault.Journey;
 import io.orcastrike.result.Fault.Place;
-import io.orcastrike.result.Notice;
-import io.orcastrike.result.Notice.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -35,16 +33,15 @@ public record FaultWording(int drones) {
   private static final int MAX_NAMED = 5;
 
   /** What happened, and what to do about it. */
-  private record Words(Kind kind, String text, Optional<String> advice) {
+  public record Words(String text, Optional<String> advice) {
     Words advising(String given) {
-      return new Words(kind, text, Optional.of(given));
+      return new Words(text, Optional.of(given));
     }
-  }
 
-  /** Returns the notice of a fault. */
-  public Notice notice(Fault fault) {
-    Words words = sentence(fault);
-    return new Notice(words.kind, "", words.text, "", words.advice, List.of(fault));
+    /** Returns the text, followed by any advice. */
+    public String inFull() {
+      return text + advice.map("; "::concat).orElse("");
+    }
   }
 
   /** Describes the faults of a threshold that have the same cause. */
@@ -68,63 +65,51 @@ public record FaultWording(int drones) {
     return "%s; so did %s (%s)%s".formatted(texts.getFirst(), second, counts, more);
   }
 
-  private Words sentence(Fault fault) {
+  /** Words a fault. */
+  public Words sentence(Fault fault) {
     return switch (fault) {
-      case Fault.Stopped it -> say(Kind.STOP, "%s", it.reason());
-      case Fault.EndedByThreshold it ->
-          say(Kind.ENDED_BY_THRESHOLD, "threshold %s ended the run early", it.threshold());
+      case Fault.Stopped it -> say("%s", it.reason());
+      case Fault.EndedByThreshold it -> say("threshold %s ended the run early", it.threshold());
       case Fault.Mistake it ->
           say(
-              Kind.TEST,
               "mistake in the test%s: %s",
               it.line().isEmpty() ? "" : " at " + it.line(),
               it.message().isEmpty() ? "see the errors" : it.message());
-      case Fault.RunFailed it -> say(Kind.RUN, "%s", it.message());
-      case Fault.LoadFailed it -> say(Kind.RUN, "%s", it.message());
+      case Fault.RunFailed it -> say("%s", it.message());
+      case Fault.LoadFailed it -> say("%s", it.message());
       case Fault.WorkloadNotStarted it ->
-          say(
-              Kind.RUN,
-              "%s did not start within the run's maximum duration",
-              workload(it.workload()));
+          say("%s did not start within the run's maximum duration", workload(it.workload()));
       case Fault.OutOfTime it ->
           say(
-                  Kind.RUN,
                   "only %s iterations of %s started within its maximum duration",
-                  of(it.started(), it.planned()),
-                  workload(it.workload()))
+                  of(it.started(), it.planned()), workload(it.workload()))
               .advising("raise maxDuration(...), or add users");
       case Fault.IterationsEndless it ->
           say(
-              Kind.TEST,
               "%s of %s did not stop when interrupted",
-              plural(it.count(), "iteration"),
-              workload(it.workload()));
-      case Fault.DataMissing it -> say(Kind.RUN, "data from a drone is missing");
+              plural(it.count(), "iteration"), workload(it.workload()));
+      case Fault.DataMissing it -> say("data from a drone is missing");
       case Fault.Unbalanced it ->
-          say(Kind.RUN, "the counts do not balance").advising("see the totals in result.json");
+          say("the counts do not balance").advising("see the totals in result.json");
       case Fault.DronesLost it -> lostDrones(it);
       case Fault.ThresholdNotPassed it ->
-          say(Kind.THRESHOLD, "threshold %s did not pass", it.threshold().expression());
+          say("threshold %s did not pass", it.threshold().expression());
       case Fault.DefaultExceeded it ->
-          say(Kind.DEFAULT_THRESHOLD, "threshold %s did not pass", it.threshold().expression());
+          say("threshold %s did not pass", it.threshold().expression());
       case Fault.ThresholdsOmitted it ->
           say(
-              Kind.OMITTED_THRESHOLDS,
               "only part of the plan ran, so Orca left out %s: %s",
-              plural(it.thresholds().size(), "threshold"),
-              String.join(", ", it.thresholds()));
+              plural(it.thresholds().size(), "threshold"), String.join(", ", it.thresholds()));
       case Fault.NothingMeasured it ->
-          say(Kind.TEST, "nothing was measured: no request began and ended after the warm-up");
+          say("nothing was measured: no request began and ended after the warm-up");
       case Fault.StepFailed it ->
           say(
-              Kind.TARGET,
               it.place().step().isEmpty() ? "%2$s requests of %1$s failed" : "%s failed %s times%s",
               place(it.place()),
               of(it.failed(), it.total()),
               cause(it.cause(), it.failed()));
       case Fault.IterationsFailed it ->
           say(
-              Kind.TARGET,
               "%s%s failed %s times%s",
               place(it.place()),
               it.line().isEmpty() ? "" : " (" + it.line() + ")",
@@ -132,55 +117,36 @@ public record FaultWording(int drones) {
               cause(it.cause(), it.failed()));
       case Fault.CheckFailed it ->
           say(
-              Kind.TARGET,
               "check \"%s\"%s failed %s times",
               it.check(),
               it.hasOtherScenarios() ? " of " + quote(it.scenario()) : "",
               of(it.failed(), it.total()));
       case Fault.RareChecksFailed it ->
           say(
-                  Kind.TEST,
                   "%,d checks, such as \"%s\", never passed, but each ran too rarely to fail the"
                       + " run",
-                  it.count(),
-                  it.example())
+                  it.count(), it.example())
               .advising(NO_IDS);
-      case Fault.TooSlow it -> say(Kind.TARGET, "responses were too slow");
+      case Fault.TooSlow it -> say("responses were too slow");
       case Fault.Slowdown it ->
           say(
-              Kind.TARGET,
               "%s became slower from %s on: its mean time rose from %s to %s",
-              place(it.place()),
-              clock(it.since()),
-              time(it.before()),
-              time(it.after()));
+              place(it.place()), clock(it.since()), time(it.before()), time(it.after()));
       case Fault.Stall it ->
           say(
-              Kind.TARGET,
               "%s stalled: nothing finished for %s from %s, while %s waited for a response",
-              workload(it.workload()),
-              time(it.length()),
-              clock(it.since()),
-              place(it.place()));
+              workload(it.workload()), time(it.length()), clock(it.since()), place(it.place()));
       case Fault.Hang it when !it.isOfWorkload() ->
-          say(
-              Kind.TARGET,
-              "every call of %s timed out after %s",
-              place(it.place()),
-              clock(it.since()));
+          say("every call of %s timed out after %s", place(it.place()), clock(it.since()));
       case Fault.Hang it ->
           say(
-                  Kind.TARGET,
                   "%s hung: no request of %s succeeded after %s",
-                  place(it.place()),
-                  workload(it.workload()),
-                  clock(it.since()))
+                  place(it.place()), workload(it.workload()), clock(it.since()))
               .advising(
                   "if timeouts of %s are expected, add an errorRate() threshold that names the step"
                       .formatted(place(it.place())));
       case Fault.RequestsRedirected it ->
           say(
-                  Kind.TARGET,
                   "%s successful calls of %s %s",
                   of(it.redirected(), it.succeeded()),
                   place(it.place()),
@@ -190,37 +156,26 @@ public record FaultWording(int drones) {
                       .formatted(place(it.place())));
       case Fault.ConnectionsLost it ->
           say(
-              Kind.TARGET,
               "%s lost %s connections%s",
-              scenario(it.scenario()),
-              of(it.lost(), it.total()),
-              cause(it.cause(), it.lost()));
+              scenario(it.scenario()), of(it.lost(), it.total()), cause(it.cause(), it.lost()));
       case Fault.ConnectionsEnded it ->
           say(
-                  Kind.TARGET,
                   "the target ended %s %s connections that the test was holding",
-                  of(it.ended(), it.total()),
-                  it.protocol())
+                  of(it.ended(), it.total()), it.protocol())
               .advising("look in the service's log for why it ended the connections");
       case Fault.RequestsRetried it ->
           say(
-                  Kind.TARGET,
                   "%s HTTP requests were retried because the target refused them or closed the"
                       + " connection without an answer",
                   of(it.retried(), it.total()))
               .advising("look in the service's log for why it did not answer");
       case Fault.DuplicateReplies it ->
-          say(
-                  Kind.TARGET,
-                  "%,d duplicate %s arrived",
-                  it.count(),
-                  it.count() == 1 ? "reply" : "replies")
+          say("%,d duplicate %s arrived", it.count(), it.count() == 1 ? "reply" : "replies")
               .advising("check whether the service handled a request twice");
       case Fault.IterationsInterrupted it -> interrupted(it);
       case Fault.ArrivalsDropped it -> dropped(it);
       case Fault.PaceMissed it ->
           say(
-                  Kind.LOAD,
                   "%s reached only %s of its pace (%s iterations), because iterations took longer"
                       + " than the pacing of %s",
                   workload(it.workload()),
@@ -232,20 +187,16 @@ public record FaultWording(int drones) {
       case Fault.WorkloadAbandoned it -> usersLeft(it.users(), it.remaining());
       case Fault.RowsUsedUp it ->
           say(
-                  Kind.LOAD,
                   "the users of %s on %s used up their drone's share of the rows and stopped, while"
                       + " other drones had rows left",
-                  workload(it.workload()),
-                  list(it.drones(), ", ", MAX_NAMED))
+                  workload(it.workload()), list(it.drones(), ", ", MAX_NAMED))
               .advising("add rows to the feeder");
       case Fault.PausesScaled it ->
           say(
-              Kind.TEST,
               "all pauses were multiplied by %s, so the load differs from the plan's",
               Formats.exact(it.factor()));
       case Fault.FewUsersFailed it ->
           say(
-                  Kind.TEST,
                   "%,d of the %,d users of %s had %,d of its %,d errors (user %s)",
                   it.users().size(),
                   it.allUsers(),
@@ -256,28 +207,22 @@ public record FaultWording(int drones) {
               .advising("check the data of the users who failed, such as their passwords");
       case Fault.PoolWait it ->
           say(
-                  Kind.TEST,
                   "%s of the time was spent waiting for one of the test's own connections; the"
                       + " service itself answered within about %s",
-                  percent(it.share()),
-                  time(it.serviceTime()))
+                  percent(it.share()), time(it.serviceTime()))
               .advising(
                   "if real callers have more connections, raise sharedConnections or"
                       + " connectionsPerUser, or channels(...) for gRPC");
       case Fault.ScenarioNotRun it ->
           say(
-                  Kind.TEST,
                   "%s of %s never ran%s",
-                  scenario(it.scenario()),
-                  workload(it.workload()),
-                  afterWarmUp(it.hadWarmUp()))
+                  scenario(it.scenario()), workload(it.workload()), afterWarmUp(it.hadWarmUp()))
               .advising("raise the load, or the weight of " + scenario(it.scenario()));
       case Fault.NoSteps it ->
-          say(Kind.TEST, "%s recorded no step", scenario(it.scenario()))
+          say("%s recorded no step", scenario(it.scenario()))
               .advising("send a request, or wrap the work in step(...)");
       case Fault.CallsNotRecorded it ->
           say(
-              Kind.TEST,
               "not recorded, because never sent or ended after the iteration: %s; end each call"
                   + " with a method that sends it, such as post or await, wait for threads that the"
                   + " scenario starts, and use only unmeasured calls to close user state",
@@ -305,41 +250,30 @@ public record FaultWording(int drones) {
               "the users of %s lost up to %s of their time waiting for it"
                   .formatted(workload(it.workload()), percent(it.share())));
       case Fault.DroneShortage it -> shortage(it);
-      case Fault.ThresholdsUndecided it -> say(Kind.DRONE, TOO_BUSY).advising(REMEDY);
+      case Fault.ThresholdsUndecided it -> say(TOO_BUSY).advising(REMEDY);
       case Fault.LagIgnored it -> sentence(it.fault());
       case Fault.TimesInflated it ->
           say(
-                  Kind.DRONE,
                   "Orca's machine was busy, which may have added up to %s to the p95 of %s",
-                  time(it.p95().minus(it.bestCase())),
-                  scenario(it.scenario()))
+                  time(it.p95().minus(it.bestCase())), scenario(it.scenario()))
               .advising("for exact times, give Orca more free CPU");
       case Fault.CpuLimited it ->
           say(
-                  Kind.DRONE,
                   "%s used up to %s of its container's CPU limit of %s",
-                  drone(it.drone()),
-                  percent(it.share()),
-                  Formats.exact(it.processors()))
+                  drone(it.drone()), percent(it.share()), Formats.exact(it.processors()))
               .advising("raise the container's CPU limit");
       case Fault.OneDroneFailed it ->
-          say(Kind.DRONE, "%s failed iterations ran on %s", of(it.failed(), it.total()), it.drone())
+          say("%s failed iterations ran on %s", of(it.failed(), it.total()), it.drone())
               .advising("check the network and the configuration of " + it.drone());
       case Fault.SharedMachineBusy it ->
-          say(Kind.DRONE, "Orca and the service shared a machine whose processors were fully busy")
+          say("Orca and the service shared a machine whose processors were fully busy")
               .advising("stop other programs on that machine, or run Orca on another one");
       case Fault.TargetMachineBusy it ->
-          say(
-              Kind.PROBE,
-              "other programs used %s of the CPU of the target's machine",
-              percent(it.share()));
+          say("other programs used %s of the CPU of the target's machine", percent(it.share()));
       case Fault.TargetPausedByDumps it ->
-          say(
-              Kind.PROBE,
-              "Orca's thread dumps paused the target for %s of the time",
-              percent(it.share()));
-      case Fault.CauseUnknown it -> say(Kind.DIAGNOSIS, "%s", it.reason());
-      case Fault.Message it -> say(it.topic(), "%s", it.text());
+          say("Orca's thread dumps paused the target for %s of the time", percent(it.share()));
+      case Fault.CauseUnknown it -> say("%s", it.reason());
+      case Fault.Message it -> say("%s", it.text());
     };
   }
 
@@ -355,7 +289,6 @@ public record FaultWording(int drones) {
       advice += ", or let a loop end with while (it.isActive())";
     }
     return say(
-            Kind.TEST,
             "%s %s of %s were cut off%s",
             of(fault.interrupted(), fault.total()),
             journey == Journey.USER || journey == Journey.LOOP ? "iterations" : "arrivals",
@@ -368,7 +301,6 @@ public record FaultWording(int drones) {
 
   private static Words usersLeft(Fault.UsersLeft fault, long remaining) {
     return say(
-        Kind.LOAD,
         "%s users of %s left (%s%s)%s",
         of(fault.left(), fault.total()),
         workload(fault.workload()),
@@ -387,11 +319,7 @@ public record FaultWording(int drones) {
     }
     String rest = fault.isDataMissing() ? "; what happened after the last report is unknown" : "";
     return say(
-        Kind.RUN,
-        "the run continued without %s%s%s",
-        list(fault.drones(), ", ", MAX_NAMED),
-        ended,
-        rest);
+        "the run continued without %s%s%s", list(fault.drones(), ", ", MAX_NAMED), ended, rest);
   }
 
   private static Words dropped(Fault.ArrivalsDropped fault) {
@@ -404,7 +332,6 @@ public record FaultWording(int drones) {
                 .formatted(count(fault.atLimit()), full, count(late));
     Words words =
         say(
-            Kind.LOAD,
             "%s arrivals of %s%s were not started, %s",
             of(fault.dropped(), fault.planned()),
             workload(fault.workload()),
@@ -435,12 +362,12 @@ public record FaultWording(int drones) {
     if (fault.failedChecks() > 0) {
       text += "; %s failed".formatted(plural(fault.failedChecks(), "merged check"));
     }
-    return say(Kind.TEST, "%s", text).advising(NO_IDS + ", or give Orca a larger heap");
+    return say("%s", text).advising(NO_IDS + ", or give Orca a larger heap");
   }
 
   private static Words shortage(Fault.DroneShortage fault) {
     String times = fault.count() == 1 ? "once" : plural(fault.count(), "time");
-    Function<String, Words> did = what -> say(Kind.DRONE, "%s %s %s", fault.drone(), what, times);
+    Function<String, Words> did = what -> say("%s %s %s", fault.drone(), what, times);
     return switch (fault.resource()) {
       case FILES ->
           did.apply("ran out of open files").advising("raise the limit on open files (ulimit -n)");
@@ -516,12 +443,12 @@ public record FaultWording(int drones) {
   }
 
   private static Words tooBusy(String effect) {
-    return say(Kind.DRONE, "%s: %s", TOO_BUSY, effect).advising(REMEDY);
+    return say("%s: %s", TOO_BUSY, effect).advising(REMEDY);
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // that annotation would be a dependency
-  private static Words say(Kind kind, String format, Object... arguments) {
-    return new Words(kind, String.format(Locale.ROOT, format, arguments), Optional.empty());
+  private static Words say(String format, Object... arguments) {
+    return new Words(String.format(Locale.ROOT, format, arguments), Optional.empty());
   }
 
   /** Returns a name in double quotes. */

@@ -9,14 +9,9 @@ import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,78 +54,6 @@ public final class ThresholdWording {
   /** Tells whether its faults say more than its own figure. */
   private static boolean hasCause(ThresholdResult result) {
     return result.faults().stream().anyMatch(each -> !(each instanceof Fault.TooSlow));
-  }
-
-  /** Words thresholds that did not pass because of the same faults, or one without any. */
-  static Notice reason(List<ThresholdResult> broken, List<Fault> faults) {
-    List<ThresholdResult> failed =
-        broken.stream().filter(each -> each.state() == State.FAILED).toList();
-    List<ThresholdResult> own =
-        failed.stream().filter(each -> each.origin() == Origin.PLAN).toList();
-    List<ThresholdResult> told =
-        own.isEmpty() ? List.of((failed.isEmpty() ? broken : failed).getFirst()) : own;
-    ThresholdResult finest =
-        Collections.max(told, Comparator.comparingInt(each -> each.requests().size()));
-    String details =
-        hasCause(finest) ? join(requests(finest), ignoredLag(finest)) : explanation(finest);
-    String subject = told.getFirst().expression();
-    return faults.isEmpty()
-        ? new Notice(Notice.Kind.THRESHOLD, subject, outcome(told), details)
-        : new Notice(
-            Notice.Kind.THRESHOLD,
-            subject,
-            FaultWording.text(faults),
-            join(outcome(told), details),
-            FaultWording.ALONE.notice(faults.getFirst()).advice(),
-            faults);
-  }
-
-  /** Words a default that is only a warning, and optionally how to make it fail the run. */
-  static Notice warning(Fault.DefaultExceeded exceeded, List<Fault> faults, boolean advises) {
-    return new Notice(
-        Notice.Kind.DEFAULT_THRESHOLD,
-        exceeded.threshold().expression(),
-        FaultWording.text(faults),
-        describe(exceeded.threshold()),
-        advises ? Optional.of(advice(exceeded.threshold())) : Optional.empty(),
-        faults);
-  }
-
-  /** Says how some thresholds with the same state did not pass. */
-  private static String outcome(List<ThresholdResult> results) {
-    State state = results.getFirst().state();
-    return "threshold%s %s: %s"
-        .formatted(
-            results.size() == 1 ? "" : "s",
-            state == State.NO_DATA ? "has no data" : Formats.words(state).toLowerCase(Locale.ROOT),
-            FaultWording.list(
-                results.stream().map(ThresholdWording::describe).toList(), ", ", MAX_THRESHOLDS));
-  }
-
-  /** Returns a value and its limit, such as {@code errorRate was 66% (default limit 5%)}. */
-  private static String describe(ThresholdResult result) {
-    StringBuilder text = new StringBuilder(result.metric());
-    ThresholdWords words = new ThresholdWords(result);
-    if (result.observed().isPresent()) {
-      text.append(" was ").append(result.observedText());
-      if (result.windowEnd().isPresent()) {
-        text.append(" in the window from ")
-            .append(Formats.clock(result.windowStart().orElse(Duration.ZERO).toSeconds()));
-        text.append(" to ").append(Formats.clock(result.windowEnd().get().toSeconds()));
-      } else if (result.kind() == Kind.FAILED_TIME) {
-        text.append(" of the users' time");
-      } else if (result.kind() == Kind.SLOWDOWN) {
-        text.append(", counting shorter times as 500 ms");
-      }
-      if (words.mustSucceedOnce()) {
-        return text + " (by default, it must succeed at least once)";
-      }
-      if (result.observed().getAsDouble() == result.bound()
-          && result.state() != State.INCONCLUSIVE) {
-        text.append(", equal to the limit");
-      }
-    }
-    return "%s (%s)".formatted(text, words.fullLimit());
   }
 
   private static String requests(ThresholdResult result) {
@@ -277,7 +200,7 @@ public final class ThresholdWording {
   }
 
   /** Gives the line that would make a default fail the run. */
-  private static String advice(ThresholdResult result) {
+  static String advice(ThresholdResult result) {
     return "to fail such a run, add " + source(result, Formats.exact(result.bound()));
   }
 

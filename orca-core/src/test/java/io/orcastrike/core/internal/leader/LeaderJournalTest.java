@@ -334,7 +334,7 @@ class LeaderJournalTest {
     load = Duration.ofHours(1);
     RunReport report = lead();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons().getFirst().toString())
+    assertThat(report.reasons().getFirst())
         .contains("the run was stopped", "writing to /runs/1 failed: no space left on device");
     assertThat(report.hasAllData()).isTrue();
     assertThat(report.losses()).isEmpty();

@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.leader;
 
 import static io.orcastrike.api.LoadProfile.iterations;
-import static io.orcastrike.core.ReportNotices.notices;
-import static io.orcastrike.core.ReportNotices.warnings;
+import static io.orcastrike.core.ReportFaults.notices;
+import static io.orcastrike.core.ReportFaults.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.Orca;
@@ -18,7 +18,6 @@ import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneInterval;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SwarmInterval;
@@ -150,9 +149,7 @@ class RecordSinkRunTest {
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.verdict().exitCode()).isEqualTo(4);
-    assertThat(report.reasons())
-        .map(Notice::toString)
-        .containsExactly("cannot reach required sink: elsewhere: no route");
+    assertThat(report.reasons()).containsExactly("cannot reach required sink: elsewhere: no route");
     assertThat(script.calls).doesNotContain("setUp", "prepare");
     assertThat(sink.order()).containsExactly("ended", "closed");
     assertThat(temporary(run.id())).isEmpty();

@@ -13,7 +13,6 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.time.FreezeProofClock;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
@@ -70,7 +69,7 @@ class RunProbesTest {
     assertThat(report.thresholds().subList(0, 4))
         .extracting(ThresholdResult::state)
         .containsExactly(State.FAILED, State.PASSED, State.FAILED, State.NO_DATA);
-    assertThat(report.reasons().getFirst().toString())
+    assertThat(report.reasons().getFirst())
         .contains("was 5")
         .contains("pending{pool=\"b\"} of shop");
   }
@@ -109,7 +108,7 @@ class RunProbesTest {
                 }));
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.warnings()).map(Notice::toString).contains("shop: connection refused");
+    assertThat(report.warnings()).contains("shop: connection refused");
   }
 
   @Test

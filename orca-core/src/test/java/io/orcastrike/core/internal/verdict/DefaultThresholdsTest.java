@@ -36,11 +36,13 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ToldFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +93,8 @@ class DefaultThresholdsTest {
       RunReport report = with(thresholds).report();
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(PASSED);
       assertThat(report.thresholds()).hasSize(thresholds.length);
-      assertThat(report.warnings()).noneMatch(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD);
+      assertThat(new ToldFaults(report).warnings())
+          .noneMatch(each -> each.part() == Part.DEFAULT_WARNING);
     }
 
     /** Checks that only a default fails it, and returns the one reason. */
@@ -100,8 +103,8 @@ class DefaultThresholdsTest {
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(FAILED);
       assertThat(report.thresholds().subList(0, thresholds.length))
           .allMatch(each -> each.state() == State.PASSED);
-      assertThat(notices(report)).singleElement().returns(Notice.Kind.THRESHOLD, Notice::kind);
-      return report.reasons().getFirst().toString();
+      assertThat(notices(report)).singleElement().returns(Part.LIMIT, ToldFault::part);
+      return report.reasons().getFirst();
     }
 
     /** Checks that it passes, and returns the one warning. */
@@ -110,10 +113,10 @@ class DefaultThresholdsTest {
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(PASSED);
       assertThat(report.thresholds()).hasSize(thresholds.length);
       assertThat(notices(report))
-          .isEqualTo(report.warnings())
+          .isEqualTo(new ToldFaults(report).warnings())
           .singleElement()
-          .returns(Notice.Kind.DEFAULT_THRESHOLD, Notice::kind);
-      return report.warnings().getFirst().toString();
+          .returns(Part.DEFAULT_WARNING, ToldFault::part);
+      return report.warnings().getFirst();
     }
 
     /**
@@ -544,11 +547,11 @@ class DefaultThresholdsTest {
     RunReport report = payments(5, 5).with(ON_ERRORS, max().below(Duration.ofMillis(1))).report();
 
     assertThat(report.verdict()).isEqualTo(FAILED);
-    assertThat(report.warnings())
+    assertThat(new ToldFaults(report).warnings())
         .singleElement()
-        .returns(Notice.Kind.DEFAULT_THRESHOLD, Notice::kind)
-        .returns(
-            "errorRate(scenario a, step pay) was 50% (default limit 30%)", Notice::explanation);
+        .returns(Part.DEFAULT_WARNING, ToldFault::part)
+        .asString()
+        .contains("errorRate(scenario a, step pay) was 50% (default limit 30%)");
   }
 
   @Test

@@ -10,8 +10,10 @@ import static io.orcastrike.result.IterationOutcome.FAILED;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ToldFaults;
 import org.junit.jupiter.api.Test;
 
 /** Each fault is told once, by its cause, however many thresholds it broke. */
@@ -34,7 +36,8 @@ class FaultsTest {
         .hasToString(
             "\"pay\" failed 15 of 15 times with status 500;"
                 + " threshold failed: errorRate was 8.29% (limit 1%)");
-    assertThat(report.warnings()).noneMatch(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD);
+    assertThat(new ToldFaults(report).warnings())
+        .noneMatch(each -> each.part() == Part.DEFAULT_WARNING);
   }
 
   @Test
@@ -72,7 +75,7 @@ class FaultsTest {
                         .error("pay", 15));
 
     assertThat(notices(run.report()))
-        .extracting(Notice::text)
+        .extracting(ToldFault::text)
         .containsExactly(
             "\"home\" failed 90 of 100 times with status 503; so did \"cart\" (50 of 100) and 1"
                 + " more",
@@ -86,7 +89,7 @@ class FaultsTest {
             .second(s -> s.iterations(15, 0, 5).requests("say", 0, 15, 1).error("say", 1006, 15));
 
     assertThat(notices(run.report()))
-        .extracting(Notice::text)
+        .extracting(ToldFault::text)
         .containsExactly("\"say\" failed 15 of 15 times: broken");
   }
 
@@ -102,7 +105,7 @@ class FaultsTest {
                         .error("pay", 5));
 
     assertThat(notices(run.report()))
-        .extracting(Notice::text)
+        .extracting(ToldFault::text)
         .containsExactly("\"pay\" failed 15 of 15 times, 10 of them with status 500");
   }
 

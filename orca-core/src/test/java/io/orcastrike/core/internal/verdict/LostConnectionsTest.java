@@ -11,9 +11,9 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.ConnectionResult.Reason;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.wording.ToldFault;
 import org.junit.jupiter.api.Test;
 
 class LostConnectionsTest {
@@ -42,7 +42,7 @@ class LostConnectionsTest {
                     s.opened("b", "websocket", 9_000).lost("a", "websocket", 1, "close code 1011"));
 
     assertThat(notices(run.report()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly(
             "scenario \"a\" lost 8 of 10 connections, 7 of them with: reset; threshold failed:"
                 + " lostConnections(scenario a) was 80% (default limit 5%)");
@@ -112,7 +112,7 @@ class LostConnectionsTest {
             .second(s -> s.interrupted(10, 5));
 
     assertThat(notices(run.report()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .satisfiesExactly(
             first -> assertThat(first).contains("lostConnections(scenario a) was 100%"),
             second -> assertThat(second).contains("call hold()"));

@@ -14,7 +14,6 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.metrics.Slices;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
@@ -173,10 +172,7 @@ class PlannedLoadTest {
     return ScriptedRun.of(TWENTY)
         .seconds(10, s -> s.iterations(100, 0, 5).userErrors(errorsByUser))
         .report()
-        .warnings()
-        .stream()
-        .map(Notice::toString)
-        .toList();
+        .warnings();
   }
 
   private static RunReport limited(long millis) {

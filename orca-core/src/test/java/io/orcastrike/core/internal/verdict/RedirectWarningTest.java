@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.core.internal.metrics.Slices;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RedirectResult;
 import io.orcastrike.result.RedirectResult.Destination;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFaults;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class RedirectWarningTest {
   }
 
   private static List<String> warnings(Slices... drones) {
-    return run(drones).report().warnings().stream().map(Notice::text).toList();
+    return new ToldFaults(run(drones).report()).warnings().stream().map(ToldFault::text).toList();
   }
 
   @Test
@@ -89,8 +90,8 @@ class RedirectWarningTest {
         .flatMap(RedirectResult::destinations)
         .hasSize(22)
         .startsWith(new Destination(Stats.OTHER, 380, 380), new Destination("/login", 9, 9));
-    assertThat(report.warnings())
-        .map(Notice::text)
+    assertThat(new ToldFaults(report).warnings())
+        .map(ToldFault::text)
         .containsExactly("409 of 509 successful calls of \"cart\" were redirected");
   }
 }

@@ -7,7 +7,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
-import io.orcastrike.core.ReportNotices;
+import io.orcastrike.core.ReportFaults;
 import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.load.RunPlan;
@@ -22,7 +22,6 @@ import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
@@ -30,6 +29,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.wording.ToldFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -196,12 +196,12 @@ final class ScriptedRun {
 
   /** Returns the reasons of the verdict, as a user reads them. */
   List<String> notices() {
-    return notices(report()).stream().map(Notice::toString).toList();
+    return notices(report()).stream().map(ToldFault::toString).toList();
   }
 
   /** Returns the reasons and warnings, but none about the scenarios that a script leaves out. */
-  static List<Notice> notices(RunReport report) {
-    return ReportNotices.notices(report).stream()
+  static List<ToldFault> notices(RunReport report) {
+    return ReportFaults.notices(report).stream()
         .filter(each -> each.faults().stream().noneMatch(Fault.ScenarioNotRun.class::isInstance))
         .toList();
   }

@@ -13,10 +13,10 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ToldFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -57,7 +57,7 @@ class ThresholdsTest {
     assertThat(ScriptedRun.of(rate).second(s -> s.succeeded(101, 1)).state())
         .isEqualTo(State.PASSED);
     assertThat(notices(ScriptedRun.of(rate).second(GOOD).report()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly(
             "threshold failed: throughput was 100/s, equal to the limit (minimum 100/s)");
   }

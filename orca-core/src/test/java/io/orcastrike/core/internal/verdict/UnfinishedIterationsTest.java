@@ -9,11 +9,11 @@ import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
+import io.orcastrike.result.internal.wording.ToldFault;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +75,7 @@ class UnfinishedIterationsTest {
 
     assertThat(report.verdict()).isEqualTo(verdict);
     assertThat(notices(report))
-        .map(Notice::text)
+        .map(ToldFault::text)
         .containsExactly(
             "%s of %s arrivals of scenario \"a\" were cut off, so any later steps were not tested"
                 .formatted(cut, 100 + cut));
@@ -110,7 +110,7 @@ class UnfinishedIterationsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly(
             "only 40 of 100 iterations of workload \"load\" started within its maximum duration;"
                 + " raise maxDuration(...), or add users");

@@ -12,11 +12,12 @@ import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,10 +48,12 @@ class ValidityCheckTest {
   }
 
   private List<String> reasons() {
-    return run().report().reasons().stream()
-        .filter(each -> each.faults().stream().anyMatch(Fault.LoadNotGenerated.class::isInstance))
-        .map(Notice::toString)
-        .toList();
+    return new ToldFaults(run().report())
+        .reasons().stream()
+            .filter(
+                each -> each.faults().stream().anyMatch(Fault.LoadNotGenerated.class::isInstance))
+            .map(ToldFault::toString)
+            .toList();
   }
 
   @ParameterizedTest
@@ -119,7 +122,7 @@ class ValidityCheckTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(notices(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .singleElement()
         .asString()
         .isEqualTo(

@@ -17,8 +17,6 @@ import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
-import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -32,6 +30,8 @@ import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,7 +150,7 @@ class VerdictRulesTest {
 
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(judgement()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .contains(NO_FILES)
         .anyMatch(reason -> reason.startsWith("threshold failed: lost(orders) was 2"));
   }
@@ -166,7 +166,7 @@ class VerdictRulesTest {
             Verdict.NOT_COMPLETED)) {
       ends(verdict);
       assertThat(judgement().verdict()).isEqualTo(verdict);
-      assertThat(notices(judgement())).map(Notice::toString).startsWith("why it ended");
+      assertThat(notices(judgement())).map(ToldFault::toString).startsWith("why it ended");
     }
   }
 
@@ -175,7 +175,7 @@ class VerdictRulesTest {
     everythingIsWrong();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(judgement()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .startsWith("drone north was lost")
         .contains("3 iterations of workload \"shoppers\" did not stop when interrupted");
   }
@@ -192,7 +192,7 @@ class VerdictRulesTest {
     complete = false;
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(judgement()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly("data from a drone is missing");
   }
 
@@ -209,7 +209,7 @@ class VerdictRulesTest {
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(judgement()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .singleElement()
         .asString()
         .contains("do not balance");
@@ -228,7 +228,7 @@ class VerdictRulesTest {
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(judgement()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .singleElement()
         .asString()
         .contains("do not balance");
@@ -253,7 +253,7 @@ class VerdictRulesTest {
 
   private String reasonAfterLosing(DroneResult... drones) {
     lost = List.of(drones);
-    return judgement().reasons().getFirst().text();
+    return judgement().reasons().getFirst();
   }
 
   private static DroneResult drone(
@@ -273,7 +273,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     ends(Verdict.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(notices(judgement())).map(Notice::toString).contains(NO_FILES);
+    assertThat(notices(judgement())).map(ToldFault::toString).contains(NO_FILES);
   }
 
   /** Missing samples do not excuse what failed for certain. */
@@ -290,7 +290,7 @@ class VerdictRulesTest {
     thresholds(State.PASSED, State.INCONCLUSIVE);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(notices(judgement()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly("threshold inconclusive: p95 (limit 5 ms); because");
   }
 
@@ -299,7 +299,7 @@ class VerdictRulesTest {
     thresholds(State.UNDECIDED, State.PASSED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     assertThat(notices(judgement()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly(
             "threshold undecided: p95 (limit 5 ms); it might pass without Orca's own delays",
             "Orca's machine was too busy; give Orca more free CPU, or lower" + " the load");
@@ -312,7 +312,7 @@ class VerdictRulesTest {
     measured = 0;
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(judgement()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly("nothing was measured: no request began and ended after the warm-up");
   }
 
@@ -321,7 +321,7 @@ class VerdictRulesTest {
     thresholds(State.NO_DATA);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(judgement()))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly("threshold has no data: p95 (limit 5 ms); because");
   }
 
@@ -332,26 +332,26 @@ class VerdictRulesTest {
   }
 
   @Test
-  void givesAProblemOfADroneItsKind() {
+  void givesAProblemOfADroneItsPart() {
     lacksFiles = true;
 
     assertThat(notices(judgement()))
-        .extracting(Notice::kind, Notice::subject, Notice::toString)
-        .containsExactly(tuple(Kind.DRONE, "", NO_FILES));
+        .extracting(ToldFault::part, ToldFault::toString)
+        .containsExactly(tuple(Part.TRUST, NO_FILES));
   }
 
   @Test
-  void givesEachReasonItsKind() {
+  void givesEachReasonItsPart() {
     ends(Verdict.INTERRUPTED);
     complete = false;
     thresholds(State.FAILED);
 
     assertThat(notices(judgement()))
-        .extracting(Notice::kind, Notice::subject, Notice::toString)
+        .extracting(ToldFault::part, ToldFault::toString)
         .containsExactly(
-            tuple(Kind.STOP, "", "why it ended"),
-            tuple(Kind.RUN, "", "data from a drone is missing"),
-            tuple(Kind.THRESHOLD, "p95 < 5 ms", "threshold failed: p95 (limit 5 ms); because"));
+            tuple(Part.WHY, "why it ended"),
+            tuple(Part.TRUST, "data from a drone is missing"),
+            tuple(Part.LIMIT, "threshold failed: p95 (limit 5 ms); because"));
   }
 
   @Test

@@ -10,9 +10,10 @@ import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFaults;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -27,7 +28,6 @@ class WarningsTest {
     ScriptedRun run = ScriptedRun.of().second(s -> s.iterations(10, 0, 5).series(warm, 1, 5));
 
     assertThat(run.report().warnings())
-        .map(Notice::toString)
         .containsExactly(
             "scenario \"b\" of workload \"load\" never ran after the warm-up; raise the load, or"
                 + " the weight of scenario \"b\"",
@@ -41,20 +41,17 @@ class WarningsTest {
     SeriesKey warm = new SeriesKey("load", "b", "", IterationOutcome.SUCCEEDED, true);
 
     assertThat(ScriptedRun.of().second(s -> s.series(warm, 1, 5)).report().warnings())
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .anyMatch(text -> text.startsWith("scenario \"c\" of workload \"other\" never ran;"))
         .noneMatch(text -> text.startsWith("scenario \"b\""));
   }
 
   private static List<String> failures(int first, int second) {
     return new ScriptedRun(ScriptedRun.plan(USERS), 2)
-            .add(0, Slices.second(0).iterations(100 - first, first, 5))
-            .add(1, Slices.second(0).iterations(100 - second, second, 5))
-            .report()
-            .warnings()
-            .stream()
-            .map(Notice::toString)
-            .toList();
+        .add(0, Slices.second(0).iterations(100 - first, first, 5))
+        .add(1, Slices.second(0).iterations(100 - second, second, 5))
+        .report()
+        .warnings();
   }
 
   @Test
@@ -83,8 +80,8 @@ class WarningsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(notices(report))
-        .isEqualTo(report.warnings())
-        .map(Notice::toString)
+        .isEqualTo(new ToldFaults(report).warnings())
+        .map(ToldFault::toString)
         .containsExactly(
             "the target ended 3 of 60 grpc connections that the test was holding; look in the"
                 + " service's log for why it ended the connections");
@@ -102,7 +99,7 @@ class WarningsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(notices(report))
-        .map(Notice::toString)
+        .map(ToldFault::toString)
         .containsExactly(
             "1 duplicate reply arrived; check whether the service" + " handled a request twice");
   }
@@ -125,8 +122,8 @@ class WarningsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(notices(report))
-        .isEqualTo(report.warnings())
-        .map(Notice::toString)
+        .isEqualTo(new ToldFaults(report).warnings())
+        .map(ToldFault::toString)
         .containsExactly(
             "workload \"load\" stalled: nothing finished for 6 s from 00:10, while \"get\" waited"
                 + " for a response");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.io.IOException;
@@ -92,7 +91,7 @@ class FaultWordingTest {
           new Fault.TargetMachineBusy("jvm", 0.6),
           new Fault.CauseUnknown("nothing stood out in the service while p95 was above 2 s"),
           new Fault.TargetPausedByDumps("jvm", 0.6),
-          new Fault.Message(Notice.Kind.PROBE, "the probe cannot connect"));
+          new Fault.Message(Fault.Topic.PROBE, "the probe cannot connect"));
 
   @Test
   void hasAnExampleOfEveryKindOfFault() {
@@ -108,9 +107,9 @@ class FaultWordingTest {
   void wordsEveryKindOfFault() throws IOException {
     StringBuilder text = new StringBuilder();
     for (Fault fault : EXAMPLES) {
-      Notice notice = FaultWording.ALONE.notice(fault);
-      text.append("%s\n  %s\n".formatted(fault.kind(), notice.text()));
-      notice.advice().ifPresent(advice -> text.append("  next: ").append(advice).append('\n'));
+      FaultWording.Words words = FaultWording.ALONE.sentence(fault);
+      text.append("%s\n  %s\n".formatted(fault.kind(), words.text()));
+      words.advice().ifPresent(advice -> text.append("  next: ").append(advice).append('\n'));
     }
 
     if ("write".equals(System.getProperty("golden"))) {

@@ -1,7 +1,6 @@
 package io.orcastrike.samples.chat;
 
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -25,9 +24,9 @@ final class ChatText {
     lines.add(
         "%s %s: %s"
             .formatted(mark(report.verdict()), plain(report.info().plan()), report.verdict()));
-    add(lines, "", report.reasons().stream().map(Notice::toString).toList());
+    add(lines, "", report.reasons());
     add(lines, "failed: ", failedThresholds(report));
-    add(lines, "warning: ", report.warnings().stream().map(Notice::toString).toList());
+    add(lines, "warning: ", report.warnings());
     lines.add(facts(report.measured(), report.iterationTotals()));
     report.measured().requests().stream()
         .filter(request -> request.p99().isPresent())

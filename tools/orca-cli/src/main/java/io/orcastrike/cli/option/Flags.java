@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.internal.wording.Commands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.result.Launch;
+import io.orcastrike.result.internal.wording.Commands;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.orcastrike.cli.option;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.internal.wording.Commands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

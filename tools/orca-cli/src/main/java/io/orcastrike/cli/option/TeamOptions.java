@@ -8,7 +8,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
-import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.internal.wording.Commands;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

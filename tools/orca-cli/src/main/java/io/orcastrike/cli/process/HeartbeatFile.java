@@ -1,6 +1,6 @@
 package io.orcastrike.cli.process;
 
-import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.internal.wording.Commands;
 import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.orcastrike.cli.source;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.TemporaryFile;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.internal.wording.Commands;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.MavenLoader;
-import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.internal.wording.Commands;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.ByteArrayOutputStream;

@@ -2,7 +2,7 @@ package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.internal.wording.Commands;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.compare.BaselineResult;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.BaselineAnswer;
 import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Deliveries;
@@ -47,7 +47,7 @@ public final class GitHubAnnotations {
    * @param level that of the answer's annotation; empty if it needs none
    */
   private static List<String> annotations(
-      RunReport report, Deliveries deliveries, Answer answer, String level) {
+      RunReport report, Deliveries deliveries, StyledAnswer answer, String level) {
     List<String> all = new ArrayList<>();
     if (!level.isEmpty()) {
       String title = "Orca: %s: %s".formatted(report.info().plan(), answer.outcome());

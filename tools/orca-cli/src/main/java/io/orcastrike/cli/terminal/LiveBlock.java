@@ -2,7 +2,6 @@ package io.orcastrike.cli.terminal;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.answer.LimitFigures;
-import io.orcastrike.report.internal.answer.Period;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.text.AnswerText;
@@ -18,6 +17,7 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.wording.Period;
 import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,6 @@ import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
@@ -83,7 +82,7 @@ class GitHubAnnotationsTest {
         RunReportData.toBuilder(Examples.report())
             .faults(
                 IntStream.range(0, 40)
-                    .<Fault>mapToObj(i -> new Fault.Message(Kind.TEST, "warning " + i))
+                    .<Fault>mapToObj(i -> new Fault.Message(Fault.Topic.TEST, "warning " + i))
                     .toList())
             .build();
     List<String> lines = GitHubAnnotations.annotations(report, Deliveries.NONE);

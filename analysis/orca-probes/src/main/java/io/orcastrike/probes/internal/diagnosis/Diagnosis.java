@@ -5,7 +5,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.TargetSeries;
@@ -62,7 +61,7 @@ record Diagnosis(
                 .toList());
     List<Fault> warnings = new ArrayList<>();
     Leaks.of(load, series)
-        .forEach(text -> warnings.add(new Fault.Message(Notice.Kind.DIAGNOSIS, text)));
+        .forEach(text -> warnings.add(new Fault.Message(Fault.Topic.DIAGNOSIS, text)));
     if (seconds.slow().isEmpty()) {
       return new Diagnosis(findings(found), List.of(), profiles, warnings, List.of());
     }

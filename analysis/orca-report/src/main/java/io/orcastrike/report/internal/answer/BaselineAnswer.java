@@ -5,30 +5,32 @@ import io.orcastrike.report.compare.BaselineResult.Storage;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.NextSteps;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the one {@link Answer} of a run with a baseline: the comparison's if that agrees with the
- * exit code, and otherwise the run's own.
+ * Chooses the one {@link StyledAnswer} of a run with a baseline: the comparison's if that agrees
+ * with the exit code, and otherwise the run's own.
  */
 public record BaselineAnswer(BaselineResult result) {
-  public Answer answer() {
-    Answer answer =
+  public StyledAnswer answer() {
+    StyledAnswer answer =
         comparison()
             .filter(any -> isComparisonDecisive())
             .map(ComparisonAnswer::answer)
             .orElseGet(this::ofRun);
-    return AnswerBuilder.builder(answer)
+    return StyledAnswerBuilder.builder(answer)
         .baseline((comparisonLeftOut() + " " + storage()).strip())
         .next(result.isRejected() ? fixOrAccept(answer) : answer.next())
         .build()
         .withWarnings(result.warnings());
   }
 
-  private List<Line> fixOrAccept(Answer answer) {
+  private List<Line> fixOrAccept(StyledAnswer answer) {
     boolean hasRemedy = comparison().filter(ComparisonAnswer::hasRemedy).isPresent();
     boolean isOnlyStep = !hasRemedy && result.comparison().orElseThrow().outcome() == Outcome.WORSE;
     List<Line> accept =
@@ -64,10 +66,10 @@ public record BaselineAnswer(BaselineResult result) {
         .isPresent();
   }
 
-  private Answer ofRun() {
-    Answer run = RunAnswer.of(result.report(), result.deliveries());
+  private StyledAnswer ofRun() {
+    StyledAnswer run = RunAnswer.of(result.report(), result.deliveries());
     return result.verdict() == Verdict.PASSED
-        ? AnswerBuilder.builder(run)
+        ? StyledAnswerBuilder.builder(run)
             .baseStyle(StatusStyle.DOUBTFUL)
             .headline(run.headline() + "; nothing was compared")
             .build()

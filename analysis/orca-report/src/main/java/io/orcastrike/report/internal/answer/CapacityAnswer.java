@@ -11,17 +11,24 @@ import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.Texts;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Cause;
+import io.orcastrike.result.internal.wording.Texts;
+import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Chooses the {@link Answer} of a capacity search, which compares its result with the plan. */
+/**
+ * Chooses the {@link StyledAnswer} of a capacity search, which compares its result with the plan.
+ */
 public final class CapacityAnswer {
   private final CapacitySearchResult search;
   private final DecidingRuns runs;
@@ -43,7 +50,7 @@ public final class CapacityAnswer {
     high = capacity.high().orElse(Double.POSITIVE_INFINITY);
   }
 
-  public static Answer of(CapacitySearchResult search, DecidingRuns runs) {
+  public static StyledAnswer of(CapacitySearchResult search, DecidingRuns runs) {
     return new CapacityAnswer(search, runs).answer();
   }
 
@@ -56,21 +63,23 @@ public final class CapacityAnswer {
             end.reason().map(text -> ", " + text).orElse(""));
   }
 
-  private Answer answer() {
+  private StyledAnswer answer() {
     List<Line> cause =
         runs.lowestFailure()
-            .map(run -> new Cause(run).linesAt(run.trial().offered()))
+            .map(run -> Cause.ofTrial(run.report()).linesAt(run.trial().offered()))
             .orElse(List.of());
-    return new Answer(
+    return new StyledAnswer(
         style(),
         isComplete() ? "CAPACITY" : Formats.words(search.outcome()),
         false, // a search has a figure, and no verdict for a warning to qualify
         low > 0 ? comparedWithPlan() : withoutCapacity(),
+        Optional.empty(),
         tested(),
         List.of(new TrialFigures(capacity, runs).figures()),
         why(),
         cause,
         warnings(cause),
+        Trust.level(isReliable(), isUsable()),
         trust(),
         new SearchSteps(search, runs).next(),
         "");
@@ -171,7 +180,7 @@ public final class CapacityAnswer {
   private List<String> warnings(List<Line> cause) {
     Set<String> seen = new HashSet<>();
     List<String> lines = new ArrayList<>(search.warnings());
-    runs.lowestFailure().ifPresent(run -> run.trial().reasons().forEach(it -> seen.add(it.text())));
+    runs.lowestFailure().ifPresent(run -> seen.addAll(run.trial().reasons()));
     for (TrialRun run :
         Stream.concat(runs.best().stream(), runs.lowestFailure().stream()).toList()) {
       RunAnswer.warnings(run.report(), Deliveries.NONE).stream()
@@ -181,13 +190,15 @@ public final class CapacityAnswer {
     return lines;
   }
 
+  private boolean isReliable() {
+    return isUsable() && doubts().isEmpty();
+  }
+
   private String trust() {
-    List<String> doubts = doubts();
-    boolean isReliable = isUsable() && doubts.isEmpty();
-    return Trust.text(
-        isReliable,
-        isUsable(),
-        isReliable ? List.of("repeated trials agreed, and Orca kept up with the load") : doubts);
+    return Trust.sentences(
+        isReliable()
+            ? List.of("repeated trials agreed, and Orca kept up with the load")
+            : doubts());
   }
 
   private List<String> doubts() {
@@ -223,7 +234,7 @@ public final class CapacityAnswer {
         new Trust(run.report())
             .doubts().stream()
                 .filter(each -> each.faults().stream().anyMatch(matters))
-                .filter(each -> !run.trial().reasons().contains(each))
+                .filter(each -> !run.trial().reasons().contains(each.text()))
                 .map(each -> at(run.trial(), each.text()))
                 .toList());
   }

@@ -4,18 +4,25 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.Texts;
-import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.report.internal.redirect.RedirectChanges;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.AnswerWording;
+import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Limits;
+import io.orcastrike.result.internal.wording.NextSteps;
+import io.orcastrike.result.internal.wording.Texts;
+import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses the {@link Answer} of a comparison. Whatever names no run is about the later one. */
+/**
+ * Chooses the {@link StyledAnswer} of a comparison. Whatever names no run is about the later one.
+ */
 public final class ComparisonAnswer {
 
   /** With fewer earlier runs, a time may rise by a third or more and not count as worse. */
@@ -43,15 +50,16 @@ public final class ComparisonAnswer {
     redirects = new RedirectChanges(before, after);
   }
 
-  public Answer answer() {
-    Answer run = RunAnswer.of(after, deliveries);
+  public StyledAnswer answer() {
+    StyledAnswer run = RunAnswer.of(after, deliveries);
 
     boolean isComparable = outcome != Outcome.NOT_COMPARABLE;
-    return AnswerBuilder.builder(run)
+    return StyledAnswerBuilder.builder(run)
         .baseStyle(style())
         .baseOutcome(outcome())
         .isPass(comparison.exitCode() == 0)
         .headline(headline())
+        .told(isComparable ? Optional.empty() : Optional.of(obstacle()))
         .tested(tested(run))
         .figures(
             isComparable
@@ -60,12 +68,13 @@ public final class ComparisonAnswer {
         .allReasons(isComparable ? why(run) : comparison.doubts())
         .cause(outcome == Outcome.WORSE ? new Regression(after, comparison).cause() : run.cause())
         .allWarnings(warnings())
-        .trust(trust())
+        .trustLevel(Trust.level(isReliable(), isUsable()))
+        .trustText(trust())
         .next(next().orElse(run.next()))
         .build();
   }
 
-  private List<String> why(Answer run) {
+  private List<String> why(StyledAnswer run) {
     List<String> reasons = new ArrayList<>(run.allReasons());
     if (outcome == Outcome.WORSE && decidingClause().isEmpty() && brokenLimit().isPresent()) {
       reasons.add("a limit that now fails counts as worse, however small the change");
@@ -180,14 +189,14 @@ public final class ComparisonAnswer {
               hasVerdict(after) ? "earlier" : "later",
               Formats.words((hasVerdict(after) ? before : after).verdict()));
     }
-    return RunAnswer.shortFirst(comparison.doubts()).orElse("these runs may hide a regression");
+    return AnswerWording.shortFirst(comparison.doubts()).orElse("these runs may hide a regression");
   }
 
   private static boolean hasVerdict(RunReport run) {
     return run.verdict() == Verdict.PASSED || run.verdict() == Verdict.FAILED;
   }
 
-  private List<String> tested(Answer run) {
+  private List<String> tested(StyledAnswer run) {
     List<String> lines = new ArrayList<>(run.tested());
     if (!before.info().load().equals(after.info().load())) {
       Texts.few(before.info().load()).forEach(load -> lines.add("before: " + load));
@@ -222,23 +231,37 @@ public final class ComparisonAnswer {
     return "%s%s, which may be chance and does not count".formatted(figure.clause(), allowance);
   }
 
+  private boolean isUsable() {
+    return outcome != Outcome.NOT_COMPARABLE
+        && new Trust(before).isUsable()
+        && new Trust(after).isUsable();
+  }
+
+  private boolean isReliable() {
+    return isUsable()
+        && new Trust(before).isReliable()
+        && new Trust(after).isReliable()
+        && comparison.doubts().isEmpty()
+        && !isCoarse();
+  }
+
+  private boolean isCoarse() {
+    return outcome == Outcome.NOISE && comparison.runsBefore() < ENOUGH_RUNS;
+  }
+
   private String trust() {
     if (outcome == Outcome.NOT_COMPARABLE) {
-      return Trust.text(false, false, List.of("these runs cannot rule out a regression"));
+      return Trust.sentences(List.of("these runs cannot rule out a regression"));
     }
     Trust earlier = new Trust(before);
     Trust later = new Trust(after);
-    boolean isCoarse = outcome == Outcome.NOISE && comparison.runsBefore() < ENOUGH_RUNS;
-    boolean isReliable =
-        earlier.isReliable() && later.isReliable() && comparison.doubts().isEmpty() && !isCoarse;
-    boolean isUsable = earlier.isUsable() && later.isUsable();
     List<String> text = new ArrayList<>();
     text.add(
         "%s compared with %s%s."
             .formatted(
                 Formats.plural(comparison.runsAfter(), "run"),
                 Formats.plural(comparison.runsBefore(), "earlier run"),
-                isCoarse ? ", so only a large change would show" : ""));
+                isCoarse() ? ", so only a large change would show" : ""));
     if (earlier.details().equals(later.details())) {
       text.add(later.details());
     } else {
@@ -249,7 +272,7 @@ public final class ComparisonAnswer {
     if (!unjudged.isEmpty()) {
       text.add("Orca could not compare " + String.join(", ", Texts.few(unjudged)));
     }
-    return Trust.text(isReliable, isUsable, text);
+    return Trust.sentences(text);
   }
 
   /** Returns the step that the comparison calls for; empty if the later run's own step applies. */

@@ -9,8 +9,13 @@ import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
 import io.orcastrike.report.internal.format.LoadScale;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.Cause;
+import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.NextSteps;
+import io.orcastrike.result.internal.wording.Trust;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +68,7 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
   }
 
   private static List<Line> remedy(TrialRun failure) {
-    return new Cause(failure)
+    return Cause.ofTrial(failure.report())
         .remedyInSearch()
         .orElse(NextSteps.say("profile the service at " + failure.trial().offered()));
   }
@@ -71,9 +76,9 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
   private List<Line> strengthenOrca() {
     // The usual advice is also to lower the load, which a search has done.
     return outOfReach(result.capacity()).stream()
-        .flatMap(trial -> trial.reasons().stream())
-        .filter(each -> each.faults().stream().noneMatch(Trust::wasLate))
-        .flatMap(each -> each.advice().stream())
+        .flatMap(trial -> trial.faults().stream())
+        .filter(each -> !Trust.wasLate(each))
+        .flatMap(each -> FaultWording.ALONE.sentence(each).advice().stream())
         .findFirst()
         .map(NextSteps::say)
         .orElse(NextSteps.say("give Orca more free processors or more drones, and search again"));

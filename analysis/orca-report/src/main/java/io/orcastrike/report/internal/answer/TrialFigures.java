@@ -7,12 +7,12 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Limits;
 import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The figure by which each trial of a search was judged. */
@@ -78,10 +77,7 @@ public final class TrialFigures {
 
   /** Says why a trial did not pass, apart from its limits; may be empty. */
   static String otherReasons(Trial trial) {
-    return trial.reasons().stream()
-        .filter(RunAnswer::isAboutNoLimit)
-        .map(Notice::text)
-        .collect(Collectors.joining("; "));
+    return String.join("; ", trial.reasons());
   }
 
   /** Returns the limit on a figure that failed at the lowest load, or else came closest to it. */

@@ -2,8 +2,8 @@ package io.orcastrike.report.internal.capacity;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Load;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -24,13 +24,15 @@ public record TrialData(
     OptionalDouble errorRate,
     Capacity.Outcome outcome,
     List<ThresholdResult> thresholds,
-    List<Notice> reasons,
+    List<String> reasons,
+    List<Fault> faults,
     String runId)
     implements Capacity.Trial {
   /** Copies the lists. */
   public TrialData {
     thresholds = List.copyOf(thresholds);
     reasons = List.copyOf(reasons);
+    faults = List.copyOf(faults);
   }
 
   @Override

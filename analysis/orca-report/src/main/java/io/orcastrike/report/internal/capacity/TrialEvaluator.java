@@ -15,16 +15,17 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.format.LoadScale;
-import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Load;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.WorkloadResult;
-import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.Limits;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ToldFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,14 +76,17 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   /** Returns the trial at a load, or empty if the run did not take place as planned. */
   public Optional<Trial> of(double load, RunReport report) {
-    List<Notice> behind = Stream.concat(dropsAtLimit(report), shortfallsOfUsers(report)).toList();
+    List<ToldFault> behind =
+        Stream.concat(dropsAtLimit(report), report.faults().stream().filter(this::isShortfall))
+            .map(each -> new ToldFault(report, each))
+            .toList();
+    List<ToldFault> reasons = new ToldFaults(report).reasons();
     return switch (report.verdict()) {
       case PASSED ->
           Optional.of(
               trial(load, report, behind.isEmpty() ? Outcome.PASSED : Outcome.FAILED, behind));
-      case FAILED -> Optional.of(trial(load, report, Outcome.FAILED, report.reasons()));
-      case INCONCLUSIVE, INVALID ->
-          Optional.of(trial(load, report, Outcome.INVALID, report.reasons()));
+      case FAILED -> Optional.of(trial(load, report, Outcome.FAILED, reasons));
+      case INCONCLUSIVE, INVALID -> Optional.of(trial(load, report, Outcome.INVALID, reasons));
       case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
           Optional.empty();
     };
@@ -105,11 +109,6 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   }
 
   /** Users who fall behind their pace, or who leave, have not passed at that load. */
-  private Stream<Notice> shortfallsOfUsers(RunReport report) {
-    return report.warnings().stream()
-        .filter(warning -> warning.faults().stream().anyMatch(this::isShortfall));
-  }
-
   private boolean isShortfall(Fault fault) {
     return switch (fault) {
       case Fault.PaceMissed it -> searched().contains(it.workload());
@@ -169,7 +168,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .map(ThresholdResult::kind);
   }
 
-  private Trial trial(double load, RunReport report, Outcome outcome, List<Notice> reasons) {
+  private Trial trial(double load, RunReport report, Outcome outcome, List<ToldFault> reasons) {
     Distribution successes = report.measured().timesMicros();
     return TrialDataBuilder.builder()
         .load(load)
@@ -182,7 +181,12 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .errorRate(report.measured().errorRate())
         .outcome(outcome)
         .thresholds(judged(report))
-        .reasons(reasons)
+        .reasons(
+            reasons.stream()
+                .filter(each -> each.part() != Part.LIMIT && each.part() != Part.TESTED)
+                .map(ToldFault::text)
+                .toList())
+        .faults(reasons.stream().flatMap(each -> each.faults().stream()).distinct().toList())
         .runId(report.info().runId())
         .build();
   }
@@ -226,7 +230,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   }
 
   /** Leaves out Orca's default limit, which says nothing about the target. */
-  private Stream<Notice> dropsAtLimit(RunReport report) {
+  private Stream<Fault.ArrivalsDropped> dropsAtLimit(RunReport report) {
     List<Fault.ArrivalsDropped> drops = new ArrayList<>();
     for (Workload workload : Inspection.workloads(plan)) {
       WorkloadResult result = report.workloads().get(workload.name());
@@ -248,8 +252,6 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         (double) drops.stream().mapToLong(Fault.ArrivalsDropped::atLimit).sum()
             > MAX_AT_LIMIT
                 * (double) drops.stream().mapToLong(Fault.ArrivalsDropped::planned).sum();
-    return drops.stream()
-        .filter(each -> isFull && each.atLimit() > 0)
-        .map(FaultWording.ALONE::notice);
+    return drops.stream().filter(each -> isFull && each.atLimit() > 0);
   }
 }

@@ -2,19 +2,19 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.text.ForeignText;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.Figures;
-import io.orcastrike.report.internal.answer.Line;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.Answer.Line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Lays out an {@link Answer} as text, in 80 columns. */
+/** Lays out an {@link StyledAnswer} as text, in 80 columns. */
 public record AnswerText(TerminalCapabilities capabilities) {
   private static final int COLUMNS = 80;
   private static final int MAX_WRAPPED = 8;
@@ -25,13 +25,13 @@ public record AnswerText(TerminalCapabilities capabilities) {
   private static final Pattern OPTION = Pattern.compile("(?:'[^']*+'|\\\\.|[^ ]| (?!-))++");
 
   /** Returns an answer as a log or a failed test shows it. */
-  public static String plain(Answer answer) {
+  public static String plain(StyledAnswer answer) {
     return ForeignText.inert(
         String.join("\n", new AnswerText(TerminalCapabilities.PLAIN).lines(answer)));
   }
 
   /** Returns the lines of an answer. Only a terminal gets its first line wrapped. */
-  public List<String> lines(Answer answer) {
+  public List<String> lines(StyledAnswer answer) {
     String first = TerminalText.harmless(answer.firstLine());
     List<String> lines =
         new ArrayList<>(
@@ -51,9 +51,9 @@ public record AnswerText(TerminalCapabilities capabilities) {
   }
 
   /** Returns the lines of some parts, each beside its label. */
-  public List<String> lines(List<Answer.Part> parts) {
+  public List<String> lines(List<StyledAnswer.Part> parts) {
     List<String> lines = new ArrayList<>();
-    for (Answer.Part part : parts) {
+    for (StyledAnswer.Part part : parts) {
       String label =
           TextStyle.BOLD.on(part.label(), capabilities)
               + " ".repeat(LABEL_COLUMNS - part.label().length());

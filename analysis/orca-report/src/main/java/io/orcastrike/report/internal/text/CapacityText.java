@@ -3,11 +3,11 @@ package io.orcastrike.report.internal.text;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.capacity.EarlyEnd;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
-import io.orcastrike.report.internal.answer.Line;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.answer.TrialFigures;
 import io.orcastrike.report.internal.table.TrialTable;
+import io.orcastrike.result.Answer.Line;
 import java.util.List;
 
 /** The tables of a capacity search as text. */
@@ -22,7 +22,7 @@ public record CapacityText(CapacitySearchResult search, DecidingRuns runs) {
     runs.best()
         .map(run -> run.report().info().launch().run())
         .filter(command -> !command.isEmpty())
-        .map(command -> new Answer.Part("Repeat", List.of(Line.command(command))))
+        .map(command -> new StyledAnswer.Part("Repeat", List.of(Line.command(command))))
         .ifPresent(
             part -> page.paragraph(new AnswerText(page.capabilities()).lines(List.of(part))));
   }

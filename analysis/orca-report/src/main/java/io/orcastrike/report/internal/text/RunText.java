@@ -1,22 +1,21 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.answer.Answer;
 import io.orcastrike.report.internal.answer.LimitFigures;
-import io.orcastrike.report.internal.answer.Line;
-import io.orcastrike.report.internal.answer.NextSteps;
-import io.orcastrike.report.internal.format.Texts;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.LocationTable;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.ErrorGroup;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.internal.wording.NextSteps;
+import io.orcastrike.result.internal.wording.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,13 +72,11 @@ public record RunText(RunReport report, Deliveries deliveries) {
     page.texts(
         "all findings",
         report.findings().stream().map(each -> each.text().replace("\n", "; ")).toList());
-    page.texts(
-        "all warnings",
-        Texts.ofResult(report.warnings().stream().map(Notice::toString).toList(), MAX_NOTICES));
+    page.texts("all warnings", Texts.ofResult(report.warnings(), MAX_NOTICES));
   }
 
   /** Returns the commands that repeat the run, and an iteration that failed or else the slowest. */
-  private List<Answer.Part> commands() {
+  private List<StyledAnswer.Part> commands() {
     NextSteps steps = new NextSteps(report.info());
     Optional<String> iteration =
         Stream.concat(
@@ -90,8 +87,8 @@ public record RunText(RunReport report, Deliveries deliveries) {
             .findFirst()
             .flatMap(steps::iterationCommand);
     return List.of(
-        new Answer.Part("Repeat", steps.repeatCommand().stream().map(Line::command).toList()),
-        new Answer.Part("Inspect", iteration.stream().map(Line::command).toList()));
+        new StyledAnswer.Part("Repeat", steps.repeatCommand().stream().map(Line::command).toList()),
+        new StyledAnswer.Part("Inspect", iteration.stream().map(Line::command).toList()));
   }
 
   private static List<String> concat(List<String> first, List<String> second) {

@@ -13,6 +13,7 @@ import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
@@ -40,6 +41,7 @@ import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,17 +79,17 @@ class RunAnswerTest {
   @Test
   void everyOutputGivesTheSameAnswer() throws IOException {
     RunReport report = failingAndSlow().build();
-    Answer answer = RunAnswer.of(report);
+    StyledAnswer answer = RunAnswer.of(report);
     List<String> said = new ArrayList<>(List.of(answer.outcome(), answer.headline(), LOAD));
     said.addAll(
         List.of("pay", "15", "failed requests", "100%", "1%", "p95 of all requests", "0.5 ms"));
-    for (Answer.Part part : answer.conclusions()) {
+    for (StyledAnswer.Part part : answer.conclusions()) {
       said.add(part.label());
       part.lines().forEach(line -> said.add(line.text()));
     }
 
     assertThat(answer.conclusions())
-        .map(Answer.Part::label)
+        .map(StyledAnswer.Part::label)
         .containsExactly("Cause", "Trust", "Next");
     assertThat(outputs(report))
         .allSatisfy(
@@ -104,7 +106,7 @@ class RunAnswerTest {
   @Test
   void leavesALongWarningOutOfTheHeadline() {
     String name = "a long name ".repeat(8);
-    Answer answer = answer(passed().faults(List.of(new Fault.NoSteps(name))));
+    StyledAnswer answer = answer(passed().faults(List.of(new Fault.NoSteps(name))));
 
     assertThat(answer.outcome()).isEqualTo("PASSED, with a warning");
     assertThat(answer.style()).isEqualTo(StatusStyle.DOUBTFUL);
@@ -116,7 +118,7 @@ class RunAnswerTest {
   void leavesAProblemOfTheDronesToTrust() {
     List<Fault> faults = new ArrayList<>(failed("errorRate < 1%").build().faults());
     faults.add(new Fault.DroneShortage("d1", Fault.Resource.MEMORY, 3));
-    Answer answer = answer(failed("errorRate < 1%").faults(faults));
+    StyledAnswer answer = answer(failed("errorRate < 1%").faults(faults));
 
     assertThat(answer.trust()).isEqualTo("Rough. d1 ran out of memory 3 times.");
     assertThat(answer.why()).isEmpty();
@@ -379,7 +381,8 @@ class RunAnswerTest {
 
   @Test
   void qualifiesAPassWithWarningsThatComeLater() {
-    Answer answer = answer(passed()).withWarnings(List.of("first")).withWarnings(List.of("second"));
+    StyledAnswer answer =
+        answer(passed()).withWarnings(List.of("first")).withWarnings(List.of("second"));
 
     assertThat(answer.outcome()).isEqualTo("PASSED, with warnings");
     assertThat(answer.style()).isEqualTo(StatusStyle.DOUBTFUL);
@@ -443,7 +446,7 @@ class RunAnswerTest {
             + " --param target=http://localhost:8080".repeat(4);
     List<String> lines =
         new AnswerText(TerminalCapabilities.PLAIN)
-            .lines(List.of(new Answer.Part("", List.of(Line.command(command)))));
+            .lines(List.of(new StyledAnswer.Part("", List.of(Line.command(command)))));
 
     assertThat(lines).hasSizeGreaterThan(2).allMatch(line -> line.length() <= 80);
     assertThat(output(String.join("\n", lines)))
@@ -470,7 +473,7 @@ class RunAnswerTest {
     return TextSummary.of(report).truncate(true).text();
   }
 
-  private static Answer answer(RunReportDataBuilder report) {
+  private static StyledAnswer answer(RunReportDataBuilder report) {
     return RunAnswer.of(report.build());
   }
 

@@ -14,7 +14,6 @@ import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Kind;
@@ -48,7 +47,7 @@ class TrialEvaluatorTest {
 
   @Test
   void passesWithTheWarningOfADefault() {
-    Fault warning = new Fault.Message(Notice.Kind.DEFAULT_THRESHOLD, "errorRate was 8%");
+    Fault warning = new Fault.Message(Fault.Topic.TEST, "errorRate was 8%");
 
     Trial trial = trial(run(10).faults(List.of(warning)).build());
 
@@ -66,7 +65,7 @@ class TrialEvaluatorTest {
     Trial trial = trial(run(10).verdict(Verdict.INVALID).faults(faults).build());
 
     assertThat(trial.outcome()).isEqualTo(Outcome.INVALID);
-    assertThat(trial.reasons()).flatMap(Notice::faults).containsAll(faults);
+    assertThat(trial.faults()).containsAll(faults);
   }
 
   @Test

@@ -14,8 +14,8 @@ import static java.time.Duration.ofSeconds;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Threshold.Kind;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
@@ -209,7 +209,7 @@ class BrokenTargetsTest extends Cases {
             it -> call(it, "call", now() > 6 && now() < 16 ? (long) ((16 - now()) * 1000) : 50))
         .threshold(p99().below(ofMillis(500)));
 
-    assertPasses(drones, Notice.Kind.TARGET);
+    assertPasses(drones, Part.SERVICE_WARNING);
   }
 
   @Case

@@ -4,7 +4,7 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
-import static io.orcastrike.core.ReportNotices.notices;
+import static io.orcastrike.core.ReportFaults.notices;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,10 +15,11 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.core.internal.leader.SimulatedRun;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -108,9 +109,9 @@ abstract class Cases {
   }
 
   /** Asserts that the run passes, with just these kinds of warnings. */
-  RunReport assertPasses(int drones, Notice.Kind... warnings) throws Exception {
+  RunReport assertPasses(int drones, Part... warnings) throws Exception {
     RunReport report = assertVerdict(drones, Verdict.PASSED);
-    assertThat(notices(report).stream().map(Notice::kind).distinct())
+    assertThat(notices(report).stream().map(ToldFault::part).distinct())
         .as("%s", report.warnings())
         .containsExactlyInAnyOrder(warnings);
     return report;
@@ -119,14 +120,14 @@ abstract class Cases {
   RunReport assertFails(int drones, Kind threshold) throws Exception {
     RunReport report = assertVerdict(drones, Verdict.FAILED);
     assertThat(failed(report)).extracting(ThresholdResult::kind).contains(threshold);
-    assertThat(report.reasons()).extracting(Notice::kind).contains(Notice.Kind.THRESHOLD);
+    assertThat(notices(report)).extracting(ToldFault::part).contains(Part.LIMIT);
     return report;
   }
 
   void assertFailsOrWarns(int drones) throws Exception {
     assertThat(notices(assertVerdict(drones, Verdict.PASSED, Verdict.FAILED)))
-        .extracting(Notice::kind)
-        .containsAnyOf(Notice.Kind.THRESHOLD, Notice.Kind.DEFAULT_THRESHOLD, Notice.Kind.TARGET);
+        .extracting(ToldFault::part)
+        .containsAnyOf(Part.LIMIT, Part.DEFAULT_WARNING, Part.SERVICE_WARNING);
   }
 
   /** Returns the reasons and warnings, to look for names and figures in. */

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +57,7 @@ class HealthyTargetsTest extends Cases {
             })
         .threshold(p95().step("segment").below(ofSeconds(2)));
 
-    assertPasses(drones, Notice.Kind.TEST);
+    assertPasses(drones, Part.WARNING);
   }
 
   @Case
@@ -175,7 +175,7 @@ class HealthyTargetsTest extends Cases {
         .scenario("s", it -> call(it, "upload", 50 + it.number() * 15))
         .threshold(max().below(ofSeconds(5)));
 
-    assertPasses(drones, Notice.Kind.DEFAULT_THRESHOLD);
+    assertPasses(drones, Part.DEFAULT_WARNING);
   }
 
   @Case
@@ -275,7 +275,7 @@ class HealthyTargetsTest extends Cases {
             })
         .threshold(errorRate().below(0.03));
 
-    assertPasses(drones, Notice.Kind.DEFAULT_THRESHOLD);
+    assertPasses(drones, Part.DEFAULT_WARNING);
   }
 
   @Case
@@ -285,7 +285,7 @@ class HealthyTargetsTest extends Cases {
         .scenario("t", it -> call(it, "report", 50))
         .threshold(p95().below(ofSeconds(4)));
 
-    assertPasses(drones, Notice.Kind.DEFAULT_THRESHOLD);
+    assertPasses(drones, Part.DEFAULT_WARNING);
   }
 
   @Case

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Tag;
@@ -53,14 +53,14 @@ class ManyNamesTest extends Cases {
     callEachOnce(NONE, NONE);
     plan.threshold(EACH_QUICK).threshold(errorRate().eachRequest().below(0.01));
 
-    assertThat(assertPasses(drones, Notice.Kind.TEST).faults(Fault.TooManyNames.class)).hasSize(1);
+    assertThat(assertPasses(drones, Part.WARNING).faults(Fault.TooManyNames.class)).hasSize(1);
   }
 
   @Case
   void passesWithTwoMergedFailures(int drones) throws Exception {
     callEachOnce(NONE, number -> number > LAST - 2);
 
-    assertPasses(drones, Notice.Kind.TEST);
+    assertPasses(drones, Part.WARNING);
   }
 
   @Case
@@ -136,7 +136,7 @@ class ManyNamesTest extends Cases {
     RunReport report = assertFails(drones, Threshold.Kind.ERROR_RATE);
 
     assertThat(report.errors()).noneMatch(group -> group.key().step().equals("pay"));
-    assertThat(report.reasons().getFirst().text()).startsWith("\"pay\" failed 210 of 1,050");
+    assertThat(report.reasons().getFirst()).startsWith("\"pay\" failed 210 of 1,050");
   }
 
   private void callEachOnce(LongPredicate isSlow, LongPredicate fails) {

@@ -15,12 +15,12 @@ import io.orcastrike.api.Rate;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
 import java.util.List;
 
 /** The names and figures beside a verdict are true. */
@@ -120,8 +120,7 @@ class ReasonsTest extends Cases {
   void warnsOfBothScenariosThatFailAlike(int drones) throws Exception {
     loseSockets().threshold(errorRate().below(0.1));
 
-    assertThat(reasons(assertPasses(drones, Notice.Kind.DEFAULT_THRESHOLD)))
-        .contains("chat", "alerts");
+    assertThat(reasons(assertPasses(drones, Part.DEFAULT_WARNING))).contains("chat", "alerts");
   }
 
   @Case

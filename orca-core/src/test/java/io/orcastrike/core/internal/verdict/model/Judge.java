@@ -1,11 +1,13 @@
 package io.orcastrike.core.internal.verdict.model;
 
-import static io.orcastrike.core.ReportNotices.notices;
+import static io.orcastrike.core.ReportFaults.notices;
 
 import io.orcastrike.core.internal.verdict.model.Truth.Grade;
-import io.orcastrike.result.Notice;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +83,9 @@ public final class Judge {
       best = Collections.min(List.of(best, run.undisturbedTruth().mild().grade()));
       worst = run.hasFault() ? Collections.max(List.of(worst, idle.grade())) : idle.grade();
     }
-    List<Notice.Kind> kinds = notices(report).stream().map(Notice::kind).toList();
-    boolean isWarned = kinds.contains(Notice.Kind.DEFAULT_THRESHOLD);
+    List<Part> kinds = notices(report).stream().map(ToldFault::part).toList();
+    boolean isWarned =
+        notices(report).stream().anyMatch(each -> each.fault() instanceof Fault.DefaultExceeded);
     boolean isClear = (best == Grade.FAILED) == (worst == Grade.FAILED);
     Grade passed = isWarned ? Grade.WARNING : Grade.PASSED;
     boolean isRight =
@@ -93,8 +96,8 @@ public final class Judge {
           default -> false;
         };
     String notices =
-        notices(report).stream().map(Notice::toString).collect(Collectors.joining("\n"));
-    boolean isNoticed = isWarned || kinds.contains(Notice.Kind.TARGET);
+        notices(report).stream().map(ToldFault::toString).collect(Collectors.joining("\n"));
+    boolean isNoticed = isWarned || kinds.contains(Part.SERVICE_WARNING);
     boolean hasPassed = report.verdict() == Verdict.PASSED;
     Optional<String> problem;
     if (!isRight) {

@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.verdict.model;
 
-import static io.orcastrike.core.ReportNotices.notices;
+import static io.orcastrike.core.ReportFaults.notices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.RandomCases;

@@ -1,12 +1,10 @@
-package io.orcastrike.report.internal.answer;
+package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.Commands;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Launch;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.internal.RunInfoData;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -20,7 +18,7 @@ import java.util.Set;
 
 /** Words the next step for the tool that started a run: as a complete command, or as Java. */
 public record NextSteps(RunInfo info) {
-  static final List<Line> SOLVE_IT = say("solve the problem above, and run the test again");
+  public static final List<Line> SOLVE_IT = say("solve the problem above, and run the test again");
 
   static final List<Line> CHANGE_CLIENT =
       say("the test's own client reached a limit. Change the test as the error says");
@@ -33,16 +31,14 @@ public record NextSteps(RunInfo info) {
   /** The port that the guide to diagnosis opens for JMX. */
   private static final int JMX_PORT = 9010;
 
-  private static final String MASK = "***";
-
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "0:0:0:0:0:0:0:1");
 
-  static List<Line> say(String advice) {
+  public static List<Line> say(String advice) {
     return List.of(Line.sentence(advice));
   }
 
-  static Optional<List<Line>> firstAdvice(List<Notice> notices) {
-    return notices.stream().flatMap(each -> each.advice().stream()).findFirst().map(NextSteps::say);
+  static Optional<List<Line>> firstAdvice(List<ToldFault> told) {
+    return told.stream().flatMap(each -> each.advice().stream()).findFirst().map(NextSteps::say);
   }
 
   /** Leaves a margin after a slow start, and rounds up to five seconds. */
@@ -57,7 +53,7 @@ public record NextSteps(RunInfo info) {
     return say(String.format(Locale.ROOT, "look in the service's log, from %tT UTC on", time));
   }
 
-  List<Line> runAgain(String advice) {
+  public List<Line> runAgain(String advice) {
     return step(advice, runCommand(""));
   }
 
@@ -77,11 +73,11 @@ public record NextSteps(RunInfo info) {
   }
 
   /** Returns the step that lets a probe watch the service's JVM. */
-  List<Line> probe() {
+  public List<Line> probe() {
     // Of several, Orca cannot tell which was slow, and a hostile drone could have added one.
     Optional<Target> service =
         info.targets().size() == 1
-            ? RunInfoData.address(info.targets().getFirst()).findFirst()
+            ? Origins.address(info.targets().getFirst()).findFirst()
             : Optional.empty();
     if (service.isEmpty()) {
       return say(
@@ -103,7 +99,7 @@ public record NextSteps(RunInfo info) {
   }
 
   /** Returns the step that looks for the capacity of a service that passed. */
-  List<Line> search() {
+  public List<Line> search() {
     return searchOr("see whether twice the load passes too", 2);
   }
 
@@ -126,7 +122,7 @@ public record NextSteps(RunInfo info) {
   }
 
   /** Returns the step that makes a baseline accept the run. */
-  List<Line> accept(String advice) {
+  public List<Line> accept(String advice) {
     String property = "-Dorca.baselineAccept=true";
     return step(
         advice,
@@ -149,9 +145,9 @@ public record NextSteps(RunInfo info) {
   }
 
   /** Returns the step that repeats an iteration, if the tool can do that. */
-  Optional<List<Line>> repeat(String iteration) {
+  public Optional<List<Line>> repeat(String iteration) {
     return iterationCommand(iteration)
-        .filter(command -> !command.contains(MASK))
+        .filter(command -> !Launch.isMasked(command))
         .map(
             command ->
                 step(
@@ -182,7 +178,7 @@ public record NextSteps(RunInfo info) {
   }
 
   private Optional<Line> runCommand(String options) {
-    return sameCommand(launch().run().contains(MASK) ? options : scale() + options);
+    return sameCommand(Launch.isMasked(launch().run()) ? options : scale() + options);
   }
 
   private String scale() {
@@ -191,19 +187,19 @@ public record NextSteps(RunInfo info) {
 
   /** If the run's command held a secret, only the options to add to it can be shown. */
   private Optional<Line> sameCommand(String options) {
-    return launch().run().contains(MASK)
+    return Launch.isMasked(launch().run())
         ? Optional.of(options).filter(it -> !it.isEmpty()).map(NextSteps::ownCommand)
         : command(launch().run(), options);
   }
 
   /** Stands for a command that cannot be shown. */
-  static Line ownCommand(String options) {
+  public static Line ownCommand(String options) {
     return Line.quote("(your command, with" + options + ")");
   }
 
   /** Returns a command with more options, unless there is none that would work when pasted. */
-  static Optional<Line> command(String start, String options) {
-    return start.isEmpty() || start.contains(MASK)
+  public static Optional<Line> command(String start, String options) {
+    return start.isEmpty() || Launch.isMasked(start)
         ? Optional.empty()
         : Optional.of(Line.command(start + options));
   }
@@ -227,8 +223,8 @@ public record NextSteps(RunInfo info) {
     };
   }
 
-  static List<Line> step(String advice, Optional<Line> code) {
-    return code.map(line -> List.of(Line.text(Line.capitalized(advice) + ":"), line))
+  public static List<Line> step(String advice, Optional<Line> code) {
+    return code.map(line -> List.of(Line.text(Formats.capitalized(advice) + ":"), line))
         .orElse(say(advice));
   }
 

@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.answer;
+package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.FailurePeriod;
@@ -71,7 +71,7 @@ public record Period(
     return report.rates().warmUpEnd().orElse(Duration.ZERO);
   }
 
-  static Duration loadEnd(RunReport report) {
+  public static Duration loadEnd(RunReport report) {
     return loadStart(report).plus(report.rates().loadTime());
   }
 
@@ -101,7 +101,7 @@ public record Period(
    * Returns it for a sentence, such as {@code from 00:10 (20 users) to 00:14, and then recovered}.
    * The run's highest load is named first, since it does not belong to the start alone.
    */
-  String textWithLoad(Load peak) {
+  public String textWithLoad(Load peak) {
     return load.toString().equals(peak.toString())
         ? "at %s %s%s".formatted(peak, text(), recovery())
         : textWithLoad("the end");
@@ -111,7 +111,7 @@ public record Period(
     return recovered ? ", and then recovered" : "";
   }
 
-  String textWithLoad(String openEnd) {
+  public String textWithLoad(String openEnd) {
     return text(load.equals(Load.NONE) ? "" : " (" + load + ")", openEnd) + recovery();
   }
 
@@ -128,7 +128,7 @@ public record Period(
         .orElse(isWholeRun() ? "all through the run" : "until " + end);
   }
 
-  static String clock(Duration sinceStart) {
+  public static String clock(Duration sinceStart) {
     return Formats.clock(sinceStart.toSeconds());
   }
 }

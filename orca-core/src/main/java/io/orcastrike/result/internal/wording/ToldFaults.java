@@ -1,32 +1,28 @@
 package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Verdict;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Words the faults of a report, and tells each of them once.
+ * Chooses the faults of a report that get a sentence, so that each is told once.
  *
  * <p>Immutable.
  */
-public final class Notices {
+public final class ToldFaults {
   private final RunReport report;
-  private final FaultWording words;
   private final Set<Fault> told = new HashSet<>();
-  private final List<Notice> reasons = new ArrayList<>();
+  private final List<ToldFault> reasons = new ArrayList<>();
 
-  private final List<Notice> warnings = new ArrayList<>();
+  private final List<ToldFault> warnings = new ArrayList<>();
 
-  /** Words the faults of a report. */
-  public Notices(RunReport report) {
+  public ToldFaults(RunReport report) {
     this.report = report;
-    this.words = new FaultWording(report.drones().size());
     report.faults().forEach(this::add);
   }
 
@@ -38,8 +34,8 @@ public final class Notices {
       case Fault.ThresholdNotPassed it -> addThresholds(it);
       case Fault.DefaultExceeded it -> addDefault(it);
       case Fault.DataMissing it when isLossTold() -> {}
-      case Fault.Decisive it -> reasons.add(words.notice(it));
-      default -> warnings.add(words.notice(fault));
+      case Fault.Decisive it -> reasons.add(new ToldFault(report, it));
+      default -> warnings.add(new ToldFault(report, fault));
     }
   }
 
@@ -49,19 +45,24 @@ public final class Notices {
         .anyMatch(each -> each instanceof Fault.DronesLost || each instanceof Fault.LoadFailed);
   }
 
-  /** Thresholds with the same cause become one reason. */
+  /** Of the thresholds with one cause, it tells those of the plan that failed, or else only one. */
   private void addThresholds(Fault.ThresholdNotPassed first) {
     List<Fault.ThresholdNotPassed> alike =
         report.faults(Fault.ThresholdNotPassed.class).stream()
             .filter(each -> cause(each).equals(cause(first)))
             .toList();
-    List<ThresholdResult> broken = alike.stream().map(Fault.ThresholdNotPassed::threshold).toList();
     List<Fault> faults =
         ThresholdWording.leading(
-            broken.stream().flatMap(each -> each.faults().stream()).distinct().toList());
+            alike.stream().flatMap(each -> each.threshold().faults().stream()).distinct().toList());
     told.addAll(alike);
     told.addAll(faults);
-    reasons.add(ThresholdWording.reason(broken, faults));
+    List<Fault.ThresholdNotPassed> failed =
+        alike.stream().filter(each -> each.threshold().state() == State.FAILED).toList();
+    List<Fault.ThresholdNotPassed> own =
+        failed.stream().filter(each -> each.threshold().origin() == Origin.PLAN).toList();
+    for (Fault each : own.isEmpty() ? List.of(failed.isEmpty() ? first : failed.getFirst()) : own) {
+      reasons.add(new ToldFault(report, each, faults));
+    }
   }
 
   private static Object cause(Fault.ThresholdNotPassed fault) {
@@ -75,17 +76,17 @@ public final class Notices {
             .filter(each -> !told.contains(each))
             .toList();
     if (told.addAll(faults)) {
-      warnings.add(ThresholdWording.warning(exceeded, faults, report.verdict() != Verdict.FAILED));
+      warnings.add(new ToldFault(report, exceeded, faults));
     }
   }
 
   /** See {@link RunReport#reasons}. */
-  public List<Notice> reasons() {
+  public List<ToldFault> reasons() {
     return List.copyOf(reasons);
   }
 
   /** See {@link RunReport#warnings}. */
-  public List<Notice> warnings() {
+  public List<ToldFault> warnings() {
     return List.copyOf(warnings);
   }
 }

@@ -1,9 +1,13 @@
 package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.Texts;
+import io.orcastrike.result.Answer;
+import io.orcastrike.result.Answer.Line;
+import io.orcastrike.result.internal.wording.AnswerWording;
+import io.orcastrike.result.internal.wording.Texts;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -16,26 +20,29 @@ import java.util.stream.Stream;
  * @param baseOutcome the first words, such as {@code FAILED}, were there no warnings
  * @param isPass whether the outcome is a pass, which a warning qualifies
  * @param headline the rest of the first line, which would do as the subject of an e-mail
+ * @param told the reason or warning that the headline gives in full, if any
  * @param tested the service and the load
  * @param allReasons the reasons for the outcome that the figures do not give
  * @param cause a finding with its evidence, the server's own words, or that it is not known
  * @param allWarnings what a reader should know, although it did not decide the outcome
- * @param trust begins with Reliable, Rough or Unusable
+ * @param trustText the sentences that explain the level of trust
  * @param next one step
  * @param baseline what became of the run in its baseline; empty if it has none
  */
 @RecordBuilder
-public record Answer(
+public record StyledAnswer(
     StatusStyle baseStyle,
     String baseOutcome,
     boolean isPass,
     String headline,
+    Optional<String> told,
     List<String> tested,
     List<Figures<?>> figures,
     List<String> allReasons,
     List<Line> cause,
     List<String> allWarnings,
-    String trust,
+    Answer.Trust trustLevel,
+    String trustText,
     List<Line> next,
     String baseline) {
 
@@ -54,8 +61,7 @@ public record Answer(
 
   /** Returns the first words, such as {@code PASSED, with a warning}. */
   public String outcome() {
-    String suffix = allWarnings.size() == 1 ? ", with a warning" : ", with warnings";
-    return baseOutcome + (warns() ? suffix : "");
+    return baseOutcome + (isPass ? AnswerWording.qualifier(allWarnings) : "");
   }
 
   private boolean warns() {
@@ -64,25 +70,31 @@ public record Answer(
 
   /** Returns the reasons that the headline does not give. */
   public List<String> why() {
-    return untold(allReasons);
+    return AnswerWording.without(told, allReasons);
   }
 
   /** Returns the warnings that the headline does not give. */
   public List<String> warnings() {
-    return untold(allWarnings);
+    return AnswerWording.without(told, allWarnings);
   }
 
-  /** A text is told if a clause of the headline ends with it. */
-  private List<String> untold(List<String> texts) {
-    return texts.stream()
-        .filter(text -> !text.isEmpty() && !(headline + ";").contains(text + ";"))
-        .distinct()
-        .toList();
+  /** Returns the level of trust in one word, and then its sentences. */
+  public String trust() {
+    return switch (trustLevel) {
+      case RELIABLE -> "Reliable. " + trustText;
+      case ROUGH -> "Rough. " + trustText;
+      case UNUSABLE -> "Unusable. " + trustText;
+    };
+  }
+
+  /** Returns its words, without styles and figures. */
+  public Answer plain() {
+    return new Answer(outcome(), headline, why(), cause, warnings(), trustLevel, trustText, next);
   }
 
   /** Returns the outcome and the headline. */
   public String firstLine() {
-    return outcome() + "  " + headline;
+    return plain().firstLine();
   }
 
   /** Returns the parts that come before the figures. */
@@ -96,20 +108,20 @@ public record Answer(
         Part.of("Why", why()),
         new Part("Cause", cause),
         Part.of("Warning", warnings()),
-        Part.of("Trust", List.of(trust)),
+        Part.of("Trust", List.of(trust())),
         Part.of("Baseline", baseline.isEmpty() ? List.of() : List.of(baseline)),
         new Part("Next", next));
   }
 
   /** Returns a copy with further warnings. */
-  public Answer withWarnings(List<String> others) {
+  public StyledAnswer withWarnings(List<String> others) {
     List<String> all = Stream.concat(allWarnings.stream(), others.stream()).distinct().toList();
-    return AnswerBuilder.builder(this).allWarnings(all).build();
+    return StyledAnswerBuilder.builder(this).allWarnings(all).build();
   }
 
   /** Returns a copy with another next step. */
-  public Answer withNext(List<Line> step) {
-    return AnswerBuilder.builder(this).next(step).build();
+  public StyledAnswer withNext(List<Line> step) {
+    return StyledAnswerBuilder.builder(this).next(step).build();
   }
 
   private static List<Part> present(Part... parts) {

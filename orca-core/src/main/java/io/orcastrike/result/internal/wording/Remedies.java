@@ -1,15 +1,16 @@
-package io.orcastrike.report.internal.answer;
+package io.orcastrike.result.internal.wording;
 
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Finding;
 import java.util.List;
 import java.util.Optional;
 
 /** What to do about each kind of finding. The guide to diagnosis says more about each. */
-final class Remedies {
+public final class Remedies {
   private Remedies() {}
 
   /** Returns the step against the first of some findings, if there is one. */
-  static Optional<List<Line>> of(List<Finding> findings) {
+  public static Optional<List<Line>> of(List<Finding> findings) {
     return findings.stream().findFirst().map(it -> NextSteps.say(of(it)));
   }
 

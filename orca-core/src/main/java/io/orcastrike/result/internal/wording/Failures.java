@@ -1,21 +1,22 @@
-package io.orcastrike.report.internal.answer;
+package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
+import io.orcastrike.api.internal.UserLeftException;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.StatsData;
-import io.orcastrike.result.internal.UserLeftException;
+import io.orcastrike.result.Stats;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What the failed requests of a run have in common. */
-record Failures(RunReport report) {
+public record Failures(RunReport report) {
   private static final Set<String> UNREACHABLE =
       Set.of(
           ConnectException.class.getName(),
@@ -42,7 +43,7 @@ record Failures(RunReport report) {
 
   /** Tells whether iterations or groups failed, but no request did. */
   boolean wereBetweenRequests() {
-    return StatsData.failedOnlyBetweenRequests(report.measured());
+    return failedOnlyBetweenRequests(report.measured());
   }
 
   /**
@@ -92,5 +93,23 @@ record Failures(RunReport report) {
 
   boolean mostlyTimedOut() {
     return 2 * report.measured().timeouts() > report.measured().failed();
+  }
+
+  /**
+   * Tells whether a run or a scenario has failures, but none of them is a request's. In a scenario
+   * without steps, each iteration is a request.
+   */
+  public static boolean failedOnlyBetweenRequests(Stats within) {
+    return within.failed() > 0
+        && within.requests().stream().allMatch(each -> each.failed() == 0)
+        && scenarios(within)
+            .filter(each -> each.failed() > 0)
+            .noneMatch(each -> each.requests().isEmpty());
+  }
+
+  private static Stream<Stats> scenarios(Stats within) {
+    return within.kind() == Stats.Kind.SCENARIO
+        ? Stream.of(within)
+        : within.children().stream().flatMap(Failures::scenarios);
   }
 }

@@ -1,21 +1,19 @@
-package io.orcastrike.report.internal.answer;
+package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.text.TextClipper;
-import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Load;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.FaultWording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says why the limits of a run failed, and what to do about it. */
-final class Cause {
+public final class Cause {
   private static final int MAX_ERRORS = 2;
   private static final int MAX_QUOTE = 400;
 
@@ -52,14 +50,13 @@ final class Cause {
   /** Whether it is a trial that kept its limits, but not the pace of its load. */
   private final boolean fellBehind;
 
-  Cause(RunReport report) {
+  public Cause(RunReport report) {
     this(report, false);
   }
 
-  Cause(TrialRun failure) {
-    this(
-        failure.report(),
-        failure.report().verdict() == Verdict.PASSED && !onlyLostUsers(failure.report()));
+  /** Returns the cause of a trial that failed, although its run may have passed. */
+  public static Cause ofTrial(RunReport run) {
+    return new Cause(run, run.verdict() == Verdict.PASSED && !onlyLostUsers(run));
   }
 
   private Cause(RunReport report, boolean fellBehind) {
@@ -71,7 +68,7 @@ final class Cause {
   }
 
   /** Returns the causes of the errors and of the slow responses, those of the worse first. */
-  List<Line> lines() {
+  public List<Line> lines() {
     List<Line> errors = ofErrors();
     List<Line> slowness = isSlow() && new Trust(report).isUsable() ? ofSlowness() : List.of();
     boolean isSlowFirst = !failed.isEmpty() && failed.getFirst().topic() == Breach.Topic.SPEED;
@@ -81,7 +78,7 @@ final class Cause {
   }
 
   /** Like {@link #lines}, for the trial that failed at a load. */
-  List<Line> linesAt(Load load) {
+  public List<Line> linesAt(Load load) {
     if (failed.isEmpty() && onlyLostUsers(report)) {
       return List.of(); // the trial's reason says why they left
     }
@@ -190,7 +187,7 @@ final class Cause {
     };
   }
 
-  List<Line> ofSlowness() {
+  public List<Line> ofSlowness() {
     List<Line> known = knownSlowness();
     if (!known.isEmpty() || isLimitedByClient()) {
       return known;
@@ -235,7 +232,7 @@ final class Cause {
   }
 
   private List<Line> knownSlowness() {
-    List<Notice> pool = warnings(Fault.PoolWait.class::isInstance);
+    List<ToldFault> pool = warnings(Fault.PoolWait.class::isInstance);
     if (!pool.isEmpty()) {
       return List.of(Line.sentence(pool.getFirst().text()));
     }
@@ -253,7 +250,7 @@ final class Cause {
   }
 
   /** Returns the findings, but not that the machine was shared, which is for Trust to say. */
-  static List<Finding> findings(RunReport report) {
+  public static List<Finding> findings(RunReport report) {
     return report.findings().stream()
         .filter(each -> each.kind() != Finding.Kind.CPU_CONTENTION)
         .toList();
@@ -286,7 +283,7 @@ final class Cause {
   }
 
   /** Returns the step against a known cause, or else against the worst breach. */
-  Optional<List<Line>> remedy() {
+  public Optional<List<Line>> remedy() {
     if (failed.isEmpty()) {
       return Breach.all(report).isEmpty()
           ? Optional.empty()
@@ -322,7 +319,7 @@ final class Cause {
   }
 
   /** Like {@link #remedy}, for a trial: it needs no search, and takes no warm-up from the plan. */
-  Optional<List<Line>> remedyInSearch() {
+  public Optional<List<Line>> remedyInSearch() {
     if (!isSlow() && !failed.isEmpty()) {
       return remedy();
     }
@@ -421,9 +418,8 @@ final class Cause {
     };
   }
 
-  private List<Notice> warnings(Predicate<Fault> selected) {
-    return report.warnings().stream()
-        .filter(each -> each.faults().stream().anyMatch(selected))
-        .toList();
+  private List<ToldFault> warnings(Predicate<Fault> selected) {
+    return new ToldFaults(report)
+        .warnings().stream().filter(each -> each.faults().stream().anyMatch(selected)).toList();
   }
 }

@@ -1,10 +1,9 @@
-package io.orcastrike.report.internal.answer;
+package io.orcastrike.result.internal.wording;
 
 import static io.orcastrike.result.internal.wording.FaultWording.quote;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.limit.Limits;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
@@ -12,9 +11,6 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.wording.FaultWording;
-import io.orcastrike.result.internal.wording.ThresholdWording;
-import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +47,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
   }
 
   /** Failed limits first, and among them the one that is furthest beyond its bound. */
-  static final Comparator<ThresholdResult> WORST_FIRST =
+  public static final Comparator<ThresholdResult> WORST_FIRST =
       Comparator.comparing((ThresholdResult each) -> each.state() == State.PASSED)
           .thenComparing(ThresholdResult::state)
           .thenComparing(each -> Topic.of(each.kind()) == Topic.OTHER)
@@ -224,7 +220,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
           case Fault.ConnectionsLost it ->
               FaultWording.of(it.lost(), it.total()) + " connections were lost";
           case Fault.TooSlow it -> null;
-          default -> FaultWording.ALONE.notice(fault).text();
+          default -> FaultWording.ALONE.sentence(fault).text();
         });
   }
 
@@ -254,7 +250,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
     return "failed" + (alike == failed ? with : 2 * alike > failed ? ", most" + with : "");
   }
 
-  static String figure(ThresholdResult worst) {
+  public static String figure(ThresholdResult worst) {
     if (new ThresholdWords(worst).mustSucceedOnce()) {
       return "%s was %s, but it must succeed once"
           .formatted(worst.description(), worst.observedText());
@@ -276,7 +272,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
   }
 
   /** Returns what neither its figure nor the cause of the run says; may be empty. */
-  String explanation() {
+  public String explanation() {
     boolean isTold =
         limit.state() == State.UNDECIDED
             || limit.bestCase().isPresent()

@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.format;
+package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.core.internal.bundle.Platform;
 

@@ -1,15 +1,14 @@
-package io.orcastrike.report.internal.answer;
+package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.Texts;
+import io.orcastrike.result.Answer;
+import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ThresholdWords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says how far the result of a run can be trusted, and whose machine was busy. */
-record Trust(RunReport report) {
+public record Trust(RunReport report) {
   /** A run that started less than this share of its iterations has visibly less load. */
   private static final double ALL_SENT = 0.99;
 
@@ -29,42 +28,25 @@ record Trust(RunReport report) {
 
   private static final long PROMPT_MICROS = 10_000;
 
-  /** Tells whether a notice is about the measurement, and not about the service or the test. */
-  static boolean isDoubt(Notice notice) {
-    return notice.kind() != Notice.Kind.THRESHOLD
-        && notice.faults().stream().anyMatch(Trust::isDoubt);
-  }
-
-  private static boolean isDoubt(Fault fault) {
-    return wasLate(fault)
-        || fault instanceof Fault.Disturbance
-        || fault instanceof Fault.DroneShortage
-        || fault instanceof Fault.CpuLimited
-        || fault instanceof Fault.ArrivalsDropped
-        || fault instanceof Fault.DronesLost
-        || fault instanceof Fault.DataMissing
-        || fault instanceof Fault.FailuresHidden;
-  }
-
   /** Tells whether a fault can have made times longer, and can have done nothing else. */
-  static boolean addsTime(Fault fault) {
+  public static boolean addsTime(Fault fault) {
     return fault instanceof Fault.Disturbance || fault instanceof Fault.Lag;
   }
 
-  static boolean wasLate(Fault fault) {
+  public static boolean wasLate(Fault fault) {
     return fault instanceof Fault.Lag
         || fault instanceof Fault.ThresholdsUndecided
         || (fault instanceof Fault.LoadNotGenerated && !(fault instanceof Fault.DroneShortage));
   }
 
-  boolean isUsable() {
+  public boolean isUsable() {
     return switch (report.verdict()) {
       case INVALID, INCONCLUSIVE, USAGE, INTERNAL_ERROR -> false;
       default -> report.validity() != Validity.NO_LOAD;
     };
   }
 
-  boolean isReliable() {
+  public boolean isReliable() {
     return isUsable()
         && report.validity() == Validity.AS_PLANNED
         && doubts().isEmpty()
@@ -76,28 +58,30 @@ record Trust(RunReport report) {
   }
 
   /** Tells whether the times say something about the service. */
-  boolean hasTimes() {
+  public boolean hasTimes() {
     return report.faults(Fault.LoadNotGenerated.class).stream().noneMatch(Trust::wasLate);
   }
 
-  String text() {
-    return text(isReliable(), isUsable(), List.of(details()));
+  public Answer.Trust level() {
+    return level(isReliable(), isUsable());
   }
 
-  /** Returns the level of trust in one word, and then some clauses as sentences. */
-  static String text(boolean isReliable, boolean isUsable, List<String> clauses) {
-    return (isReliable ? "Reliable. " : isUsable ? "Rough. " : "Unusable. ") + sentences(clauses);
+  public static Answer.Trust level(boolean isReliable, boolean isUsable) {
+    return isReliable
+        ? Answer.Trust.RELIABLE
+        : isUsable ? Answer.Trust.ROUGH : Answer.Trust.UNUSABLE;
   }
 
   /** Returns the sentences that follow the first word. */
-  String details() {
+  public String details() {
     if (suspension().isPresent()) {
       return sentences(
           List.of(
               "Orca stood still for %s without a break, as when a process is suspended or a laptop sleeps"
                   .formatted(Formats.time(suspension().get()))));
     }
-    List<String> clauses = new ArrayList<>(Texts.few(doubts().stream().map(Notice::text).toList()));
+    List<String> clauses =
+        new ArrayList<>(Texts.few(doubts().stream().map(ToldFault::text).toList()));
     report.thresholds().stream()
         .filter(each -> hasTimes() && !new ThresholdWords(each).bestCase().isEmpty())
         .limit(1)
@@ -119,7 +103,7 @@ record Trust(RunReport report) {
     return sentences(clauses);
   }
 
-  private static String sentences(List<String> clauses) {
+  public static String sentences(List<String> clauses) {
     return clauses.stream()
         .filter(each -> !each.isEmpty())
         .map(each -> Line.sentence(each).text())
@@ -150,14 +134,15 @@ record Trust(RunReport report) {
     };
   }
 
-  /** Notices with the same advice describe the same trouble, so the first stands for all. */
-  List<Notice> doubts() {
+  /** Faults with the same advice describe the same trouble, so the first stands for all. */
+  public List<ToldFault> doubts() {
     Set<String> seen = new HashSet<>();
     boolean isShared =
         !report.faults(Fault.SharedMachineBusy.class).isEmpty(); // a probe sees that too
 
-    return Stream.concat(report.reasons().stream(), report.warnings().stream())
-        .filter(Trust::isDoubt)
+    ToldFaults told = new ToldFaults(report);
+    return Stream.concat(told.reasons().stream(), told.warnings().stream())
+        .filter(each -> each.part() == ToldFault.Part.TRUST)
         .filter(each -> hasTimes() || !(each.faults().getFirst() instanceof Fault.Lag))
         .filter(each -> !isShared || !(each.faults().getFirst() instanceof Fault.TargetMachineBusy))
         .filter(each -> seen.add(each.advice().orElse(each.text())))
@@ -209,13 +194,13 @@ record Trust(RunReport report) {
   }
 
   /** Returns the step that would remove the main doubt. */
-  Optional<List<Line>> remedy() {
+  public Optional<List<Line>> remedy() {
     NextSteps steps = new NextSteps(report.info());
     if (suspension().isPresent()) {
       return Optional.of(steps.runAgain("run the test again, without suspending Orca"));
     }
-    List<Notice> doubts = doubts();
-    List<Notice> limited =
+    List<ToldFault> doubts = doubts();
+    List<ToldFault> limited =
         doubts.stream()
             .filter(each -> each.faults().getFirst() instanceof Fault.CpuLimited)
             .toList();

@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.limit;
+package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Fault;

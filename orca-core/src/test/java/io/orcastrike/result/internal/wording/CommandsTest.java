@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.format;
+package io.orcastrike.result.internal.wording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.orcastrike.result.internal;
+package io.orcastrike.api.internal;
 
 /** Ends an iteration whose user has left. */
 public final class UserLeftException extends RuntimeException {

@@ -1,0 +1,244 @@
+package io.orcastrike.result.internal.wording;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Answer;
+import io.orcastrike.result.Answer.Line;
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Remark;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ToldFault.Part;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses the {@link Answer} of a run. Each fault goes into one of its parts, or into none. */
+public final class AnswerWording {
+  /** A longer reason or warning would not do in the subject of an e-mail. */
+  private static final int MAX_CLAUSE = 90;
+
+  private final RunReport report;
+  private final Deliveries deliveries;
+  private final String plan;
+  private final List<Breach> breaches;
+  private final Cause cause;
+  private final Trust trust;
+  private final ToldFaults faults;
+
+  /** The reasons for the verdict that are neither limits nor doubts. */
+  private final List<ToldFault> reasons;
+
+  private final List<ToldFault> warnings;
+
+  /**
+   * The rest of the first line.
+   *
+   * @param told the reason or warning that it gives in full, if any
+   */
+  public record Headline(String text, Optional<String> told) {
+    Headline(String text) {
+      this(text, Optional.empty());
+    }
+  }
+
+  public AnswerWording(RunReport report, Deliveries deliveries) {
+    this.report = report;
+    this.deliveries = deliveries;
+    plan = report.info().plan();
+    breaches = Breach.all(report);
+    cause = new Cause(report);
+    trust = new Trust(report);
+    faults = new ToldFaults(report);
+    reasons = faults.reasons().stream().filter(each -> each.part() == Part.WHY).toList();
+    warnings = faults.warnings().stream().filter(this::isWarning).toList();
+  }
+
+  public Answer answer() {
+    Verdict outcome = deliveries.outcome(report);
+    Headline headline = headline();
+    List<String> allWarnings = warningTexts();
+    return new Answer(
+        Formats.words(outcome) + (outcome == Verdict.PASSED ? qualifier(allWarnings) : ""),
+        headline.text(),
+        without(headline.told(), reasonTexts()),
+        cause.lines(),
+        without(headline.told(), allWarnings),
+        trust.level(),
+        trust.details(),
+        outcome == report.verdict() ? next() : NextSteps.SOLVE_IT);
+  }
+
+  /** Returns what follows the first words of a pass with some warnings. */
+  public static String qualifier(List<String> warnings) {
+    return warnings.isEmpty() ? "" : warnings.size() == 1 ? ", with a warning" : ", with warnings";
+  }
+
+  /** Returns each text once, apart from the one that a headline gives. */
+  public static List<String> without(Optional<String> told, List<String> texts) {
+    return texts.stream().filter(text -> !told.equals(Optional.of(text))).distinct().toList();
+  }
+
+  /** Returns the reasons that the figures do not give, with any that the headline gives. */
+  public List<String> reasonTexts() {
+    return Stream.of(
+            deliveries.failures().stream(),
+            reasons.stream().map(ToldFault::text),
+            breaches.stream().map(Breach::explanation),
+            Breach.replacements(breaches)
+                .filter(any -> hasOwnLimits() && report.measured().succeeded() > 0)
+                .stream())
+        .flatMap(texts -> texts)
+        .filter(text -> !text.isEmpty())
+        .toList();
+  }
+
+  public Headline headline() {
+    if (deliveries.outcome(report) != report.verdict()) {
+      return new Headline(
+          "the verdict on %s is %s, but the results were not delivered"
+              .formatted(plan, Formats.words(report.verdict())));
+    }
+    String none = "no result for " + plan;
+    String partial = "partial result for " + plan;
+    return switch (report.verdict()) {
+      case PASSED -> passed();
+      case FAILED ->
+          breaches.isEmpty()
+              ? because(none, withoutBreach())
+              : new Headline(Breach.headline(breaches));
+      case INVALID -> new Headline(none + ": " + trust.shortfall());
+      case INCONCLUSIVE -> new Headline(none + ": data is missing that could change the verdict");
+      case NO_QUORUM -> because(none, "too few drones joined");
+      case NOT_PREPARED -> because(none, "the test could not be prepared");
+      case USAGE -> because(none, "the test, or the way it was started, has a mistake");
+      case INTERNAL_ERROR -> because(none, "Orca had an internal error");
+      case NOT_COMPLETED, INTERRUPTED, TERMINATED ->
+          because(report.measured().count() > 0 ? partial : none, "the run ended early");
+    };
+  }
+
+  /** Says how a run failed without breaking a limit. */
+  private String withoutBreach() {
+    return report.faults(Fault.WorkloadAbandoned.class).isEmpty()
+        ? "nothing was measured"
+        : "users left before the load was complete";
+  }
+
+  private Headline because(String lead, String general) {
+    Optional<String> reason = shortFirst(reasons.stream().map(ToldFault::text).toList());
+    return new Headline(lead + ": " + reason.orElse(general), reason);
+  }
+
+  private Headline passed() {
+    if (!warnings.isEmpty() && warnings.getFirst().faults().getFirst() instanceof Fault.Stall) {
+      String stall = text(warnings.getFirst());
+      return new Headline(stall, Optional.of(stall));
+    }
+    String limits = hasOwnLimits() ? "its limits" : "Orca's default limits";
+    // A server that ends a connection, even normally, may have turned its user away.
+    String lead =
+        report.connections().stream().anyMatch(each -> each.ended() + each.lost() > 0)
+            ? "%s stayed within %s at %s".formatted(plan, limits, report.info().peak())
+            : "%s served %s within %s".formatted(plan, report.info().peak(), limits);
+    Optional<String> warning = shortFirst(warningTexts());
+    return new Headline(lead + warning.map(", but "::concat).orElse(""), warning);
+  }
+
+  /** Returns the first clause, if it fits into a headline. */
+  public static Optional<String> shortFirst(List<String> clauses) {
+    return clauses.stream().findFirst().filter(text -> text.length() <= MAX_CLAUSE);
+  }
+
+  private boolean hasOwnLimits() {
+    return report.thresholds().stream().anyMatch(each -> each.origin() == Origin.PLAN);
+  }
+
+  /** Leaves out what Cause and Trust say, and what only repeats a broken limit. */
+  private boolean isWarning(ToldFault warning) {
+    Fault fault = warning.faults().getFirst();
+    boolean bearsOnVerdict =
+        switch (warning.part()) {
+          case WARNING -> true;
+          case DEFAULT_WARNING, SERVICE_WARNING -> trust.isUsable();
+          case LIMIT, TESTED, WHY, CAUSE, TRUST -> false;
+        };
+    return bearsOnVerdict
+        && !cause.includes(fault)
+        && breaches.stream().noneMatch(each -> each.covers(fault));
+  }
+
+  /** Returns the warnings that bear on the verdict, with any that the headline gives. */
+  public List<String> warningTexts() {
+    return Stream.of(
+            warnings.stream().map(this::text),
+            report.thresholds().stream()
+                .filter(each -> passedDespiteGap(each) || toleratesBadWrites(each))
+                .map(each -> each.description() + ": " + each.explanation()),
+            deliveries.warnings().stream(),
+            deliveries.sinks().stream()
+                .filter(each -> !each.complete())
+                .map(Delivery::description)
+                .filter(text -> !deliveries.failures().contains(text)))
+        .flatMap(texts -> texts)
+        .toList();
+  }
+
+  private String text(ToldFault warning) {
+    return warning.faults().getFirst() instanceof Fault.Stall stall
+        ? Breach.silence(report, stall)
+        : warning.text();
+  }
+
+  private static boolean passedDespiteGap(ThresholdResult result) {
+    return result.state() == State.PASSED
+        && result
+            .remark()
+            .filter(it -> it instanceof Remark.ProbeGap || it instanceof Remark.CostGap)
+            .isPresent();
+  }
+
+  private static boolean toleratesBadWrites(ThresholdResult result) {
+    return result.state() == State.PASSED
+        && result.kind() == Threshold.Kind.LEDGER
+        && result.observed().orElse(0) > 0;
+  }
+
+  private List<Line> next() {
+    NextSteps steps = new NextSteps(report.info());
+    return switch (report.verdict()) {
+      case PASSED -> afterPass(steps);
+      case FAILED -> cause.remedy().orElseGet(() -> advice(NextSteps.SOLVE_IT));
+      case INVALID -> trust.remedy().orElse(NextSteps.SOLVE_IT);
+      case INCONCLUSIVE, NOT_COMPLETED -> advice(NextSteps.SOLVE_IT);
+      case USAGE, NOT_PREPARED -> steps.checkTest();
+      case NO_QUORUM ->
+          NextSteps.say(
+              "start enough drones that accept this test, on the same server; if they are only"
+                  + " busy, wait longer with --quorum-within");
+      case INTERRUPTED, TERMINATED -> steps.runAgain("run the test to its end");
+      case INTERNAL_ERROR -> NextSteps.say("report this as a bug in Orca, with the run's log");
+    };
+  }
+
+  private List<Line> advice(List<Line> general) {
+    return NextSteps.firstAdvice(faults.reasons()).orElse(general);
+  }
+
+  private List<Line> afterPass(NextSteps steps) {
+    return warnings.stream()
+        .flatMap(each -> each.faults().stream().flatMap(fault -> cause.since(fault).stream()))
+        .min(Duration::compareTo)
+        .map(steps::readLog)
+        .or(cause::againstDepartures)
+        .or(() -> NextSteps.firstAdvice(warnings))
+        .or(() -> trust.remedy().filter(any -> !report.faults(Fault.Disturbance.class).isEmpty()))
+        .orElseGet(() -> hasOwnLimits() ? steps.search() : NextSteps.ADD_LIMITS);
+  }
+}

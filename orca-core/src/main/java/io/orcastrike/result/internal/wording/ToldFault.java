@@ -1,0 +1,115 @@
+package io.orcastrike.result.internal.wording;
+
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A fault of a run that gets a sentence of its own. It is worded only on demand.
+ *
+ * @param faults what the sentence tells: the causes of a limit, or else the fault itself
+ */
+public record ToldFault(RunReport report, Fault fault, List<Fault> faults) {
+  /** The part of an answer that a fault belongs in. */
+  public enum Part {
+    /** The headline and the table of limits. */
+    LIMIT,
+    /** The description of the load. */
+    TESTED,
+    /** A reason for the verdict that is neither a limit nor a doubt. */
+    WHY,
+    CAUSE,
+    /** A doubt about the measurement. */
+    TRUST,
+    /** A warning that a default limit was exceeded, unless the figures are unusable. */
+    DEFAULT_WARNING,
+    /** Another warning about the service, unless the figures are unusable. */
+    SERVICE_WARNING,
+    /** A warning about the test, the load or Orca. */
+    WARNING;
+
+    static Part of(Fault fault) {
+      return switch (fault) {
+        case Fault.ThresholdNotPassed it -> LIMIT;
+        case Fault.EndedByThreshold it -> TESTED;
+        case Fault.LoadNotGenerated it -> TRUST;
+        case Fault.ThresholdsUndecided it -> TRUST;
+        case Fault.Lag it -> TRUST;
+        case Fault.Disturbance it -> TRUST;
+        case Fault.CpuLimited it -> TRUST;
+        case Fault.ArrivalsDropped it -> TRUST;
+        case Fault.DronesLost it -> TRUST;
+        case Fault.DataMissing it -> TRUST;
+        case Fault.FailuresHidden it -> TRUST;
+        case Fault.Decisive it -> WHY;
+        case Fault.CauseUnknown it -> CAUSE;
+        case Fault.DefaultExceeded it ->
+            it.threshold().faults().stream().anyMatch(each -> of(each) == TRUST)
+                ? TRUST
+                : DEFAULT_WARNING;
+        case Fault.StepFailed it -> SERVICE_WARNING;
+        case Fault.IterationsFailed it -> SERVICE_WARNING;
+        case Fault.CheckFailed it -> SERVICE_WARNING;
+        case Fault.TooSlow it -> SERVICE_WARNING;
+        case Fault.Slowdown it -> SERVICE_WARNING;
+        case Fault.Stall it -> SERVICE_WARNING;
+        case Fault.Hang it -> SERVICE_WARNING;
+        case Fault.RequestsRedirected it -> SERVICE_WARNING;
+        case Fault.ConnectionsLost it -> SERVICE_WARNING;
+        case Fault.ConnectionsEnded it -> SERVICE_WARNING;
+        case Fault.RequestsRetried it -> SERVICE_WARNING;
+        case Fault.DuplicateReplies it -> SERVICE_WARNING;
+        case Fault.ThresholdsOmitted it -> WARNING;
+        case Fault.RareChecksFailed it -> WARNING;
+        case Fault.IterationsInterrupted it -> WARNING;
+        case Fault.PaceMissed it -> WARNING;
+        case Fault.UsersLeft it -> WARNING;
+        case Fault.RowsUsedUp it -> WARNING;
+        case Fault.PausesScaled it -> WARNING;
+        case Fault.FewUsersFailed it -> WARNING;
+        case Fault.PoolWait it -> WARNING;
+        case Fault.ScenarioNotRun it -> WARNING;
+        case Fault.NoSteps it -> WARNING;
+        case Fault.CallsNotRecorded it -> WARNING;
+        case Fault.TooManyNames it -> WARNING;
+        case Fault.OneDroneFailed it -> WARNING;
+        case Fault.Message it -> WARNING;
+      };
+    }
+  }
+
+  public ToldFault(RunReport report, Fault fault) {
+    this(report, fault, List.of(fault));
+  }
+
+  public Part part() {
+    return Part.of(fault);
+  }
+
+  /** Says what happened. */
+  public String text() {
+    return switch (fault) {
+      case Fault.ThresholdNotPassed it -> new Breach(report, it.threshold()).inFull();
+      case Fault.DefaultExceeded it -> FaultWording.text(faults);
+      default -> new FaultWording(report.drones().size()).sentence(fault).text();
+    };
+  }
+
+  /** Says what to do about it. For a default, that is how to make it fail a run. */
+  public Optional<String> advice() {
+    return fault instanceof Fault.DefaultExceeded it
+        ? Optional.of(ThresholdWording.advice(it.threshold()))
+            .filter(any -> report.verdict() != Verdict.FAILED)
+        : faults.stream().findFirst().flatMap(first -> FaultWording.ALONE.sentence(first).advice());
+  }
+
+  /** Returns the text, followed by the figure of a default and by any advice. */
+  @Override
+  public String toString() {
+    String figure =
+        fault instanceof Fault.DefaultExceeded it ? "; " + Breach.figure(it.threshold()) : "";
+    return new FaultWording.Words(text() + figure, advice()).inFull();
+  }
+}

@@ -1,0 +1,31 @@
+package io.orcastrike.core;
+
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ToldFaults;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Selects the told faults of a report that do not depend on how busy the build machine is. */
+public final class ReportFaults {
+  private ReportFaults() {}
+
+  /** Returns the reasons, and then the {@link #warnings}. */
+  public static List<ToldFault> notices(RunReport report) {
+    return Stream.concat(new ToldFaults(report).reasons().stream(), warnings(report).stream())
+        .toList();
+  }
+
+  /** Returns the warnings, apart from those that the machine was busy. */
+  public static List<ToldFault> warnings(RunReport report) {
+    return new ToldFaults(report)
+        .warnings().stream()
+            .filter(
+                each ->
+                    each.faults().stream()
+                        .noneMatch(
+                            it -> it instanceof Fault.Lag || it instanceof Fault.SharedMachineBusy))
+            .toList();
+  }
+}
