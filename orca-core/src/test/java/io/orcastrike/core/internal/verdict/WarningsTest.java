@@ -41,7 +41,6 @@ class WarningsTest {
     SeriesKey warm = new SeriesKey("load", "b", "", IterationOutcome.SUCCEEDED, true);
 
     assertThat(ScriptedRun.of().second(s -> s.series(warm, 1, 5)).report().warnings())
-        .map(ToldFault::toString)
         .anyMatch(text -> text.startsWith("scenario \"c\" of workload \"other\" never ran;"))
         .noneMatch(text -> text.startsWith("scenario \"b\""));
   }
