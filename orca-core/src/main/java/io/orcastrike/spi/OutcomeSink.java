@@ -9,8 +9,8 @@ import java.io.IOException;
  * A sink that shows how a run ended as a whole, as the result files do. It receives the report
  * after the other sinks, together with what happened to them.
  *
- * <p>If the other sinks need more than 5 seconds, it is called twice: first with their status so
- * far, and then with the final one, which must replace the first. A terminated run waits for it as
+ * <p>If the other sinks need more than 5 seconds, {@link #ending} is called first, with their
+ * status so far. What {@code ended} then shows must replace that. A terminated run waits for it as
  * usual, so it should not depend on a network.
  *
  * <p>None of this applies to a sink that is also an {@link IntervalSink}, or is wrapped by {@link
@@ -21,6 +21,13 @@ public interface OutcomeSink extends ResultSink {
 
   /** Receives the final report, and what happened to the sinks before this one. */
   void ended(RunReport report, Deliveries deliveries) throws IOException;
+
+  /**
+   * Receives the final report while other sinks are still at work; by default, as {@code ended}.
+   */
+  default void ending(RunReport report, Deliveries soFar) throws IOException {
+    ended(report, soFar);
+  }
 
   /** Receives a report without deliveries. */
   @Override

@@ -60,7 +60,6 @@ final class SummaryDocuments {
     IterationTotals totals = report.iterationTotals();
     DocumentBuilder body =
         putRequests(begin(Datasets.SUMMARY_OF_RUN), report.measured())
-            .put(Fields.EXIT_CODE, report.verdict().exitCode())
             .put(
                 Fields.REASONS,
                 Stream.concat(report.reasons().stream(), report.warnings().stream())

@@ -218,7 +218,6 @@ class RealRunTest {
             .findFirst()
             .orElseThrow();
     assertThat(run.at("/orca/verdict").asText()).isEqualTo("failed");
-    assertThat(run.at("/orca/exit_code").asInt()).isEqualTo(99);
     assertThat(run.at("/orca/iterations/started").asLong())
         .isEqualTo(report.iterationTotals().started());
     assertThat(run.at("/orca/duration/s").asDouble()).isEqualTo(report.elapsed().toNanos() / 1e9);

@@ -84,7 +84,7 @@ public final class Schema {
     add(Datasets.SUMMARY, LONG, Fields.ITERATIONS_UNDELIVERED);
     add(Datasets.SUMMARY, LONG, Fields.DRONES_TEAM, Fields.DRONES_LOST);
     add(Datasets.SUMMARY, LONG, Fields.THRESHOLDS_PASSED, Fields.THRESHOLDS_FAILED);
-    add(Datasets.SUMMARY, LONG, Fields.EXIT_CODE, Fields.THRESHOLD_FAILED_FROM_S);
+    add(Datasets.SUMMARY, LONG, Fields.THRESHOLD_FAILED_FROM_S);
     add(Datasets.SUMMARY, LONG, Fields.THRESHOLD_FAILED_UNTIL_S);
     add(Datasets.SUMMARY, BOOLEAN, Fields.THRESHOLD_RECOVERED);
     add(Datasets.SUMMARY, DOUBLE, Fields.DURATION_S, Fields.SCALE);

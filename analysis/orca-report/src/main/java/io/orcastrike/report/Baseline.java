@@ -6,19 +6,15 @@ import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.BaselineResult.Storage;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
-import io.orcastrike.report.file.ComparisonJson;
-import io.orcastrike.report.file.JUnitXml;
-import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HistoryPage;
-import io.orcastrike.report.html.ReportPage;
-import io.orcastrike.report.internal.answer.BaselineAnswer;
-import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,9 +28,11 @@ import java.util.stream.Stream;
  * Compares runs with earlier good runs of the same plan and load, which it stores in a folder.
  *
  * <pre>{@code
- * BaselineResult result = Baseline.in(Path.of("baseline")).check(run.await(), run.deliveries());
+ * Conclusion result = Baseline.in(Path.of("baseline")).check(run.await(), run.deliveries());
  * assertTrue(result.passed());
  * }</pre>
+ *
+ * <p>To have the result in the run's files, use {@link ResultFiles#against} instead.
  *
  * <p>A run is judged against the levels and the spread of the last twenty stored runs; see {@link
  * RunComparer#history}. Several processes can share a folder. Immutable.
@@ -94,93 +92,89 @@ public final class Baseline {
   }
 
   /** Like {@link #check(RunReport, Deliveries)}, without deliveries. */
-  public BaselineResult check(RunReport report) {
+  public Conclusion check(RunReport report) {
     return check(report, Deliveries.NONE);
   }
 
   /**
    * Compares a run with the baseline, and stores it if it passed and is no worse or accepted. A run
-   * whose deliveries {@linkplain Deliveries#failed failed} is neither compared nor stored.
+   * whose deliveries {@linkplain Deliveries#failed failed} is neither compared nor stored. A run
+   * does not pass if it cannot be stored, or if the stored runs of its plan are all unreadable.
    */
-  public BaselineResult check(RunReport report, Deliveries deliveries) {
-    Verdict outcome = deliveries.outcome(report);
-    boolean isGood = BaselineFolder.isGood(report) && !deliveries.failed();
+  public Conclusion check(RunReport report, Deliveries deliveries) {
     BaselineFolder runs = new BaselineFolder(folder, ignored, report);
+    Conclusion compared = compare(report, deliveries, runs);
+    return stores ? addToHistory(store(compared, runs)) : compared;
+  }
+
+  /** Like {@link #check(RunReport, Deliveries)}, but writes nothing. */
+  Conclusion compare(RunReport report, Deliveries deliveries) {
+    return compare(report, deliveries, new BaselineFolder(folder, ignored, report));
+  }
+
+  private Conclusion compare(RunReport report, Deliveries deliveries, BaselineFolder runs) {
+    boolean isGood = BaselineFolder.isGood(report) && !deliveries.failed();
     List<RunReport> stored = deliveries.failed() ? List.of() : runs.history();
     Optional<RunReport> reference =
         stored.isEmpty() ? Optional.empty() : Optional.of(stored.getLast());
-    List<String> warnings = new ArrayList<>(runs.warnings());
     Optional<Comparison> comparison =
         reference.map(
             any -> RunComparer.history(stored, runs.accepted(), ignored, report, settings));
-    Optional<RunReport> other =
-        stored.isEmpty() && outcome == Verdict.PASSED ? runs.closest() : Optional.empty();
+    Optional<RunReport> other = stored.isEmpty() && isGood ? runs.closest() : Optional.empty();
     List<String> changes = other.map(runs::changesFrom).orElse(List.of());
     if (!stores && other.isPresent()) {
       reference = other;
       comparison = Optional.of(RunComparer.notComparable(other.get(), report, changes));
     }
-    Storage storage;
-    if (!isGood) {
-      storage = Storage.INELIGIBLE;
-    } else if (!stores) {
-      storage = Storage.READ_ONLY;
-    } else if (!accepts && comparison.isPresent() && comparison.get().outcome().exitCode() != 0) {
-      storage = Storage.REJECTED;
-    } else {
-      try {
-        runs.keep(accepts);
-        storage = Storage.STORED;
-      } catch (IOException e) {
-        warnings.add("cannot save the run to %s: %s".formatted(folder, e));
-        storage = Storage.WRITE_FAILED;
-      }
-    }
-    boolean accepted = accepts && isGood && storage != Storage.WRITE_FAILED;
+    Optional<Outcome> outcome =
+        runs.isUnreadable() && !deliveries.failed()
+            ? Optional.of(Outcome.NOT_COMPARABLE)
+            : comparison.map(Comparison::outcome);
+    boolean accepted = accepts && isGood;
     BaselineResult result =
         new BaselineResult(
-            report,
-            deliveries,
+            outcome,
+            accepted,
             reference,
             accepted ? comparison.map(RunComparer::accepted) : comparison,
             changes,
-            storage,
-            warnings);
-    List<String> unrecorded = new ArrayList<>();
-    if (stores) {
-      String headline = new BaselineAnswer(result).answer().headline();
-      HistoryFolder.of(folder, report, ignored)
-          .add(RunRecord.of(report, deliveries, comparison, accepted, headline), unrecorded::add);
+            Storage.INELIGIBLE,
+            runs.warnings());
+    if (isGood) {
+      Storage ifWritable = result.rejects() ? Storage.REJECTED : Storage.PENDING;
+      result = result.withStorage(stores ? ifWritable : Storage.READ_ONLY);
     }
-    return result.withWarnings(unrecorded);
+    return new Conclusion(report, deliveries, Optional.of(result));
   }
 
-  /**
-   * Like {@link #check(RunReport, Deliveries)}, and adds the result to the run's files. That
-   * replaces {@code summary.md}, {@code report.html} and {@code junit.xml}. With a comparison, it
-   * also writes {@code comparison.json}. {@code history.html} charts the runs that were checked,
-   * whatever their result, except by a read-only baseline. A file that cannot be written becomes a
-   * warning.
-   *
-   * @param files the folder to write to, which is created if needed
-   */
-  public BaselineResult check(RunReport report, Deliveries deliveries, Path files) {
-    BaselineResult result = check(report, deliveries);
-    List<String> warnings = new ArrayList<>();
-    try {
-      AtomicFile.write(files.resolve("summary.md"), SummaryMarkdown.text(result));
-      ReportPage.of(result).writeTo(files.resolve(ReportPage.NAME));
-      JUnitXml.write(files, result);
-      if (result.comparison().isPresent()) {
-        ComparisonJson.write(
-            files, result.reference().orElseThrow(), report, result.comparison().get());
-      }
-    } catch (IOException e) {
-      warnings.add("cannot write the comparison: " + e);
+  private Conclusion store(Conclusion compared, BaselineFolder runs) {
+    BaselineResult result = compared.baseline().orElseThrow();
+    if (result.storage() != Storage.PENDING) {
+      return compared;
     }
     try {
+      runs.keep(accepts);
+    } catch (IOException e) {
+      return warned(
+          compared.withBaseline(result.withStorage(Storage.WRITE_FAILED)),
+          List.of("cannot save the run to %s: %s".formatted(folder, e)));
+    }
+    return warned(compared.withBaseline(result.withStorage(Storage.STORED)), runs.prune());
+  }
+
+  private Conclusion addToHistory(Conclusion run) {
+    List<String> warnings = new ArrayList<>();
+    String headline = new ConclusionAnswer(run).answer().headline();
+    HistoryFolder.of(folder, run.report(), ignored).add(RunRecord.of(run, headline), warnings::add);
+    return warned(run, warnings);
+  }
+
+  /** Writes {@code history.html} into a folder, and returns the conclusion with any warnings. */
+  Conclusion writeHistory(Conclusion run, Path files) {
+    List<String> warnings = new ArrayList<>();
+    try {
       List<Path> unreadable =
-          HistoryPage.write(files.resolve(HistoryPage.NAME), folder, report, ignored);
+          HistoryPage.write(files.resolve(HistoryPage.NAME), folder, run.report(), ignored);
       if (!unreadable.isEmpty()) {
         warnings.add(
             "history.html leaves out %s (damaged, or from another Orca version and not comparable); delete %s%s"
@@ -192,6 +186,10 @@ public final class Baseline {
     } catch (IOException e) {
       warnings.add("cannot write history.html: " + e);
     }
-    return result.withWarnings(warnings);
+    return warned(run, warnings);
+  }
+
+  private static Conclusion warned(Conclusion run, List<String> warnings) {
+    return run.withBaseline(run.baseline().orElseThrow().withWarnings(warnings));
   }
 }

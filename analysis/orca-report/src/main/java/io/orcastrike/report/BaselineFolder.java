@@ -90,14 +90,28 @@ final class BaselineFolder {
     return report.verdict() == Verdict.PASSED;
   }
 
-  /** Stores the run, and prunes the oldest runs with the same plan and load. */
+  /** Stores the run. */
   void keep(boolean isAccepted) throws IOException {
     String name = prefix(report.info()) + HistoryFolder.safe(report.info().runId());
     ResultJson.write(folder.resolve(name + (isAccepted ? ACCEPTED : ".json")), report);
     Files.deleteIfExists(folder.resolve(name + (isAccepted ? ".json" : ACCEPTED))); // checked twice
-    for (StoredRun tooMany : kept.subList(Math.min(MAX_RUNS - 1, kept.size()), kept.size())) {
-      Files.deleteIfExists(tooMany.file);
+  }
+
+  /** Deletes the oldest runs with the same plan and load, and returns a warning if that fails. */
+  List<String> prune() {
+    try {
+      for (StoredRun tooMany : kept.subList(Math.min(MAX_RUNS - 1, kept.size()), kept.size())) {
+        Files.deleteIfExists(tooMany.file);
+      }
+      return List.of();
+    } catch (IOException e) {
+      return List.of("cannot delete an old baseline run: " + e);
     }
+  }
+
+  /** Tells whether the plan may have stored runs, of which none could be read. */
+  boolean isUnreadable() {
+    return !warnings.isEmpty() && kept.isEmpty() && closest.isEmpty();
   }
 
   /** Returns what could not be read, in plain words. */
@@ -116,15 +130,14 @@ final class BaselineFolder {
   }
 
   private List<Path> files(RunInfo info) {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(file -> name(file).startsWith(prefix(info)) && name(file).endsWith(".json"))
           .sorted(Comparator.comparing(BaselineFolder::name).reversed())
           .limit(MAX_FILES)
           .toList();
+    } catch (NoSuchFileException e) {
+      return List.of(); // no run has been stored yet
     } catch (IOException e) {
       warnings.add("cannot list the baseline runs in %s: %s".formatted(folder, e));
       return List.of();

@@ -1,17 +1,22 @@
 package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.report.compare.BaselineResult;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.CollapsedStacks;
+import io.orcastrike.report.file.ComparisonJson;
 import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.report.html.HtmlReportSink;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -32,19 +37,31 @@ public final class ResultFiles implements OutcomeSink {
   private final Function<String, Path> folders;
   private final Set<Path> written = new CopyOnWriteArraySet<>();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final Optional<Baseline> baseline;
+  private volatile Optional<BaselineResult> compared = Optional.empty();
 
-  private ResultFiles(Function<String, Path> folders) {
+  private ResultFiles(Function<String, Path> folders, Optional<Baseline> baseline) {
+    this.baseline = baseline;
     this.folders = folders;
   }
 
   /** Returns a sink that writes into a folder, creating it if needed. */
   public static ResultFiles in(Path folder) {
-    return new ResultFiles(runId -> folder);
+    return new ResultFiles(runId -> folder, Optional.empty());
   }
 
   /** Returns a sink that writes into a subfolder named after the run's id. */
   public static ResultFiles under(Path parent) {
-    return new ResultFiles(parent::resolve);
+    return new ResultFiles(parent::resolve, Optional.empty());
+  }
+
+  /**
+   * Returns a new sink that {@linkplain Baseline#check(RunReport, Deliveries) checks} the run
+   * against a baseline before it writes the files. It also writes {@code history.html} and, if
+   * anything was compared, {@code comparison.json}.
+   */
+  public ResultFiles against(Baseline stored) {
+    return new ResultFiles(folders, Optional.of(stored));
   }
 
   /** Returns the folder of a run. */
@@ -84,17 +101,46 @@ public final class ResultFiles implements OutcomeSink {
    */
   @Override
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
+    Path folder = folder(report.info().runId());
+    compared =
+        baseline.flatMap(it -> it.writeHistory(it.check(report, deliveries), folder).baseline());
+    writeAll(report, deliveries);
+  }
+
+  /** Writes the files, but stores nothing in the baseline, since a sink may yet fail. */
+  @Override
+  public void ending(RunReport report, Deliveries soFar) throws IOException {
+    compared = baseline.flatMap(it -> it.compare(report, soFar).baseline());
+    writeAll(report, soFar);
+  }
+
+  /**
+   * Returns how this sink's run ended, as in {@code files.conclusion(run.await(),
+   * run.deliveries())}.
+   *
+   * @param deliveries the run's, which also tell whether this sink finished
+   */
+  public Conclusion conclusion(RunReport report, Deliveries deliveries) {
+    return new Conclusion(
+        report, isResultUnsaved() ? deliveries.withResultUnsaved() : deliveries, compared);
+  }
+
+  private void writeAll(RunReport report, Deliveries deliveries) throws IOException {
     warnings.clear();
     Path folder = folder(report.info().runId());
-    ResultJson json = new ResultJson(folder);
-    HtmlReportSink html = new HtmlReportSink(folder);
-    JUnitXml xml = new JUnitXml(folder);
-    SummaryMarkdown markdown = new SummaryMarkdown(folder);
-    write(folder.resolve(json.name()), () -> json.ended(report, deliveries));
-    Deliveries shown = isResultUnsaved() ? deliveries.withResultUnsaved() : deliveries;
-    write(folder.resolve(html.name()), () -> html.ended(report, shown));
-    write(folder.resolve(xml.name()), () -> xml.ended(report, shown));
-    write(folder.resolve(markdown.name()), () -> markdown.ended(report, shown));
+    write(
+        folder.resolve(ResultJson.NAME),
+        ResultJson.text(new Conclusion(report, deliveries, compared)));
+    Conclusion run = conclusion(report, deliveries);
+    write(folder.resolve(ReportPage.NAME), ReportPage.of(run).html());
+    write(folder.resolve("junit.xml"), JUnitXml.text(run));
+    write(folder.resolve("summary.md"), SummaryMarkdown.text(run));
+    if (run.comparison().isPresent()) {
+      RunReport before = run.baseline().flatMap(BaselineResult::reference).orElseThrow();
+      write(
+          folder.resolve(ComparisonJson.NAME),
+          ComparisonJson.text(before, report, run.comparison().get()));
+    }
     try {
       written.addAll(new CollapsedStacks(folder).write(report));
     } catch (IOException e) {
@@ -111,13 +157,9 @@ public final class ResultFiles implements OutcomeSink {
     return written.stream().noneMatch(file -> file.endsWith(ResultJson.NAME));
   }
 
-  private interface Writer {
-    void write() throws IOException;
-  }
-
-  private void write(Path file, Writer writer) {
+  private void write(Path file, String text) {
     try {
-      writer.write();
+      AtomicFile.write(file, text);
       written.add(file);
     } catch (IOException e) {
       warnings.add("cannot write %s: %s".formatted(file, e));

@@ -2,12 +2,11 @@ package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.text.ForeignText;
-import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.answer.BaselineAnswer;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
-import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.CapacityText;
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
  * {@link #brief} is the answer alone, and {@link #text} puts all tables before it.
  *
  * <pre>{@code
- * System.out.print(TextSummary.of(run.await(), run.deliveries()).brief());
+ * System.out.print(TextSummary.of(Conclusion.of(run.await(), run.deliveries())).brief());
  * }</pre>
  *
  * <p>The text is for people, and its layout may change. By default it has no colors and only ASCII
@@ -52,32 +51,26 @@ public final class TextSummary {
     this.details = details;
   }
 
-  /** Like {@link #of(RunReport, Deliveries)}, without deliveries. */
+  /** Like {@link #of(Conclusion)}, for a run without deliveries or a baseline. */
   public static TextSummary of(RunReport report) {
-    return of(report, Deliveries.NONE);
+    return of(Conclusion.of(report, Deliveries.NONE));
   }
 
-  /** Returns the summary of a run. */
-  public static TextSummary of(RunReport report, Deliveries deliveries) {
+  /** Returns the summary of a run. Its first line agrees with the exit code. */
+  public static TextSummary of(Conclusion run) {
+    ConclusionAnswer concluded = new ConclusionAnswer(run);
     return new TextSummary(
-        RunAnswer.of(report, deliveries), new RunText(report, deliveries)::addDetails);
+        concluded.answer(),
+        page -> {
+          new RunText(run.report(), run.deliveries()).addDetails(page);
+          concluded.comparison().ifPresent(it -> new ComparisonText(it).addDetails(page));
+        });
   }
 
   /** Returns the summary of a comparison of two runs: the outcome, and what changed. */
   public static TextSummary of(RunReport before, RunReport after, Comparison comparison) {
     ComparisonAnswer compared = new ComparisonAnswer(before, after, Deliveries.NONE, comparison);
     return new TextSummary(compared.answer(), new ComparisonText(compared)::addDetails);
-  }
-
-  /** Returns the summary of a run with a baseline. Its first line agrees with the exit code. */
-  public static TextSummary of(BaselineResult checked) {
-    BaselineAnswer baseline = new BaselineAnswer(checked);
-    return new TextSummary(
-        baseline.answer(),
-        page -> {
-          new RunText(checked.report(), checked.deliveries()).addDetails(page);
-          baseline.comparison().ifPresent(it -> new ComparisonText(it).addDetails(page));
-        });
   }
 
   /** Returns the summary of a capacity search: the load that was found, and the trials. */

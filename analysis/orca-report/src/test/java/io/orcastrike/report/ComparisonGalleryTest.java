@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.leader.SimulatedRun;
-import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Launch;
@@ -129,7 +129,7 @@ class ComparisonGalleryTest {
     assertAnswer("failed", 99, baseline().check(paying(3200)));
   }
 
-  private static void assertAnswer(String name, int exitCode, BaselineResult result)
+  private static void assertAnswer(String name, int exitCode, Conclusion result)
       throws IOException {
     assertThat(result.exitCode()).isEqualTo(exitCode);
     Gallery.assertIs("baseline-" + name, TextSummary.of(result));

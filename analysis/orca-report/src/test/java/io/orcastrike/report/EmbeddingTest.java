@@ -22,6 +22,7 @@ import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.file.JUnitXml;
@@ -228,16 +229,19 @@ class EmbeddingTest {
 
     ResultFiles.in(folder).ended(report, lost);
     assertFilesShow("es is missing data");
-    BaselineResult checked =
-        Baseline.in(folder.resolve("kept")).accepting().check(report, lost, folder);
+    ResultFiles files =
+        ResultFiles.in(folder).against(Baseline.in(folder.resolve("kept")).accepting());
+    files.ended(report, lost);
+    Conclusion checked = files.conclusion(report, lost);
 
     assertFilesShow("es is missing data");
     assertThat(checked.exitCode()).isEqualTo(5);
-    assertThat(checked.storage()).isEqualTo(BaselineResult.Storage.INELIGIBLE);
+    assertThat(checked.baseline().orElseThrow().storage())
+        .isEqualTo(BaselineResult.Storage.INELIGIBLE);
     Path json = folder.resolve("result.json");
     assertThat(json).content().contains("\"exitCode\" : 5");
     assertThat(ResultJson.read(json).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(ResultJson.readContents(json).deliveries()).isEqualTo(lost);
+    assertThat(ResultJson.readConclusion(json).deliveries()).isEqualTo(lost);
   }
 
   private void assertFilesShow(String failure) {
@@ -271,12 +275,18 @@ class EmbeddingTest {
   void baselineRejectsSlowerRunUntilItIsAccepted() {
     Baseline baseline = Baseline.in(folder);
     for (int day = 1; day <= 3; day++) {
-      assertThat(baseline.check(new SimulatedRun(day).day(day).report()).storage())
+      assertThat(
+              baseline
+                  .check(new SimulatedRun(day).day(day).report())
+                  .baseline()
+                  .orElseThrow()
+                  .storage())
           .isEqualTo(BaselineResult.Storage.STORED);
     }
     RunReport slower = new SimulatedRun(4).day(4).slower(3).report();
 
-    assertThat(baseline.check(slower).storage()).isEqualTo(BaselineResult.Storage.REJECTED);
+    assertThat(baseline.check(slower).baseline().orElseThrow().storage())
+        .isEqualTo(BaselineResult.Storage.REJECTED);
     assertThat(baseline.readOnly().accepting().check(slower).passed()).isTrue();
     assertThat(baseline.check(slower).passed()).isFalse();
     assertThat(baseline.accepting().check(slower).comparison().orElseThrow().accepted()).isTrue();

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.Measure;
@@ -29,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -101,10 +101,7 @@ class HistoryTest {
       Files.createFile(records.resolve(String.format(Locale.ROOT, "%013d-old.json", i)));
     }
 
-    history()
-        .add(
-            RunRecord.of(run(1).report(), Deliveries.NONE, Optional.empty(), false, ""),
-            warning -> {});
+    history().add(RunRecord.of(Conclusion.of(run(1).report(), Deliveries.NONE), ""), warning -> {});
 
     assertThat(records.toFile().list()).hasSize(2_000).doesNotContain("0000000000000-old.json");
   }
@@ -164,10 +161,10 @@ class HistoryTest {
     Path record = onlyFileIn(history().path());
     replace(record, JSON.readTree(record.toFile()), pointer, value);
 
-    BaselineResult result = baseline().readOnly().check(run(1).report(), Deliveries.NONE, folder);
+    Conclusion result = writeFiles(baseline().readOnly(), run(1).report());
 
     assertThat(result.passed()).isTrue();
-    assertThat(result.warnings())
+    assertThat(result.baseline().orElseThrow().warnings())
         .containsExactly(
             "history.html leaves out 1 record (damaged, or from another Orca version and not"
                 + " comparable); delete "
@@ -180,11 +177,13 @@ class HistoryTest {
     Path stored = onlyFileIn(folder.resolve("kept"));
     replace(stored, JSON.readTree(stored.toFile()), "/schema", "\"orca.result/3\"");
 
-    BaselineResult result = baseline().check(run(2).report());
+    Conclusion result = baseline().check(run(2).report());
 
     assertThat(result.comparison()).isEmpty();
-    assertThat(result.storage()).isEqualTo(BaselineResult.Storage.STORED);
-    assertThat(result.warnings())
+    assertThat(result.baseline().orElseThrow().storage())
+        .isEqualTo(BaselineResult.Storage.REJECTED);
+    assertThat(result.exitCode()).isEqualTo(98);
+    assertThat(result.baseline().orElseThrow().warnings())
         .singleElement()
         .asString()
         .contains("another Orca version", "not comparable", stored.toString());
@@ -203,7 +202,7 @@ class HistoryTest {
         replace(file, intact, pointer, "null");
         assertThatNoException()
             .as("%s in %s", pointer, file)
-            .isThrownBy(() -> baseline().readOnly().check(next, Deliveries.NONE, folder));
+            .isThrownBy(() -> writeFiles(baseline().readOnly(), next));
       }
       JSON.writeValue(file.toFile(), intact);
     }
@@ -261,11 +260,20 @@ class HistoryTest {
   void warnsIfThePageCannotBeWritten() throws IOException {
     Files.createDirectories(folder.resolve("history.html/occupied"));
 
-    BaselineResult result = baseline().check(run(1).report(), Deliveries.NONE, folder);
+    Conclusion result = writeFiles(baseline(), run(1).report());
 
     assertThat(result.passed()).isTrue();
-    assertThat(result.warnings()).singleElement().asString().contains("cannot write history.html");
+    assertThat(result.baseline().orElseThrow().warnings())
+        .singleElement()
+        .asString()
+        .contains("cannot write history.html");
     assertThat(folder.resolve("summary.md")).exists();
+  }
+
+  private Conclusion writeFiles(Baseline baseline, RunReport report) throws IOException {
+    ResultFiles files = ResultFiles.in(folder).against(baseline);
+    files.ended(report);
+    return files.conclusion(report, Deliveries.NONE);
   }
 
   private static SimulatedRun run(int day) {
@@ -285,7 +293,7 @@ class HistoryTest {
   }
 
   private String page() throws IOException {
-    baseline().readOnly().check(run(1).report(), Deliveries.NONE, folder);
+    writeFiles(baseline().readOnly(), run(1).report());
     return Files.readString(folder.resolve("history.html"));
   }
 }

@@ -5,6 +5,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
@@ -44,14 +45,14 @@ public final class LoadTestRunner {
     Run run = runToEnd(underJUnit(asked));
     RunReport report = run.await();
     if (run.deliveries().outcome(report) != report.verdict()) { // the report alone would hide it
-      throw new AssertionError(answer(report, run.deliveries()));
+      throw new AssertionError(answer(Conclusion.of(report, run.deliveries())));
     }
     run.deliveries().warnings().forEach(OrcaRunner::warn);
     return report;
   }
 
-  static String answer(RunReport report, Deliveries deliveries) {
-    return TextSummary.of(report, deliveries).brief().stripTrailing();
+  static String answer(Conclusion run) {
+    return TextSummary.of(run).brief().stripTrailing();
   }
 
   /** Returns a copy whose answer is written for JUnit, unless it names another tool. */

@@ -10,7 +10,7 @@ import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.compare.BaselineResult;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.Deliveries;
@@ -103,7 +103,9 @@ public final class OrcaRunner {
     if (settings.smoke()) {
       run.scale(settings.scale()).maxDuration(settings.duration());
     }
-    run.sink(ResultFiles.in(folder));
+    ResultFiles plain = ResultFiles.in(folder);
+    ResultFiles files = baseline.filter(any -> !isSmoke()).map(plain::against).orElse(plain);
+    run.sink(files);
     long before = lastModified(folder);
     Run ended;
     String link;
@@ -114,32 +116,23 @@ public final class OrcaRunner {
     }
     RunReport report = ended.await();
     Deliveries deliveries = ended.deliveries();
-    Optional<BaselineResult> checked =
-        baseline.filter(any -> !isSmoke()).map(it -> it.check(report, deliveries, folder));
-
+    Conclusion conclusion = files.conclusion(report, deliveries);
     if (!isSmoke() && expected == Verdict.PASSED) {
-      addToJob(
-          () ->
-              checked
-                  .map(SummaryMarkdown::text)
-                  .orElseGet(() -> SummaryMarkdown.text(report, deliveries)));
+      addToJob(() -> SummaryMarkdown.text(conclusion));
     } else if (baseline.isPresent()) {
       String warning = "a smoke run is not compared with the baseline: pass -Dorca.smoke=false";
       warn(warning);
       addToJob(() -> "⚠️ " + warning + "\n");
     }
-    if (checked.isPresent()) {
-      assertPassed(checked.get(), link);
-      return report;
-    }
-    if (isSmoke() && onlyHasToWork(deliveries.outcome(report), expected)) {
+    if (isSmoke() && onlyHasToWork(conclusion.runOutcome(), expected)) {
       // Its report is of use only when the test fails, and the error then links to it.
       OrcaAssertions.assertThat(report).works(settings.failures());
       print(smokeSummary(report, deliveries));
       return report;
     }
-    String answer = LoadTestRunner.answer(report, deliveries);
-    if (deliveries.outcome(report) != expected) { // withPlaces adds the link
+    String answer = LoadTestRunner.answer(conclusion);
+    if (expected == Verdict.PASSED ? !conclusion.passed() : conclusion.runOutcome() != expected) {
+      // withPlaces adds the link
       throw new AssertionError(
           expected == Verdict.PASSED
               ? answer
@@ -147,14 +140,6 @@ public final class OrcaRunner {
     }
     print(answer + link);
     return report;
-  }
-
-  private static void assertPassed(BaselineResult result, String link) {
-    String answer = TextSummary.of(result).brief().stripTrailing();
-    if (!result.passed()) {
-      throw new AssertionError(answer); // withPlaces adds the link
-    }
-    print(answer + link);
   }
 
   private static void addToJob(Supplier<String> markdown) {

@@ -177,8 +177,6 @@ public final class Fields {
 
   public static final String VERDICT = "orca.verdict";
 
-  public static final String EXIT_CODE = "orca.exit_code";
-
   /** The reasons for the verdict, and then the warnings. */
   public static final String REASONS = "orca.reasons";
 

@@ -105,7 +105,7 @@ class LiveExportTest {
       assertThat(report.iterationTotals().dropped().total()).isZero();
       assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
       assertThat(
-              ResultJson.readContents(folder.resolve("Shop/result.json")).deliveries().warnings())
+              ResultJson.readConclusion(folder.resolve("Shop/result.json")).deliveries().warnings())
           .filteredOn(text -> text.contains("otlp"))
           .hasSize(2)
           .allMatch(text -> text.endsWith("no answer within 10 s"));

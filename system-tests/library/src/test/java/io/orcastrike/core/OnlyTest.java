@@ -76,8 +76,10 @@ class OnlyTest {
   void keepsBaselinesApart(@TempDir Path folder) throws Exception {
     Baseline baseline = Baseline.in(folder);
 
-    assertThat(baseline.check(test().start().await()).storage())
+    assertThat(baseline.check(test().start().await()).baseline().orElseThrow().storage())
         .isEqualTo(BaselineResult.Storage.STORED);
-    assertThat(baseline.check(test().only("buy").start().await()).reference()).isEmpty();
+    assertThat(
+            baseline.check(test().only("buy").start().await()).baseline().orElseThrow().reference())
+        .isEmpty();
   }
 }

@@ -42,9 +42,9 @@ class PauseScaleTest {
     assertThat(shortened.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(shortened.info().pauseScale()).isEqualTo(0.000_001);
     assertThat(SummaryMarkdown.text(skipped)).contains("all pauses were multiplied by 0,");
-    assertThat(Baseline.in(folder).check(shortened).storage())
+    assertThat(Baseline.in(folder).check(shortened).baseline().orElseThrow().storage())
         .isEqualTo(BaselineResult.Storage.STORED);
-    assertThat(Baseline.in(folder).check(skipped).reference()).isEmpty();
+    assertThat(Baseline.in(folder).check(skipped).baseline().orElseThrow().reference()).isEmpty();
   }
 
   @Test

@@ -1,9 +1,7 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,8 +9,9 @@ import java.util.stream.Stream;
 /**
  * How a run fared against a baseline. Immutable.
  *
- * @param report the run
- * @param deliveries the run's
+ * @param outcome that of the comparison, or {@code NOT_COMPARABLE} if no stored run could be read;
+ *     empty if there was nothing to compare
+ * @param accepted whether the run passes whatever the outcome
  * @param reference the stored run that stands for the baseline; empty if nothing was compared
  * @param comparison what changed; empty if nothing was compared
  * @param loadChanges how the run's load differs from the closest stored one, if none is the same
@@ -21,8 +20,8 @@ import java.util.stream.Stream;
  */
 @Experimental
 public record BaselineResult(
-    RunReport report,
-    Deliveries deliveries,
+    Optional<Comparison.Outcome> outcome,
+    boolean accepted,
     Optional<RunReport> reference,
     Optional<Comparison> comparison,
     List<String> loadChanges,
@@ -33,6 +32,8 @@ public record BaselineResult(
   public enum Storage {
     /** It was stored. */
     STORED,
+    /** It is fit to be stored, but has only been compared so far. */
+    PENDING,
     /** The baseline is read-only. */
     READ_ONLY,
     /** It did not pass, or its results were not delivered. */
@@ -43,37 +44,34 @@ public record BaselineResult(
     WRITE_FAILED
   }
 
-  /** Copies the lists. */
+  /** Copies the lists, and checks that a comparison has its reference. */
   public BaselineResult {
+    if (comparison.isPresent() && reference.isEmpty()) {
+      throw new IllegalArgumentException("a comparison must have a reference");
+    }
     loadChanges = List.copyOf(loadChanges);
     warnings = List.copyOf(warnings);
   }
 
-  /** Returns the run's own {@linkplain Deliveries#outcome outcome}. */
-  public Verdict verdict() {
-    return deliveries.outcome(report);
+  /** Tells whether the run is worse or not comparable, and was not accepted. */
+  public boolean rejects() {
+    return !accepted && outcome.filter(it -> it.exitCode() != 0).isPresent();
   }
 
-  /** Tells whether the run passed, and is accepted or no worse than the baseline, if any. */
-  public boolean passed() {
-    return exitCode() == 0;
+  /** Tells whether nothing was compared because no stored run could be read. */
+  public boolean isUnreadable() {
+    return outcome.isPresent() && comparison.isEmpty();
   }
 
-  /** Tells whether the run passed, and only the comparison fails it. */
-  public boolean isRejected() {
-    return verdict() == Verdict.PASSED && !passed();
-  }
-
-  /** Returns the run's exit code, unless it passed and the comparison rejects it. */
-  public int exitCode() {
-    return verdict() == Verdict.PASSED
-        ? comparison.map(Comparison::exitCode).orElse(0)
-        : verdict().exitCode();
+  /** Returns a copy with another storage. */
+  public BaselineResult withStorage(Storage other) {
+    return new BaselineResult(
+        outcome, accepted, reference, comparison, loadChanges, other, warnings);
   }
 
   /** Returns a copy with further warnings. */
   public BaselineResult withWarnings(List<String> others) {
     List<String> all = Stream.concat(warnings.stream(), others.stream()).toList();
-    return new BaselineResult(report, deliveries, reference, comparison, loadChanges, storage, all);
+    return new BaselineResult(outcome, accepted, reference, comparison, loadChanges, storage, all);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 @Experimental
-public interface Comparison {
+public sealed interface Comparison permits ComparisonData {
   /** Returns the outcome of all figures together. */
   Outcome outcome();
 
@@ -111,7 +111,7 @@ public interface Comparison {
 
   /** How a {@linkplain CostResult cost} of an iteration changed. Amounts are in the cost's unit. */
   @Experimental
-  interface CostChange {
+  sealed interface CostChange permits CostChangeData {
     /** Returns the cost's {@linkplain CostResult#name name}. */
     String name();
 
@@ -145,7 +145,7 @@ public interface Comparison {
 
   /** How an SQL statement became more expensive. */
   @Experimental
-  interface StatementChange {
+  sealed interface StatementChange permits StatementChangeData {
     /** Returns the statement's text, as in the later run's result. */
     String text();
 
@@ -172,7 +172,7 @@ public interface Comparison {
 
   /** How a figure of a scenario or step changed. */
   @Experimental
-  interface Change {
+  sealed interface Change permits ChangeData {
     /** Returns what changed: the requests of a scenario, its iterations, or one of its steps. */
     Selector key();
 

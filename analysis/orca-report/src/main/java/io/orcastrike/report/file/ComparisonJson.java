@@ -4,11 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
-import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
-import java.io.IOException;
-import java.nio.file.Path;
 
 /**
  * Writes {@code comparison.json}, what changed between two runs: the record {@link Comparison},
@@ -24,12 +21,6 @@ public final class ComparisonJson {
   public static final String NAME = "comparison.json";
 
   private ComparisonJson() {}
-
-  /** Writes the document into a folder, which is created if needed. */
-  public static void write(Path folder, RunReport before, RunReport after, Comparison comparison)
-      throws IOException {
-    AtomicFile.write(folder.resolve(NAME), text(before, after, comparison));
-  }
 
   /** Returns the document, with a line break at its end; every character in it is ASCII. */
   public static String text(RunReport before, RunReport after, Comparison comparison) {

@@ -3,11 +3,9 @@ package io.orcastrike.report.file;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.BaselineResult;
-import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.answer.BaselineAnswer;
+import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.answer.LimitFigures;
-import io.orcastrike.report.internal.answer.RunAnswer;
-import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.result.Deliveries;
@@ -22,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes {@code junit.xml} for build servers: a test case for each threshold, and the verdict. */
@@ -44,51 +41,33 @@ public final class JUnitXml implements OutcomeSink {
 
   @Override
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
-    AtomicFile.write(folder.resolve("junit.xml"), text(report, deliveries));
+    AtomicFile.write(folder.resolve("junit.xml"), text(Conclusion.of(report, deliveries)));
   }
 
   /**
-   * Writes the file of a run with a baseline. If anything was compared, it has one more test case,
-   * which fails if the run is worse or not comparable, and was not accepted.
+   * Returns the document. A baseline that has an outcome, or could not be written, is one more test
+   * case.
    */
-  public static void write(Path folder, BaselineResult checked) throws IOException {
-    StyledAnswer answer = new BaselineAnswer(checked).answer();
-    AtomicFile.write(
-        folder.resolve("junit.xml"),
-        text(checked.report(), checked.deliveries(), answer, checked.comparison()));
-  }
-
-  /** Returns the document. */
-  static String text(RunReport report) {
-    return text(report, Deliveries.NONE);
-  }
-
-  private static String text(RunReport report, Deliveries deliveries) {
-    return text(report, deliveries, RunAnswer.of(report, deliveries), Optional.empty());
-  }
-
-  private static String text(
-      RunReport report,
-      Deliveries deliveries,
-      StyledAnswer answer,
-      Optional<Comparison> comparison) {
+  public static String text(Conclusion run) {
+    RunReport report = run.report();
     List<Case> cases = new ArrayList<>();
     report.thresholds().forEach(each -> cases.add(ofThreshold(report, each)));
-    String text = AnswerText.plain(answer);
+    String text = AnswerText.plain(new ConclusionAnswer(run).answer());
     Result verdict =
-        switch (deliveries.outcome(report)) {
+        switch (run.runOutcome()) {
           case PASSED -> Result.PASSED;
           case FAILED -> Result.FAILURE;
           default -> Result.ERROR;
         };
     // Only the verdict has the run's duration, since build servers sum the times.
     cases.add(new Case("verdict", seconds(report), verdict, "verdict", text));
-    comparison.ifPresent(
-        it ->
-            cases.add(
-                it.exitCode() == 0
-                    ? Case.passed("baseline")
-                    : new Case("baseline", NO_TIME, Result.FAILURE, "baseline", text)));
+    if (run.isUnstored()) {
+      cases.add(new Case("baseline", NO_TIME, Result.ERROR, "baseline", text));
+    } else if (run.baseline().filter(BaselineResult::rejects).isPresent()) {
+      cases.add(new Case("baseline", NO_TIME, Result.FAILURE, "baseline", text));
+    } else if (run.baseline().flatMap(BaselineResult::outcome).isPresent()) {
+      cases.add(Case.passed("baseline"));
+    }
     return """
     <?xml version="1.0" encoding="UTF-8"?>
     <testsuite name="%s" tests="%s" failures="%s" errors="%s" skipped="%s" time="%s">

@@ -34,6 +34,7 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
@@ -130,12 +131,20 @@ final class ReportMapper {
   private static SimpleModule resultRecords() {
     SimpleModule records = new SimpleModule();
     ResultRecords.forEach(records::addAbstractTypeMapping);
+    addOnlyRecord(records, Comparison.class);
+    addOnlyRecord(records, Comparison.Change.class);
+    addOnlyRecord(records, Comparison.CostChange.class);
+    addOnlyRecord(records, Comparison.StatementChange.class);
     for (Class<?> sealed : List.of(Fault.class, Remark.class)) {
       records.setMixInAnnotation(sealed, ByKind.class);
       kinds(sealed)
           .forEach(kind -> records.registerSubtypes(new NamedType(kind, kind.getSimpleName())));
     }
     return records;
+  }
+
+  private static <T> void addOnlyRecord(SimpleModule records, Class<T> sealed) {
+    records.addAbstractTypeMapping(sealed, sealed.getPermittedSubclasses()[0].asSubclass(sealed));
   }
 
   /** The key {@code kind} has the name of the record. */

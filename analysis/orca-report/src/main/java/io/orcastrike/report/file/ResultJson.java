@@ -9,6 +9,9 @@ import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.report.compare.BaselineResult;
+import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Deliveries;
@@ -20,12 +23,13 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@code result.json}, the whole {@link RunReport} and its {@link Deliveries} for machines,
- * and reads it back. docs/reference/result.md describes it.
+ * Writes {@code result.json}, a run's whole {@link Conclusion} for machines, and reads it back.
+ * docs/reference/result.md describes it.
  *
  * <p>Used by one thread at a time.
  */
@@ -34,6 +38,7 @@ public final class ResultJson implements OutcomeSink {
   private static final String SCHEMA = "orca.result/9";
 
   private static final String DELIVERIES = "deliveries";
+  private static final String BASELINE = "baseline";
 
   /** The file's name. */
   public static final String NAME = "result.json";
@@ -57,19 +62,22 @@ public final class ResultJson implements OutcomeSink {
     return SCHEMA;
   }
 
-  /** Like {@link #text(RunReport, Deliveries)}, without deliveries. */
+  /** Like {@link #text(Conclusion)}, for a run without deliveries or a baseline. */
   public static String text(RunReport report) {
-    return text(report, Deliveries.NONE);
+    return text(Conclusion.of(report, Deliveries.NONE));
   }
 
   /** Returns the document, with a line break at its end; every character in it is ASCII. */
-  public static String text(RunReport report, Deliveries deliveries) {
+  public static String text(Conclusion run) {
+    RunReport report = run.report();
     ObjectNode document = ReportMapper.document(SCHEMA);
-    document.put("exitCode", deliveries.outcome(report).exitCode());
-    document.set(DELIVERIES, ReportMapper.tree(deliveries));
+    document.put("exitCode", run.exitCode());
+    document.set("answer", ReportMapper.tree(new ConclusionAnswer(run).answer().plain()));
+    document.set(DELIVERIES, ReportMapper.tree(run.deliveries()));
     document.setAll((ObjectNode) ReportMapper.tree(report));
     addIndex(document, "measured", report.measured());
     addIndex(document, "warmUp", report.warmUp());
+    document.set(BASELINE, ReportMapper.tree(run.baseline()));
     return ReportMapper.text(document);
   }
 
@@ -91,19 +99,15 @@ public final class ResultJson implements OutcomeSink {
    *     the version {@link #schema()}; the message says what is wrong, and where
    */
   public static RunReport read(Path file) throws IOException {
-    return readContents(file).report();
+    return readConclusion(file).report();
   }
 
-  /** What a result file holds: a run's report, and the deliveries beside it. */
-  @Experimental
-  public record Contents(RunReport report, Deliveries deliveries) {}
-
   /**
-   * Like {@link #read}, but also returns the deliveries.
+   * Like {@link #read}, but also returns the deliveries and the baseline's result.
    *
    * @throws IOException as {@link #read} does
    */
-  public static Contents readContents(Path file) throws IOException {
+  public static Conclusion readConclusion(Path file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
       bytes = Files.size(file) > MAX_BYTES ? new byte[0] : in.readNBytes((int) MAX_BYTES + 1);
@@ -119,8 +123,10 @@ public final class ResultJson implements OutcomeSink {
     }
     JsonNode document = document(bytes, file);
     try {
-      return new Contents(
-          ReportMapper.JSON.treeToValue(document, RunReport.class), deliveries(document));
+      return new Conclusion(
+          ReportMapper.JSON.treeToValue(document, RunReport.class),
+          part(document, DELIVERIES, Deliveries.class).orElse(Deliveries.NONE),
+          part(document, BASELINE, BaselineResult.class));
     } catch (JsonMappingException e) {
       String path =
           e.getPath().stream()
@@ -154,10 +160,11 @@ public final class ResultJson implements OutcomeSink {
     return TerminalText.harmless(TextClipper.clip(text, MAX_SHOWN));
   }
 
-  private static Deliveries deliveries(JsonNode document) throws IOException {
-    return document.path(DELIVERIES).isObject()
-        ? ReportMapper.JSON.treeToValue(document.get(DELIVERIES), Deliveries.class)
-        : Deliveries.NONE;
+  private static <T> Optional<T> part(JsonNode document, String key, Class<T> type)
+      throws IOException {
+    return document.path(key).isObject()
+        ? Optional.of(ReportMapper.JSON.treeToValue(document.get(key), type))
+        : Optional.empty();
   }
 
   private static JsonNode document(byte[] bytes, Path file) throws IOException {
@@ -196,7 +203,7 @@ public final class ResultJson implements OutcomeSink {
   @Override
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
     saved = false;
-    AtomicFile.write(folder.resolve(NAME), text(report, deliveries));
+    AtomicFile.write(folder.resolve(NAME), text(Conclusion.of(report, deliveries)));
     saved = true;
   }
 

@@ -6,13 +6,12 @@ import static io.orcastrike.report.internal.format.MarkdownFormatter.wrapped;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
-import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.answer.BaselineAnswer;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.answer.LimitFigures;
-import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
@@ -64,7 +63,7 @@ public final class SummaryMarkdown implements OutcomeSink {
 
   @Override
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
-    AtomicFile.write(folder.resolve("summary.md"), text(report, deliveries));
+    AtomicFile.write(folder.resolve("summary.md"), text(Conclusion.of(report, deliveries)));
   }
 
   /** Returns the summary of a capacity search. */
@@ -87,13 +86,18 @@ public final class SummaryMarkdown implements OutcomeSink {
     return begin(answer.answer()) + details(answer) + details(after, Deliveries.NONE);
   }
 
-  /** Returns the summary of a run with a baseline, which would do as a pull request's comment. */
-  public static String text(BaselineResult checked) {
-    BaselineAnswer answer = new BaselineAnswer(checked);
+  /** Like {@link #text(Conclusion)}, for a run without deliveries or a baseline. */
+  public static String text(RunReport report) {
+    return text(Conclusion.of(report, Deliveries.NONE));
+  }
+
+  /** Returns the summary of a run, which would do as a pull request's comment. */
+  public static String text(Conclusion run) {
+    ConclusionAnswer answer = new ConclusionAnswer(run);
     return begin(answer.answer())
-        + (checked.isRejected() ? ACCEPT_IN_CI : "")
+        + (run.isRejected() ? ACCEPT_IN_CI : "")
         + answer.comparison().map(SummaryMarkdown::details).orElse("")
-        + details(checked.report(), checked.deliveries());
+        + details(run.report(), run.deliveries());
   }
 
   private static String details(ComparisonAnswer answer) {
@@ -161,16 +165,6 @@ public final class SummaryMarkdown implements OutcomeSink {
     if (!sentences.isEmpty()) {
       to.append(wrapped("\n" + String.join(" ", sentences)));
     }
-  }
-
-  /** Like {@link #text(RunReport, Deliveries)}, without deliveries. */
-  public static String text(RunReport report) {
-    return text(report, Deliveries.NONE);
-  }
-
-  /** Returns the document. */
-  public static String text(RunReport report, Deliveries deliveries) {
-    return begin(RunAnswer.of(report, deliveries)) + details(report, deliveries);
   }
 
   private static String details(RunReport report, Deliveries deliveries) {

@@ -1,6 +1,7 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
@@ -28,6 +29,6 @@ public final class HtmlReportSink implements OutcomeSink {
 
   @Override
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
-    ReportPage.of(report, deliveries).writeTo(folder.resolve(ReportPage.NAME));
+    ReportPage.of(Conclusion.of(report, deliveries)).writeTo(folder.resolve(ReportPage.NAME));
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
@@ -149,7 +150,7 @@ final class LiveState {
   private LiveMessage write() {
     HtmlWriter main = new HtmlWriter();
     if (report != null) {
-      ReportPage.of(report, deliveries).writeSections(main);
+      ReportPage.of(Conclusion.of(report, deliveries)).writeSections(main);
       return LiveMessage.of(version, LiveMessage.Kind.ENDED, main, PageData.of(report));
     }
     if (info == null || progress == null) {

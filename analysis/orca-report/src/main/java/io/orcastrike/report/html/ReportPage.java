@@ -5,9 +5,9 @@ import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.answer.BaselineAnswer;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
-import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.HtmlWriter;
@@ -48,44 +48,33 @@ public final class ReportPage {
     this.earlier = earlier;
   }
 
-  /** Like {@link #of(RunReport, Deliveries)}, without deliveries. */
+  /** Like {@link #of(Conclusion)}, for a run without deliveries or a baseline. */
   public static ReportPage of(RunReport report) {
-    return of(report, Deliveries.NONE);
+    return of(Conclusion.of(report, Deliveries.NONE));
   }
 
-  /** Returns the page of a run. */
-  public static ReportPage of(RunReport report, Deliveries deliveries) {
-    StyledAnswer answer = RunAnswer.of(report, deliveries);
-    return new ReportPage(
-        report,
-        deliveries,
-        title(report, answer),
-        body -> HeaderSection.write(body.top(), report, answer),
-        null);
-  }
-
-  /** Returns the page of a run with a baseline, and with the stored run laid over it. */
-  public static ReportPage of(BaselineResult checked) {
-    RunReport report = checked.report();
-    BaselineAnswer baseline = new BaselineAnswer(checked);
-    StyledAnswer answer = baseline.answer();
+  /** Returns the page of a run, with its baseline's run laid over it if it has one. */
+  public static ReportPage of(Conclusion run) {
+    RunReport report = run.report();
+    ConclusionAnswer concluded = new ConclusionAnswer(run);
+    StyledAnswer answer = concluded.answer();
     Consumer<PageBody> opening =
         body -> {
-          baseline
+          concluded
               .comparison()
-              .filter(any -> baseline.isComparisonDecisive())
+              .filter(any -> concluded.isComparisonDecisive())
               .ifPresentOrElse(
                   it ->
                       ComparisonSection.writeOpening(body.top(), report.info().plan(), answer, it),
                   () -> HeaderSection.write(body.top(), report, answer));
-          baseline.comparison().ifPresent(it -> ComparisonSection.writeDetails(body.folded(), it));
+          concluded.comparison().ifPresent(it -> ComparisonSection.writeDetails(body.folded(), it));
         };
     return new ReportPage(
         report,
-        checked.deliveries(),
+        run.deliveries(),
         title(report, answer),
         opening,
-        checked.reference().orElse(null));
+        run.baseline().flatMap(BaselineResult::reference).orElse(null));
   }
 
   /** Returns the page with an earlier run laid over it, and with what has changed since. */

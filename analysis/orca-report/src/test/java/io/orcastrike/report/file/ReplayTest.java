@@ -61,7 +61,7 @@ class ReplayTest {
     assertThat(later.intervals).isNotEmpty().containsExactlyElementsOf(live.intervals);
     assertThat(later.report).isEqualTo(report);
     assertThat(delivery).isEqualTo(live.delivery());
-    assertThat(ResultJson.readContents(folder.resolve(ResultJson.NAME)).deliveries().sinks())
+    assertThat(ResultJson.readConclusion(folder.resolve(ResultJson.NAME)).deliveries().sinks())
         .containsExactly(delivery);
 
     NotedRecordSink again = new NotedRecordSink();

@@ -8,11 +8,13 @@ import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparisons;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.report.internal.capacity.TrialData;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.ResultRecords;
@@ -77,6 +79,9 @@ final class SchemaOfRecords {
               : schema.type(other.getValue()));
     }
     properties.setAll((ObjectNode) schema.object(record).get("properties"));
+    if (record == RunReport.class) {
+      properties.set("baseline", orNull(schema.type(BaselineResult.class)));
+    }
     document.set("properties", properties);
     require(document, properties);
     document.set("$defs", schema.definitions);
@@ -122,6 +127,8 @@ final class SchemaOfRecords {
     } else if (type.isCollectionLikeType()) {
       node.put("type", "array").set("items", type(type.getContentType(), owner));
       return node;
+    } else if (raw == RunReport.class) {
+      return node.put("type", "object"); // a baseline's run, which has the fields of the document
     } else if (raw == Distribution.class) {
       return node.put("$ref", "#/$defs/" + distribution(owner));
     } else if (raw == CustomValues.class) {
@@ -132,7 +139,7 @@ final class SchemaOfRecords {
     String name = raw.getSimpleName();
     if (!definitions.has(name)) {
       definitions.putObject(name); // it may hold itself
-      definitions.set(name, raw.isSealed() ? kinds(raw) : object(raw));
+      definitions.set(name, raw.isSealed() && !records.containsKey(raw) ? kinds(raw) : object(raw));
     }
     return node.put("$ref", "#/$defs/" + name);
   }

@@ -10,6 +10,8 @@ import com.networknt.schema.SpecVersion;
 import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.result.Answer;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -55,6 +57,7 @@ class SchemaTest {
   void matchesResultSchema() throws IOException {
     Map<String, Class<?>> others = new LinkedHashMap<>();
     others.put("exitCode", int.class);
+    others.put("answer", Answer.class);
     others.put("deliveries", Deliveries.class);
     check(
         "result.schema.json",
@@ -65,7 +68,7 @@ class SchemaTest {
       reports.add(RandomReports.of(seed));
     }
     for (RunReport report : reports) {
-      String text = ResultJson.text(report, Reports.deliveries());
+      String text = ResultJson.text(Conclusion.of(report, Reports.deliveries()));
       assertThat(schema("result.schema.json").validate(ReportMapper.JSON.readTree(text))).isEmpty();
     }
   }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -84,7 +86,7 @@ class ThresholdSummaryTest {
             SummaryMarkdown.text(
                 report, report, RunComparer.runs(report, report, CompareSettings.DEFAULT)))
         .contains(text);
-    assertThat(JUnitXml.text(report))
+    assertThat(JUnitXml.text(Conclusion.of(report, Deliveries.NONE)))
         .containsSubsequence("failures=\"0\"", "<system-out>" + headline, text, "</system-out>");
   }
 

@@ -127,7 +127,7 @@ public final class RunSinks {
     }
     if (maxUnsaved.compareTo(max) < 0 && areSlow(others, overdue)) {
       Deliveries soFar = deliveries();
-      outcomes.forEach(feed -> feed.ended(report, soFar));
+      outcomes.forEach(feed -> feed.ending(report, soFar));
     }
     for (SinkRunner feed : others) {
       feed.join(max, overdue);

@@ -105,6 +105,13 @@ final class SinkRunner {
     }
   }
 
+  /** Queues the early call of an {@link OutcomeSink}. */
+  void ending(RunReport report, Deliveries soFar) {
+    if (sink instanceof OutcomeSink outcome) {
+      calls.add(new Call("end", false, () -> outcome.ending(report, soFar)));
+    }
+  }
+
   /** Queues the report. Only an {@link OutcomeSink} receives the deliveries. */
   void ended(RunReport report, Deliveries deliveries) {
     endingSince = Clock.system().nanos();

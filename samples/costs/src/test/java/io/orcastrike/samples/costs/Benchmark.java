@@ -6,6 +6,7 @@ import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.BaselineResult;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
@@ -128,9 +129,10 @@ final class Benchmark {
         runs.add(submit(new Trial("baseline-" + (runs.size() + 1), Change.NONE)));
       }
       RunReport report = runs.get(i).get();
-      BaselineResult result = baseline.check(report);
-      stored += result.storage() == BaselineResult.Storage.STORED ? 1 : 0;
-      print("baseline-" + (i + 1), result.storage().name(), report, result);
+      Conclusion result = baseline.check(report);
+      stored += result.baseline().orElseThrow().storage() == BaselineResult.Storage.STORED ? 1 : 0;
+      print(
+          "baseline-" + (i + 1), result.baseline().orElseThrow().storage().name(), report, result);
     }
     System.out.println("baseline: " + stored + " stored, " + (runs.size() - stored) + " rejected");
     return baseline;
@@ -143,8 +145,10 @@ final class Benchmark {
     Map<Judgement, Integer> counts = new EnumMap<>(Judgement.class);
     for (Trial trial : trials) {
       RunReport report = runs.get(trial).get();
-      BaselineResult result = baseline.check(report, Deliveries.NONE, out.resolve(trial.name()));
-      result.warnings().forEach(System.err::println);
+      ResultFiles files = ResultFiles.in(out.resolve(trial.name())).against(baseline);
+      files.ended(report);
+      Conclusion result = files.conclusion(report, Deliveries.NONE);
+      result.baseline().orElseThrow().warnings().forEach(System.err::println);
       Judgement judgement = Judgement.of(trial.change(), result.comparison().orElseThrow());
       counts.merge(judgement, 1, Integer::sum);
       print(trial.name(), judgement.name(), report, result);
@@ -167,8 +171,7 @@ final class Benchmark {
     return ResultJson.read(folder.resolve(ResultJson.NAME));
   }
 
-  private static void print(
-      String name, String judgement, RunReport report, BaselineResult result) {
+  private static void print(String name, String judgement, RunReport report, Conclusion result) {
     String run = report.verdict() + (report.reasons().isEmpty() ? "" : " " + report.reasons());
     String comparison = TextSummary.of(result).brief().lines().findFirst().orElseThrow();
     System.out.println(String.join(" | ", name, judgement, run, comparison));

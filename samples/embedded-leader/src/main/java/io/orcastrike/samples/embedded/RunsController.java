@@ -1,6 +1,7 @@
 package io.orcastrike.samples.embedded;
 
 import io.orcastrike.core.Run;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Progress;
@@ -63,7 +64,10 @@ final class RunsController {
   ResponseEntity<String> result(@PathVariable String id) {
     return ResponseEntity.of(
         runs.find(id)
-            .flatMap(run -> run.report().map(report -> ResultJson.text(report, run.deliveries()))));
+            .flatMap(
+                run ->
+                    run.report()
+                        .map(report -> ResultJson.text(Conclusion.of(report, run.deliveries())))));
   }
 
   /** Sends the totals once a second, and then the outcome. */

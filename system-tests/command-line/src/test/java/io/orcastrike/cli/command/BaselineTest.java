@@ -18,13 +18,14 @@ import io.orcastrike.result.internal.RunReportData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class BaselineTest {
@@ -130,17 +131,31 @@ class BaselineTest {
     assertThat(folder.resolve("files/report.html")).content(UTF_8).contains("shop BETTER");
   }
 
-  @Test
-  void saysInTheCommentThatNoStoredRunCouldBeRead() throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"{", "{\"schema\":\"orca.result/0\"}", "{\"schema\":\"orca.result/999\"}"})
+  void rejectsRunBesideUnreadableOnesUntilItIsAccepted(String stored) throws Exception {
     Files.createDirectories(folder.resolve("kept"));
-    Files.writeString(folder.resolve("kept/shop--1.json"), "{");
+    Path unreadable = Files.writeString(folder.resolve("kept/shop--1.json"), stored);
 
-    assertThat(check(run(2))).isZero();
-
+    assertThat(check(run(2))).isEqualTo(98);
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .startsWith("## ⚠️ PASSED")
-        .contains("nothing was compared", "skipping a baseline run");
+        .startsWith("## ⚠️ NOT COMPARABLE")
+        .contains("its baseline cannot be read", "skipping a baseline run", "--baseline-accept");
+    options.readOnly = true;
+    assertThat(check(run(3))).isEqualTo(98);
+    options.accept = true;
+    assertThat(check(run(4))).isZero();
+    assertThat(kept()).hasSize(1);
+
+    options.readOnly = false;
+    assertThat(check(run(5))).isZero();
+    options.accept = false;
+    assertThat(check(run(6))).isZero();
+    assertThat(check(run(7).parameter("rate", "9"))).as("the first run of a new load").isZero();
+    assertThat(kept()).hasSize(4);
+    assertThat(unreadable).hasContent(stored);
   }
 
   @Test
@@ -297,9 +312,11 @@ class BaselineTest {
   }
 
   @Test
-  void warnsAboutUnwritableFolder() throws Exception {
+  void failsOnUnwritableFolderEvenIfAccepted() throws Exception {
     Files.writeString(folder.resolve("kept"), "a file");
-    assertThat(check(run(1))).isZero();
+    assertThat(check(run(1))).isEqualTo(98);
+    options.accept = true;
+    assertThat(check(run(1))).isEqualTo(5);
     assertThat(out()).contains("cannot save the run to " + folder.resolve("kept"));
   }
 
@@ -308,7 +325,7 @@ class BaselineTest {
     output.json = true;
     learn(run -> run);
     assertThat(check(run(4).slower(3))).isEqualTo(99);
-    assertThat(out()).doesNotContain("WORSE");
+    assertThat(out()).contains("\"exitCode\" : 99").doesNotContain("WORSE shop");
     assertThat(console.err()).contains("WORSE  shop").contains("This run was not stored");
   }
 
@@ -348,14 +365,16 @@ class BaselineTest {
     RunReport report = run.report();
     Launch launch = new Launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java", "", "", "");
     options.folder = Path.of("kept");
-    return new Runner(console.console(), output, options)
-        .finish(
-            RunReportData.toBuilder(report)
-                .info(RunInfoData.toBuilder(report.info()).launch(launch).build())
-                .build(),
-            Deliveries.NONE,
-            new RunFiles(console.console(), Optional.of(Path.of("files"))),
-            (ended, summary) -> {});
+    output.out = Path.of("files");
+    RunReport launched =
+        RunReportData.toBuilder(report)
+            .info(RunInfoData.toBuilder(report.info()).launch(launch).build())
+            .build();
+    Runner runner = new Runner(console.console(), output, options);
+    RunFiles files = runner.newFiles();
+    files.ended(launched, Deliveries.NONE);
+    return runner.finish(
+        files.conclusion(launched, Deliveries.NONE), files, (ended, summary) -> {});
   }
 
   /** Returns what was printed, without its line breaks. */

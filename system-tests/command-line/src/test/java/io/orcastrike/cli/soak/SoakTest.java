@@ -63,7 +63,7 @@ class SoakTest {
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.iterationTotals().ended()).isEqualTo(iterations);
     assertThat(
-            ResultJson.readContents(folder.resolve("run/result.json"))
+            ResultJson.readConclusion(folder.resolve("run/result.json"))
                 .deliveries()
                 .sinks()
                 .getFirst()

@@ -8,6 +8,7 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.file.ComparisonJson;
 import io.orcastrike.report.file.SummaryMarkdown;
@@ -98,9 +99,11 @@ public final class CompareCommand implements Callable<Integer> {
     if (out != null && out.toString().endsWith(".md")) {
       writeMarkdown(first, second, comparison, out);
     } else if (out != null) {
-      Deliveries deliveries = later.get(reports(later).indexOf(second)).deliveries();
+      Deliveries deliveries = later.get(reports(later).indexOf(second)).conclusion().deliveries();
       StoredResult.write(
-          console, ReportPage.of(second, deliveries).against(first, comparison), out);
+          console,
+          ReportPage.of(Conclusion.of(second, deliveries)).against(first, comparison),
+          out);
     }
     if (json) {
       console.print(ComparisonJson.text(first, second, comparison));
@@ -118,7 +121,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   private static Stream<String> undelivered(StoredResult result) {
     String runId = result.report().info().runId();
-    return result.deliveries().failures().stream()
+    return result.conclusion().deliveries().failures().stream()
         .map(failure -> "the results of run %s were not delivered: %s".formatted(runId, failure));
   }
 

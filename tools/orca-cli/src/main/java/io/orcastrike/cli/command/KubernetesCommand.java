@@ -19,6 +19,7 @@ import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
@@ -301,7 +302,7 @@ public final class KubernetesCommand {
         console.screen().line("the run produced no result");
         return;
       }
-      ResultJson.Contents contents = ResultJson.readContents(result);
+      Conclusion conclusion = ResultJson.readConclusion(result);
 
       List<Path> files;
       try (Stream<Path> found = Files.list(place)) {
@@ -314,8 +315,7 @@ public final class KubernetesCommand {
                 .toList();
       }
 
-      console.printAnswer(
-          TextSummary.of(contents.report(), contents.deliveries()).files(files), common.verbose);
+      console.printAnswer(TextSummary.of(conclusion).files(files), common.verbose);
     }
   }
 }

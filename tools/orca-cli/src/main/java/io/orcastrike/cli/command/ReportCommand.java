@@ -11,6 +11,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Recovery;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
@@ -72,10 +73,11 @@ public final class ReportCommand implements Callable<Integer> {
     }
     StoredResult result = StoredResult.read(console, given);
     Path page = out == null ? result.file().resolveSibling(ReportPage.NAME) : out;
-    RunReport report = foundAt(given, result.report());
-    StoredResult.write(console, ReportPage.of(report, result.deliveries()), page);
-    console.printAnswer(
-        TextSummary.of(report, result.deliveries()).files(List.of(page)), common.verbose);
+    Conclusion stored = result.conclusion();
+    Conclusion run =
+        new Conclusion(foundAt(given, stored.report()), stored.deliveries(), stored.baseline());
+    StoredResult.write(console, ReportPage.of(run), page);
+    console.printAnswer(TextSummary.of(run).files(List.of(page)), common.verbose);
     return 0;
   }
 
@@ -95,7 +97,7 @@ public final class ReportCommand implements Callable<Integer> {
           Orca.recover(SwarmTestArgument.ofRun(folder, console, maven), folder)
               .secrets(new TestEnvironment(console.environment()))
               .sink(files);
-      files.appendToJob(recovery.report(), recovery.deliveries());
+      files.appendToJob(files.conclusion(recovery.report(), recovery.deliveries()));
     } catch (IOException e) {
       throw unreadable(folder, e);
     } catch (TestNotFoundException e) {

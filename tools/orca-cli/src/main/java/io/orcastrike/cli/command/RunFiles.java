@@ -1,7 +1,9 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
@@ -24,12 +26,17 @@ final class RunFiles implements OutcomeSink {
    * @param given the folder, where one was asked for
    */
   RunFiles(Console console, Optional<Path> given) {
+    this(console, given, Optional.empty());
+  }
+
+  RunFiles(Console console, Optional<Path> given, Optional<Baseline> baseline) {
     this.console = console;
     this.given = given;
-    this.files =
+    ResultFiles plain =
         given
             .map(folder -> ResultFiles.in(console.directory().resolve(folder)))
             .orElseGet(() -> ResultFiles.under(console.directory().resolve("orca-out")));
+    this.files = baseline.map(plain::against).orElse(plain);
   }
 
   @Override
@@ -61,10 +68,23 @@ final class RunFiles implements OutcomeSink {
     }
   }
 
+  @Override
+  public void ending(RunReport report, Deliveries soFar) {
+    try {
+      files.ending(report, soFar);
+    } catch (IOException e) {
+      // The files are written again at the end.
+    }
+  }
+
+  Conclusion conclusion(RunReport report, Deliveries deliveries) {
+    return files.conclusion(report, deliveries);
+  }
+
   /** Adds the run to the job summary. That is no sink, because it cannot be replaced. */
-  void appendToJob(RunReport report, Deliveries deliveries) {
+  void appendToJob(Conclusion run) {
     SummaryMarkdown.appendToJob(
-        console.environment(), () -> SummaryMarkdown.text(report, deliveries), jobWarnings::add);
+        console.environment(), () -> SummaryMarkdown.text(run), jobWarnings::add);
   }
 
   @Override

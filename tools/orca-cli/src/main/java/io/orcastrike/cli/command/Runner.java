@@ -15,10 +15,11 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
+import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.TextSummary;
-import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.LivePage;
 import io.orcastrike.result.Deliveries;
@@ -33,7 +34,7 @@ import java.util.function.BiConsumer;
 final class Runner {
   private final Console console;
   private final OutputOptions output;
-  private final Optional<BaselineCheck> baseline;
+  private final Optional<Baseline> baseline;
 
   private boolean isVerbose;
 
@@ -54,7 +55,10 @@ final class Runner {
     }
     this.baseline =
         Optional.ofNullable(options.folder)
-            .map(folder -> new BaselineCheck(console, folder, options, settings));
+            .map(folder -> Baseline.in(console.directory().resolve(folder), settings))
+            .map(it -> it.ignoring(options.ignored.toArray(String[]::new)))
+            .map(it -> options.readOnly ? it.readOnly() : it)
+            .map(it -> options.accept ? it.accepting() : it);
   }
 
   /** Sets whether the tables are printed before the answer. */
@@ -78,7 +82,7 @@ final class Runner {
    */
   int run(Orca.Builder builder, String test, BiConsumer<RunReport, TextSummary> beforeAnswer)
       throws CliException, InterruptedException {
-    RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
+    RunFiles files = newFiles();
     builder.secrets(new TestEnvironment(console.environment())).clock(console.clock());
     builder.onParametersAsked(new PropertyHints(console)::print);
     builder.folder(files::begin).sink(files);
@@ -110,13 +114,16 @@ final class Runner {
         Deliveries deliveries = run.deliveries();
         String runId = report.info().runId();
         return finish(
-            report,
-            deliveries,
+            files.conclusion(report, deliveries),
             files,
             beforeAnswer.andThen(
                 (ended, summary) -> offerRecovery(summary, deliveries, files, runId)));
       }
     }
+  }
+
+  RunFiles newFiles() {
+    return new RunFiles(console, Optional.ofNullable(output.out), baseline);
   }
 
   private RunReport await(Run run) throws InterruptedException {
@@ -139,32 +146,19 @@ final class Runner {
     }
   }
 
-  /**
-   * Checks a run against its baseline if it has one, prints the answer, and returns the exit code.
-   */
-  int finish(
-      RunReport report,
-      Deliveries deliveries,
-      RunFiles files,
-      BiConsumer<RunReport, TextSummary> beforeAnswer) {
+  /** Prints the answer, and returns the exit code. */
+  int finish(Conclusion run, RunFiles files, BiConsumer<RunReport, TextSummary> beforeAnswer) {
+    RunReport report = run.report();
     String runId = report.info().runId();
-    Optional<BaselineResult> checked =
-        baseline.map(it -> it.check(report, deliveries, files.folder(runId)));
-    if (checked.isEmpty()) {
-      files.appendToJob(report, deliveries);
-    }
+    files.appendToJob(run);
     if (GitHubAnnotations.runs(console.environment())) {
-      checked
-          .map(GitHubAnnotations::annotations)
-          .orElseGet(() -> GitHubAnnotations.annotations(report, deliveries))
-          .forEach(console.screen()::verbatim);
+      GitHubAnnotations.annotations(run).forEach(console.screen()::verbatim);
     }
-    TextSummary summary =
-        checked.map(TextSummary::of).orElseGet(() -> TextSummary.of(report, deliveries));
+    TextSummary summary = TextSummary.of(run);
     if (output.json) {
-      console.print(ResultJson.text(report, deliveries));
+      console.print(ResultJson.text(run));
       files.warnings().forEach(warning -> console.screen().line("warning: " + warning));
-      if (checked.isPresent()) { // the document does not explain the exit code
+      if (run.baseline().isPresent()) { // for whoever reads the build's log
         Console.styled(summary, console.screenCapabilities())
             .brief()
             .lines()
@@ -174,7 +168,7 @@ final class Runner {
       beforeAnswer.accept(report, summary.warnings(files.warnings()).files(files.written(runId)));
       console.printAnswer(summary, isVerbose);
     }
-    return checked.map(BaselineResult::exitCode).orElse(deliveries.outcome(report).exitCode());
+    return run.exitCode();
   }
 
   /** If results are missing somewhere, offers the command that gets them there. */

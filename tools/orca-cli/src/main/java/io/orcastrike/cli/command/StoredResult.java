@@ -3,9 +3,9 @@ package io.orcastrike.cli.command;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.Commands;
 import java.io.IOException;
@@ -20,19 +20,21 @@ import java.util.stream.Stream;
  * A stored result, named on the command line by its file or its run's folder.
  *
  * @param file the path to show the user
- * @param report what it holds
- * @param deliveries what happened to the run's sinks
+ * @param conclusion what it holds
  */
-record StoredResult(Path file, RunReport report, Deliveries deliveries) {
+record StoredResult(Path file, Conclusion conclusion) {
 
   private static final int MAX_RUNS = 100;
+
+  RunReport report() {
+    return conclusion.report();
+  }
 
   static StoredResult read(Console console, Path given) throws CliException {
     boolean isFolder = Files.isDirectory(console.directory().resolve(given));
     Path file = isFolder ? given.resolve(ResultJson.NAME) : given;
     try {
-      ResultJson.Contents contents = ResultJson.readContents(console.directory().resolve(file));
-      return new StoredResult(file, contents.report(), contents.deliveries());
+      return new StoredResult(file, ResultJson.readConclusion(console.directory().resolve(file)));
     } catch (NoSuchFileException e) {
       if (isPending(console.directory().resolve(given))) {
         throw CliException.of(

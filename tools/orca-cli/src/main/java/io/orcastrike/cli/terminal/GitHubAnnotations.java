@@ -1,14 +1,13 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.compare.BaselineResult;
-import io.orcastrike.report.internal.answer.BaselineAnswer;
+import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.TerminalText;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,39 +26,28 @@ public final class GitHubAnnotations {
   }
 
   /** Returns annotations for a run's errors and warnings: at most ten, GitHub's limit per step. */
-  public static List<String> annotations(RunReport report, Deliveries deliveries) {
-    boolean hasPassed = deliveries.outcome(report) == Verdict.PASSED;
-    return annotations(
-        report, deliveries, RunAnswer.of(report, deliveries), hasPassed ? "" : "error");
-  }
-
-  /** Like {@link #annotations(RunReport, Deliveries)}, with the answer of the baseline. */
-  public static List<String> annotations(BaselineResult checked) {
-    String ofPass = checked.comparison().map(it -> it.accepted() ? "notice" : "").orElse("warning");
-    return annotations(
-        checked.report(),
-        checked.deliveries(),
-        new BaselineAnswer(checked).answer(),
-        checked.passed() ? ofPass : "error");
-  }
-
-  /**
-   * @param level that of the answer's annotation; empty if it needs none
-   */
-  private static List<String> annotations(
-      RunReport report, Deliveries deliveries, StyledAnswer answer, String level) {
+  public static List<String> annotations(Conclusion run) {
+    RunReport report = run.report();
+    StyledAnswer answer = new ConclusionAnswer(run).answer();
+    String level =
+        run.passed() ? run.baseline().map(GitHubAnnotations::levelOfPass).orElse("") : "error";
     List<String> all = new ArrayList<>();
     if (!level.isEmpty()) {
       String title = "Orca: %s: %s".formatted(report.info().plan(), answer.outcome());
       all.add(command(level, title, AnswerText.plain(answer)));
     }
-    RunAnswer.warnings(report, deliveries).forEach(text -> all.add(warning(report, text)));
+    RunAnswer.warnings(report, run.deliveries()).forEach(text -> all.add(warning(report, text)));
     if (all.size() <= MAX_ANNOTATIONS) {
       return all;
     }
     List<String> max = new ArrayList<>(all.subList(0, MAX_ANNOTATIONS - 1));
     max.add(warning(report, "%s more in the run summary".formatted(all.size() - max.size())));
     return max;
+  }
+
+  /** Returns the level of the answer's annotation; empty if it needs none. */
+  private static String levelOfPass(BaselineResult baseline) {
+    return baseline.comparison().map(it -> it.accepted() ? "notice" : "").orElse("warning");
   }
 
   private static String warning(RunReport report, String text) {

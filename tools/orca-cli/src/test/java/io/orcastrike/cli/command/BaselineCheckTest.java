@@ -16,7 +16,6 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,13 +70,11 @@ class BaselineCheckTest {
             terminal);
     BaselineOptions options = new BaselineOptions();
     options.folder = Path.of("baseline");
+    Runner runner = new Runner(console, new OutputOptions(), options);
+    RunFiles files = runner.newFiles();
+    files.ended(report, Deliveries.NONE);
     int exitCode =
-        new Runner(console, new OutputOptions(), options)
-            .finish(
-                report,
-                Deliveries.NONE,
-                new RunFiles(console, Optional.empty()),
-                (run, summary) -> {});
+        runner.finish(files.conclusion(report, Deliveries.NONE), files, (ended, summary) -> {});
     return new Ending(exitCode, streams.out().strip());
   }
 }

@@ -3,6 +3,7 @@ package io.orcastrike.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.result.Deliveries;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class GitHubAnnotationsTest {
   @Test
   void showsTheAnswerAsOneError() {
-    assertThat(GitHubAnnotations.annotations(Examples.report(), Deliveries.NONE))
+    assertThat(annotations(Examples.report(), Deliveries.NONE))
         .satisfiesExactly(
             error ->
                 assertThat(error)
@@ -41,7 +42,7 @@ class GitHubAnnotationsTest {
             .verdict(Verdict.INVALID)
             .faults(List.of(new Fault.RunFailed("d1 was late"), new Fault.RunFailed("d2 was late")))
             .build();
-    assertThat(GitHubAnnotations.annotations(report, Deliveries.NONE))
+    assertThat(annotations(report, Deliveries.NONE))
         .first()
         .asString()
         .startsWith("::error title=Orca%3A shop%3A INVALID::")
@@ -53,16 +54,13 @@ class GitHubAnnotationsTest {
     RunReport report = RunReportData.toBuilder(SampleReports.passed()).faults(List.of()).build();
     List<Delivery> sinks =
         List.of(new Delivery("es", false, "9 of 10"), new Delivery("db", true, "all"));
-    assertThat(GitHubAnnotations.annotations(report, new Deliveries(sinks, List.of(), List.of())))
+    assertThat(annotations(report, new Deliveries(sinks, List.of(), List.of())))
         .containsExactly("::warning title=Orca%3A shop::es is missing data: 9 of 10");
   }
 
   @Test
   void showsErrorWhenResultOfPassedRunIsNotSaved() {
-    assertThat(
-            GitHubAnnotations.annotations(
-                    SampleReports.passed(), Deliveries.NONE.withResultUnsaved())
-                .getFirst())
+    assertThat(annotations(SampleReports.passed(), Deliveries.NONE.withResultUnsaved()).getFirst())
         .startsWith("::error")
         .contains("NOT COMPLETED", "the result could not be saved");
   }
@@ -70,7 +68,7 @@ class GitHubAnnotationsTest {
   @Test
   void printsNothingForPassedRun() {
     assertThat(
-            GitHubAnnotations.annotations(
+            annotations(
                 RunReportData.toBuilder(SampleReports.passed()).faults(List.of()).build(),
                 Deliveries.NONE))
         .isEmpty();
@@ -85,7 +83,7 @@ class GitHubAnnotationsTest {
                     .<Fault>mapToObj(i -> new Fault.Message(Fault.Topic.TEST, "warning " + i))
                     .toList())
             .build();
-    List<String> lines = GitHubAnnotations.annotations(report, Deliveries.NONE);
+    List<String> lines = annotations(report, Deliveries.NONE);
     assertThat(lines).hasSize(10);
     assertThat(lines.get(0)).startsWith("::error");
     assertThat(lines.get(9)).endsWith("::32 more in the run summary");
@@ -99,7 +97,7 @@ class GitHubAnnotationsTest {
             .verdict(Verdict.FAILED)
             .faults(List.of(new Fault.RunFailed("::error::z\n::stop-commands::x")))
             .build();
-    assertThat(GitHubAnnotations.annotations(report, Deliveries.NONE))
+    assertThat(annotations(report, Deliveries.NONE))
         .isNotEmpty()
         .allMatch(line -> line.startsWith("::error title=") || line.startsWith("::warning title="))
         .allMatch(line -> line.lines().count() == 1)
@@ -115,5 +113,9 @@ class GitHubAnnotationsTest {
   void isEnabledOnlyOnGitHubActions() {
     assertThat(GitHubAnnotations.runs(Map.of())).isFalse();
     assertThat(GitHubAnnotations.runs(Map.of("GITHUB_ACTIONS", "true"))).isTrue();
+  }
+
+  private static List<String> annotations(RunReport report, Deliveries deliveries) {
+    return GitHubAnnotations.annotations(Conclusion.of(report, deliveries));
   }
 }

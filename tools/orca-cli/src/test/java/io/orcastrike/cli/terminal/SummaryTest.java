@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.cli.Examples;
 import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Deliveries;
@@ -124,11 +125,11 @@ class SummaryTest {
   void reportsDeliveryOnce() {
     Delivery delivery = new Delivery("es", false, "9 of 10 arrived");
     Deliveries optional = new Deliveries(List.of(delivery), List.of(), List.of());
-    assertThat(TextSummary.of(Examples.report(), optional).brief())
+    assertThat(TextSummary.of(Conclusion.of(Examples.report(), optional)).brief())
         .containsOnlyOnce("9 of 10 arrived");
     Deliveries required =
         new Deliveries(List.of(delivery), List.of(delivery.description()), List.of());
-    assertThat(TextSummary.of(Examples.report(), required).brief())
+    assertThat(TextSummary.of(Conclusion.of(Examples.report(), required)).brief())
         .startsWith("NOT COMPLETED  ")
         .containsOnlyOnce("9 of 10 arrived");
   }

@@ -56,7 +56,7 @@ public final class ComparisonAnswer {
     boolean isComparable = outcome != Outcome.NOT_COMPARABLE;
     return StyledAnswerBuilder.builder(run)
         .baseStyle(style())
-        .baseOutcome(outcome())
+        .baseOutcome(words(outcome, comparison.accepted()))
         .isPass(comparison.exitCode() == 0)
         .headline(headline())
         .told(isComparable ? Optional.empty() : Optional.of(obstacle()))
@@ -123,12 +123,9 @@ public final class ComparisonAnswer {
             && comparison.doubts().stream().anyMatch(redirects.doubts()::contains);
   }
 
-  private String outcome() {
-    return (comparison.accepted() ? "ACCEPTED, though " : "") + words(outcome);
-  }
-
-  static String words(Outcome outcome) {
-    return outcome == Outcome.NOISE ? "NO CLEAR CHANGE" : Formats.words(outcome);
+  static String words(Outcome outcome, boolean isAccepted) {
+    return (isAccepted ? "ACCEPTED, though " : "")
+        + (outcome == Outcome.NOISE ? "NO CLEAR CHANGE" : Formats.words(outcome));
   }
 
   private String headline() {

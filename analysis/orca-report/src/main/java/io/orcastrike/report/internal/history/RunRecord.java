@@ -2,9 +2,9 @@ package io.orcastrike.report.internal.history;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
-import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.result.Deliveries;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -49,23 +49,20 @@ public record RunRecord(
   }
 
   /** Returns the record of a run. */
-  public static RunRecord of(
-      RunReport report,
-      Deliveries deliveries,
-      Optional<Comparison> comparison,
-      boolean accepted,
-      String reason) {
+  public static RunRecord of(Conclusion run, String reason) {
+    RunReport report = run.report();
+    boolean accepted = run.passed() && run.baseline().filter(BaselineResult::accepted).isPresent();
     RunInfo info = report.info();
     Map<String, String> labels = new LinkedHashMap<>();
     new TreeMap<>(info.tags()).forEach((name, value) -> labels.put("tag " + name, value));
     labels.put("test", info.test());
     labels.put("Orca", info.orcaVersion());
     labels.put("Java", info.javaVersion());
-    Verdict outcome = deliveries.outcome(report);
+    Verdict outcome = run.runOutcome();
     Result result;
     if (outcome == Verdict.PASSED) {
       result =
-          switch (comparison.map(Comparison::outcome).orElse(Outcome.NOISE)) {
+          switch (run.baseline().flatMap(BaselineResult::outcome).orElse(Outcome.NOISE)) {
             case NOISE -> Result.PASSED;
             case BETTER -> Result.BETTER;
             case WORSE -> Result.WORSE;
@@ -80,7 +77,7 @@ public record RunRecord(
         accepted ? Result.ACCEPTED : result,
         TextClipper.clip(reason, 200),
         labels,
-        Measure.of(report, comparison));
+        Measure.of(report, run.comparison()));
   }
 
   /** Tells whether its time and figures can be those of a run, and so fit on a chart. */

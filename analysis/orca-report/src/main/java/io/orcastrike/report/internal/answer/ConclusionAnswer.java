@@ -1,0 +1,151 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.compare.BaselineResult;
+import io.orcastrike.report.compare.BaselineResult.Storage;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.result.Answer.Line;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.NextSteps;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the one {@link StyledAnswer} of a run: that of its comparison with a baseline if that
+ * agrees with the exit code, and otherwise the run's own.
+ */
+public record ConclusionAnswer(Conclusion run) {
+  public StyledAnswer answer() {
+    return run.baseline().map(this::withBaseline).orElseGet(this::ofRun);
+  }
+
+  private StyledAnswer withBaseline(BaselineResult result) {
+    StyledAnswer answer =
+        comparison()
+            .filter(any -> isComparisonDecisive())
+            .map(ComparisonAnswer::answer)
+            .orElseGet(() -> run.runOutcome() == Verdict.PASSED ? ofPass(result) : ofRun());
+    return StyledAnswerBuilder.builder(answer)
+        .baseline((comparisonLeftOut(result) + " " + storage(result)).strip())
+        .next(run.isRejected() ? fixOrAccept(result, answer) : answer.next())
+        .build()
+        .withWarnings(result.warnings());
+  }
+
+  private List<Line> fixOrAccept(BaselineResult result, StyledAnswer answer) {
+    NextSteps steps = new NextSteps(run.report().info());
+    if (result.isUnreadable()) {
+      return steps.accept("restore the baseline or, after an upgrade of Orca, accept a run");
+    }
+    boolean hasRemedy = comparison().filter(ComparisonAnswer::hasRemedy).isPresent();
+    boolean isOnlyStep = !hasRemedy && result.comparison().orElseThrow().outcome() == Outcome.WORSE;
+    List<Line> accept =
+        steps.accept(
+            isOnlyStep
+                ? "undo the change or, if it is intended, accept it"
+                : "if the change is intended, accept it");
+    return hasRemedy ? Stream.concat(answer.next().stream(), accept.stream()).toList() : accept;
+  }
+
+  /** Returns the comparison with the stored runs, if there was one. */
+  public Optional<ComparisonAnswer> comparison() {
+    return run.comparison()
+        .map(
+            changes ->
+                new ComparisonAnswer(
+                    run.baseline().flatMap(BaselineResult::reference).orElseThrow(),
+                    run.report(),
+                    run.deliveries(),
+                    changes));
+  }
+
+  /** Tells whether the answer is that of the comparison. */
+  public boolean isComparisonDecisive() {
+    return !run.isUnstored()
+        && run.comparison()
+            .filter(
+                changes ->
+                    run.runOutcome() == Verdict.PASSED
+                        || (run.runOutcome() == Verdict.FAILED
+                            && changes.outcome() == Outcome.WORSE))
+            .isPresent();
+  }
+
+  private StyledAnswer ofRun() {
+    return RunAnswer.of(run.report(), run.deliveries());
+  }
+
+  /** Returns the answer of a run that passed, but was not compared or could not be stored. */
+  private StyledAnswer ofPass(BaselineResult result) {
+    StyledAnswer own = ofRun();
+    StyledAnswerBuilder answer =
+        StyledAnswerBuilder.builder(own).baseStyle(StatusStyle.DOUBTFUL).isPass(run.passed());
+    String lead =
+        "%s is within its limits at %s, but "
+            .formatted(run.report().info().plan(), run.report().info().peak());
+    if (run.isUnstored()) {
+      answer
+          .baseStyle(StatusStyle.of(Verdict.NOT_COMPLETED))
+          .baseOutcome(Formats.words(Verdict.NOT_COMPLETED))
+          .told(Optional.empty())
+          .headline(lead + "its baseline cannot be written")
+          .next(
+              List.of(
+                  Line.text(
+                      "Make the baseline's folder writable, or use it as a read-only baseline.")));
+    } else if (result.isUnreadable()) {
+      answer
+          .baseOutcome(ComparisonAnswer.words(Outcome.NOT_COMPARABLE, result.accepted()))
+          .told(Optional.empty())
+          .headline(lead + "its baseline cannot be read");
+    } else {
+      answer.headline(own.headline() + "; nothing was compared");
+    }
+    return answer.build();
+  }
+
+  /** Says what became of the comparison, unless the answer is about it. */
+  private String comparisonLeftOut(BaselineResult result) {
+    if (isComparisonDecisive() || run.deliveries().failed()) {
+      return "";
+    }
+    if (result.isUnreadable()) {
+      return "No stored run could be read.";
+    }
+    if (result.comparison().isEmpty()) {
+      return result.loadChanges().isEmpty()
+          ? "No stored run has this plan and load."
+          : "No stored run has this load: %s.".formatted(String.join(", ", result.loadChanges()));
+    }
+    String change =
+        comparison()
+            .flatMap(ComparisonAnswer::deciding)
+            .map(figure -> ": " + figure.clause())
+            .orElse("");
+    return ComparisonAnswer.words(result.comparison().get().outcome(), false) + change + ".";
+  }
+
+  private String storage(BaselineResult result) {
+    boolean isAccepted = result.comparison().filter(Comparison::accepted).isPresent();
+    if (result.storage() == Storage.STORED) {
+      return isAccepted ? "This run was stored as the new level." : "This run was stored.";
+    }
+    return "This run was not stored"
+        + switch (result.storage()) {
+          case STORED, PENDING -> " yet.";
+          case REJECTED -> result.isUnreadable() ? "." : ", because the change was not accepted.";
+          case INELIGIBLE ->
+              run.deliveries().failed()
+                  ? " or compared, because its results were not delivered."
+                  : ", because it did not pass.";
+          case WRITE_FAILED -> ", because it could not be written.";
+          case READ_ONLY ->
+              ", because the baseline is read-only."
+                  + (isAccepted ? " The first run after the merge may need accepting too." : "");
+        };
+  }
+}
