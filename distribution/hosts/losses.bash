@@ -36,7 +36,7 @@ lost() {
   ended "$run"
   # INCONCLUSIVE, or INVALID where this machine is too busy to be believed: 98 is both.
   must "exit code of $run" "$status" 98
-  must "reasons of $run" "$(result "$run" '.reasons[].text' | grep -c "without $drone, .* undelivered")" 1
+  must "reasons of $run" "$(result "$run" '.reasons[]' | grep -c "without $drone, .* undelivered")" 1
   must "balance of $run" "$(result "$run" '.totals | .planned - .started - .undelivered - .notReached
     - ([.dropped[]] | add)')" 0
   must "visits of $run that were duplicated" "$(twice "$run")" 0
@@ -47,7 +47,7 @@ lost() {
   if awk "BEGIN { exit !($last <= $first || $last > $cut + 31000 * $time_scale) }"; then
     fail "$drone kept running for $((last - cut)) ms without its leader"
   fi
-  say "$run: $(result "$run" '.reasons[0].text'); its last visit was due $((last - cut)) ms after the cut"
+  say "$run: $(result "$run" '.reasons[0]'); its last visit was due $((last - cut)) ms after the cut"
   lead "after-$run" shop 3 '--param length=2s'
   complete "after-$run" d1 d2 d3
 }

@@ -67,7 +67,7 @@ complete() {
   local run=$1 drone
   shift
   ended "$run"
-  must "exit code of $run ($(result "$run" '.reasons[].text' 2>&1 || tail -n 3 "$work/$run.log"))" "$status" 0
+  must "exit code of $run ($(result "$run" '.reasons[]' 2>&1 || tail -n 3 "$work/$run.log"))" "$status" 0
   must "verdict of $run" "$(result "$run" '.verdict')" PASSED
   must "team of $run" "$(result "$run" '.drones[].name' | sort | xargs)" "$*"
   must "visits of $run" "$(seen "$run" | wc -l)" "$(result "$run" .totals.planned)"

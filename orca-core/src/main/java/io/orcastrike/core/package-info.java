@@ -13,7 +13,7 @@
  * }
  * RunReport report = run.await();
  * if (run.deliveries().outcome(report) != Verdict.PASSED) {
- *   alert(report.reasons(), run.deliveries().failures());
+ *   alert(report.answer().firstLine(), run.deliveries().failures());
  * }
  * }</pre>
  *

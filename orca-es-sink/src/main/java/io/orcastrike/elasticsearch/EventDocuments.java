@@ -122,15 +122,7 @@ final class EventDocuments {
   }
 
   private Document end(RunReport report) {
-    String message =
-        "run %s ended: %s%s"
-            .formatted(
-                run.info().runId(),
-                report.verdict(),
-                report.reasons().stream()
-                    .limit(1)
-                    .map(reason -> " " + reason)
-                    .reduce("", String::concat));
+    String message = "run %s ended: %s".formatted(run.info().runId(), report.answer().firstLine());
     Instant at = run.info().startedAt().plus(report.elapsed());
     DocumentBuilder body =
         begin("run-ended", "info", message, at)

@@ -127,7 +127,9 @@ class ResentWriteTest {
     assertThat(stored).hasSize(6).element(3).isEqualTo(stored.get(2));
     assertThat(orders.resent().orElseThrow()).isEqualTo(1);
     assertThat(orders.duplicated().orElseThrow().ids()).containsExactly(stored.getLast());
-    assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders) was 1");
+    assertThat(report)
+        .hasVerdict(Verdict.FAILED)
+        .hasReason("duplicated writes of \"orders\" was 1");
   }
 
   @Test
@@ -161,7 +163,9 @@ class ResentWriteTest {
         run(it -> it.write(ORDERS, id -> http.user(it).step("order").rawQuery(id).post("/orders")));
 
     assertThat(report).counter("http retries").isEqualTo(2);
-    assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders) was 2");
+    assertThat(report)
+        .hasVerdict(Verdict.FAILED)
+        .hasReason("duplicated writes of \"orders\" was 2");
   }
 
   @Test
@@ -185,7 +189,9 @@ class ResentWriteTest {
                     }));
 
     assertThat(report).counter("http retries").isEqualTo(2);
-    assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders) was 2");
+    assertThat(report)
+        .hasVerdict(Verdict.FAILED)
+        .hasReason("duplicated writes of \"orders\" was 2");
   }
 
   @ParameterizedTest

@@ -136,7 +136,7 @@ class BrokersTest {
 
     OrcaAssertions.assertThat(report)
         .hasVerdict(Verdict.FAILED)
-        .hasReason("lostConnections")
+        .hasReason("the share of lost connections")
         .failedIterations()
         .isEqualTo(USERS);
     assertConnections(report, USERS, USERS);

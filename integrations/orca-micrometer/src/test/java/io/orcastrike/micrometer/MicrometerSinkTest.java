@@ -22,6 +22,7 @@ import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
@@ -125,10 +126,15 @@ class MicrometerSinkTest extends ResultSinkContract {
 
   @Test
   void countsWarningsOfDefaultThresholdsBesideVerdict() {
+    ThresholdResultData exceeded =
+        ThresholdResultData.toBuilder(SampleReports.failed().thresholds().getFirst())
+            .faults(List.of(new Fault.CheckFailed("buy", "ok", 8, 100, false)))
+            .build();
+
     MicrometerSink.to(registry)
         .ended(
             SampleReports.builder("shop")
-                .fault(new Fault.Message(Fault.Topic.TEST, "8% of the requests failed"))
+                .fault(new Fault.DefaultExceeded(exceeded))
                 .fault(new Fault.Message(Fault.Topic.DRONE, "late"))
                 .build());
 

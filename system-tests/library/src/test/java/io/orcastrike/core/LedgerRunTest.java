@@ -156,9 +156,8 @@ class LedgerRunTest {
         .extracting(ToldFault::part)
         .containsExactly(Part.LIMIT, Part.LIMIT, Part.LIMIT, Part.DEFAULT_WARNING);
     assertThat(report.reasons().getFirst())
-        .startsWith(
-            "threshold failed: lost(orders) was 6 (default limit 0); 6 acknowledged writes are"
-                + " missing, all written between 00:0");
+        .startsWith("the number of lost writes of \"orders\" was 6")
+        .contains(": 6 acknowledged writes are" + " missing, all written between 00:0");
   }
 
   @Test
@@ -192,7 +191,7 @@ class LedgerRunTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons().getFirst())
-        .contains("was 60 (limit 59)")
+        .contains("lost writes of \"orders\" was 60")
         .endsWith("check that it reads where they are stored");
   }
 
@@ -247,9 +246,9 @@ class LedgerRunTest {
     assertThat(notices(report))
         .map(ToldFault::toString)
         .containsExactly(
-            "threshold has no data: lost(orders) (default limit 0); no write was acknowledged",
-            "scenario \"buy\" failed 60 of 60 times: IOException: refused; errorRate(scenario buy)"
-                + " was 50% (default limit 5%)");
+            "lost writes of \"orders\" has no data: no write was acknowledged",
+            "scenario \"buy\" failed 60 of 60 times: IOException: refused; the share of failed"
+                + " requests of scenario \"buy\" was 50%, limit 5%");
   }
 
   @Test
@@ -309,8 +308,7 @@ class LedgerRunTest {
         .map(ToldFault::toString)
         .singleElement()
         .asString()
-        .startsWith(
-            "threshold failed: violations(stock >= 0) was 1 (limit 0); AssertionError: [stock]")
+        .startsWith("the final check \"stock >= 0\" failed: AssertionError: [stock]")
         .doesNotContain("\n");
   }
 

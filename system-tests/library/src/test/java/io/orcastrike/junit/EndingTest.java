@@ -44,7 +44,7 @@ class EndingTest {
       // The threshold fails at the end of the period's first second.
       Duration broken = report.thresholds().get(0).period().orElseThrow().from().plusSeconds(1);
       Figures.state("broken at, last request at", broken + ", " + last);
-      assertThat(report).hasVerdict(Verdict.FAILED).hasReason("threshold failed").isBalanced();
+      assertThat(report).hasVerdict(Verdict.FAILED).hasReason(", limit 50%").isBalanced();
       assertThat(broken).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(4));
       assertThat(last).isLessThan(broken.plusSeconds(2));
       assertThat(report.iterationTotals().notReached()).isPositive();

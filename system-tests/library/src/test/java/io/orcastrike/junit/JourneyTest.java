@@ -77,7 +77,10 @@ class JourneyTest {
         .containsExactly(
             tuple(Kind.REQUEST, "cart", VISITORS), tuple(Kind.REQUEST, "pay", VISITORS));
     assertThat(report.iterationTotals().succeeded()).isEqualTo(VISITORS);
-    assertThat(report).isBalanced().hasVerdict(Verdict.FAILED).hasReason("errorRate");
+    assertThat(report)
+        .isBalanced()
+        .hasVerdict(Verdict.FAILED)
+        .hasReason("the share of failed requests");
   }
 
   private void buy(Iteration it) throws Exception {

@@ -124,7 +124,7 @@ class TrustTest {
 
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
-        .hasReason("threshold undecided: p95")
+        .hasThreshold("p95 < 100 ms", ThresholdResult.State.UNDECIDED)
         .hasReason("ms without Orca's own delays");
     assertThat(report).isBalanced().startedIterations().isEqualTo(400);
     ThresholdResult p95 = report.thresholds().getFirst();

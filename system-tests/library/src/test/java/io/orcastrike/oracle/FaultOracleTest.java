@@ -18,7 +18,6 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
 import io.orcastrike.result.internal.wording.ToldFaults;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -125,10 +124,7 @@ class FaultOracleTest {
                 new ToldFaults(report).warnings().stream())
             .toList();
     assertThat(notices).flatMap(ToldFault::faults).isNotEmpty();
-    // The sentence of a limit has its explanation, which is checked next.
-    notices.stream()
-        .filter(each -> each.part() != Part.LIMIT)
-        .forEach(each -> checkFaults(drawn, log, each.faults(), each.text()));
+    notices.forEach(each -> checkFaults(drawn, log, each.faults(), each.text()));
     report.thresholds().forEach(each -> checkFaults(drawn, log, each.faults(), each.explanation()));
     for (Rule rule : RULES) {
       ThresholdResult result =

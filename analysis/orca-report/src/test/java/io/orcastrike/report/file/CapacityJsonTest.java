@@ -40,7 +40,7 @@ class CapacityJsonTest {
     assertThat(json.at("/capacity/trials/0/thresholds/0/state").asText()).isEqualTo("PASSED");
     assertThat(json.get("holdSeconds").asDouble()).isEqualTo(1.5);
     assertThat(json.at("/capacity/trials/0/p95Micros").asLong()).isEqualTo(2);
-    assertThat(json.at("/capacity/trials/1/reasons/0/text").asText()).isEqualTo(Reports.HOSTILE);
+    assertThat(json.at("/capacity/trials/1/reasons/0").asText()).isEqualTo(Reports.HOSTILE);
   }
 
   @Test

@@ -266,9 +266,17 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   /** Says all about it without the rest of the answer: its figure, its period and the details. */
   public String inFull() {
+    return inFull(limit.explanation());
+  }
+
+  String inFull(String explanation) {
+    boolean isAtBound =
+        worst().observed().equals(OptionalDouble.of(limit.bound()))
+            && !new ThresholdWords(limit).mustSucceedOnce();
     return (worst().observed().isPresent() ? figure(worst()) : clause())
+        + (isAtBound ? " (equal to the limit)" : "")
         + period().map(it -> ", " + it.textWithLoad(report.info().peak())).orElse("")
-        + (limit.explanation().isEmpty() ? "" : ": " + limit.explanation());
+        + (explanation.isEmpty() ? "" : ": " + explanation);
   }
 
   /** Returns what neither its figure nor the cause of the run says; may be empty. */

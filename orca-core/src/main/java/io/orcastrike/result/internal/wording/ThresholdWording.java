@@ -26,8 +26,13 @@ public final class ThresholdWording {
 
   /** Returns the faults of a result in words, or else its remark; empty if it has neither. */
   public static String explanation(ThresholdResult result) {
+    return explanation(result, leading(result.faults()));
+  }
+
+  /** Explains a result by faults with one cause, which may include those of other thresholds. */
+  static String explanation(ThresholdResult result, List<Fault> alike) {
     return hasCause(result)
-        ? join(FaultWording.text(leading(result.faults())), ignoredLag(result))
+        ? join(FaultWording.text(alike), ignoredLag(result))
         : join(requests(result), detail(result));
   }
 

@@ -91,7 +91,9 @@ public record ToldFault(RunReport report, Fault fault, List<Fault> faults) {
   /** Says what happened. */
   public String text() {
     return switch (fault) {
-      case Fault.ThresholdNotPassed it -> new Breach(report, it.threshold()).inFull();
+      case Fault.ThresholdNotPassed it ->
+          new Breach(report, it.threshold())
+              .inFull(ThresholdWording.explanation(it.threshold(), faults));
       case Fault.DefaultExceeded it -> FaultWording.text(faults);
       default -> new FaultWording(report.drones().size()).sentence(fault).text();
     };

@@ -1,6 +1,6 @@
 /**
- * Puts faults and thresholds into words. It reads only the values of a result and decides nothing,
- * and no rule reads what it writes.
+ * Puts faults and thresholds into words, and chooses those of an answer. It reads only the values
+ * of a result, and no rule reads what it writes.
  */
 @NullMarked
 package io.orcastrike.result.internal.wording;

@@ -221,8 +221,8 @@ class DefaultThresholdsTest {
     payments(0, 3).fails();
     assertThat(payments(0, 3).fails(ON_ERRORS))
         .isEqualTo(
-            "\"pay\" failed 3 of 3 times: broken; threshold failed: errorRate(scenario a,"
-                + " step pay) was 100% (by default, it must succeed at least once)");
+            "failed requests of \"pay\" in \"a\" was 100%, but it must succeed once, from 00:59 (20"
+                + " arrivals a second) to the end: \"pay\" failed 3 of 3 times: broken");
     payments(1, 99).warns(ON_ERRORS);
     payments(0, 3).fails(errorRate().scenario("a").atMost(1));
     payments(0, 3).fails(errorRate().eachRequest().atMost(1));
@@ -239,8 +239,8 @@ class DefaultThresholdsTest {
     journeys(0, 3).fails();
     assertThat(journeys(0, 3).fails(ON_ERRORS, ON_OTHER_ERRORS))
         .isEqualTo(
-            "scenario \"a\" failed 3 of 3 times; threshold failed: errorRate(scenario a,"
-                + " iterations) was 100% (by default, it must succeed at least once)");
+            "failed iterations of \"a\" was 100%, but it must succeed once, from 00:59 (20 arrivals"
+                + " a second) to the end: scenario \"a\" failed 3 of 3 times");
     journeys(1, 99).warns(ON_ERRORS);
     journeys(0, 3).warns(errorRate().scenario("a").below(0.01));
     journeys(0, 3).warns(errorRate().scenario("a").iterations().atMost(1));
@@ -258,8 +258,7 @@ class DefaultThresholdsTest {
                         .requests("page", 10_000, 0, 1))
             .with(ON_ERRORS);
     assertThat(run.verdict()).isEqualTo(FAILED);
-    assertThat(run.notices().getFirst())
-        .contains("was 98% (by default, it must succeed at least once)");
+    assertThat(run.notices().getFirst()).contains("was 98%, but it must succeed once");
   }
 
   @Test
@@ -278,8 +277,8 @@ class DefaultThresholdsTest {
     checks(1, 99).warns(ON_ERRORS);
     assertThat(checks(0, 3).fails(ON_ERRORS))
         .isEqualTo(
-            "check \"ok\" of \"a\" failed 3 of 3 times; threshold failed: checkRate(ok) was 0% (by"
-                + " default, it must succeed at least once)");
+            "pass rate of \"ok\" was 0%, but it must succeed once, from 00:59 (20 arrivals a"
+                + " second) to the end: check \"ok\" of \"a\" failed 3 of 3 times");
     checks(0, 3).fails();
     checks(0, 3).fails(errorRate().atMost(1));
     checks(0, 3).passes(checkRate("ok").atLeast(0));
@@ -290,9 +289,9 @@ class DefaultThresholdsTest {
     arrivalsCutOff(ARRIVALS, 5, 100).passes();
     assertThat(arrivalsCutOff(ARRIVALS, 6, 100).fails())
         .isEqualTo(
-            "6 of 100 arrivals of scenario \"a\" were cut off, so any later steps were not"
-                + " tested; threshold failed: interrupted(scenario a) was 6% (default limit 5%);"
-                + " raise grace(...) to let the iterations finish");
+            "cut-off share of scenario \"a\" was 6%, limit 5%: 6 of 100 arrivals of scenario \"a\""
+                + " were cut off, so any later steps were not tested; raise grace(...) to let the"
+                + " iterations finish");
     arrivalsCutOff(ARRIVALS, 2, 4).passes();
     arrivalsCutOff(ARRIVALS, 3, 4).fails();
     arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 50, 100).passes();
@@ -320,9 +319,10 @@ class DefaultThresholdsTest {
     drops(10, 1_000).passes();
     assertThat(drops(11, 1_000).fails())
         .isEqualTo(
-            "11 of 1,000 arrivals of workload \"load\" were not started, because too many earlier"
-                + " ones were still running; threshold failed: dropped(load) was 1.1% (default"
-                + " limit 1%); if the response times are acceptable, raise maxInFlight(...)");
+            "the share of dropped arrivals of \"load\" was 1.1%, limit 1%, from 00:59 (20 arrivals"
+                + " a second) to the end: 11 of 1,000 arrivals of workload \"load\" were not"
+                + " started, because too many earlier ones were still running; if the response"
+                + " times are acceptable, raise maxInFlight(...)");
     drops(2, 10).passes();
     drops(3, 10).fails();
     drops(3, 10).fails(dropped("other").atMost(1), ON_ERRORS, ON_TIME);
@@ -335,8 +335,8 @@ class DefaultThresholdsTest {
     timeLost(3, 300).warns(ON_ERRORS);
     assertThat(timeLost(3, 306).fails(ON_ERRORS))
         .isEqualTo(
-            "scenario \"a\" failed 3 of 1,003 times: broken; threshold failed:"
-                + " failedTime(load) was 51% of the users' time (default limit 50%)");
+            "time that \"load\" lost to errors was 51%, limit 50%, from 00:59 (10 arrivals a second"
+                + " and 10 users) to the end: scenario \"a\" failed 3 of 1,003 times: broken");
     timeLost(2, 306).passes();
     timeLost(3, 306).warns(failedTime("load").atMost(0.6));
   }
@@ -348,8 +348,8 @@ class DefaultThresholdsTest {
     requests(12, 3).fails();
     assertThat(requests(94, 6).fails())
         .isEqualTo(
-            "6 of 100 requests of scenario \"a\" failed; threshold failed: errorRate(scenario a)"
-                + " was 6% (default limit 5%)");
+            "the share of failed requests of scenario \"a\" was 6%, limit 5%, from 00:59 (20"
+                + " arrivals a second) to the end: 6 of 100 requests of scenario \"a\" failed");
     assertThat(requests(94, 6).warns(ON_ERRORS))
         .isEqualTo(
             "6 of 100 requests of scenario \"a\" failed; errorRate(scenario a) was 6% (default"
@@ -476,9 +476,9 @@ class DefaultThresholdsTest {
   void explainsWhyALimitOnTimeMissedASlowdown() {
     assertThat(slowingDown(USERS, 10, 3_000).warns(ON_TIME))
         .matches(
-            "\"pay\" became slower from 00:30 on: its mean time rose from 10 ms to 3 s;"
-                + " slowdown\\(scenario a\\) was [56][.0-9]*, counting shorter times as 500 ms"
-                + " \\(default limit 2\\); to fail such a run, add .threshold\\(slowdown.*");
+            "\"pay\" became slower from 00:30 on: its mean time rose from 10 ms to 3 s; slowdown"
+                + " factor of scenario \"a\" \\(times under 500 ms count as 500 ms\\) was"
+                + " [56][.0-9]*, limit 2; to fail such a run, add .threshold\\(slowdown.*");
   }
 
   @Test
@@ -551,7 +551,7 @@ class DefaultThresholdsTest {
         .singleElement()
         .returns(Part.DEFAULT_WARNING, ToldFault::part)
         .asString()
-        .contains("errorRate(scenario a, step pay) was 50% (default limit 30%)");
+        .endsWith("failed requests of \"pay\" in \"a\" was 50%, limit 30%");
   }
 
   @Test

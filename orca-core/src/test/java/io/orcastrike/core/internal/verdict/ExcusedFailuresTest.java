@@ -57,8 +57,10 @@ class ExcusedFailuresTest {
     assertThat(refused.verdict()).isEqualTo(FAILED);
     assertThat(hung.verdict()).as("longer than the lag explains").isEqualTo(FAILED);
     assertThat(timedOut.verdict()).isEqualTo(INVALID);
+    assertThat(
+            timedOut.report().faults(Fault.ThresholdNotPassed.class).getFirst().threshold().state())
+        .isEqualTo(State.UNDECIDED);
     assertThat(timedOut.notices().getFirst())
-        .startsWith("threshold undecided: ")
         .containsPattern("it might (be 0%|pass) without Orca's own delays$");
   }
 

@@ -34,8 +34,8 @@ class FaultsTest {
     assertThat(notices(report))
         .singleElement()
         .hasToString(
-            "\"pay\" failed 15 of 15 times with status 500;"
-                + " threshold failed: errorRate was 8.29% (limit 1%)");
+            "the share of failed requests was 8.29%, limit 1%, all through the run: \"pay\" failed"
+                + " 15 of 15 times with status 500");
     assertThat(new ToldFaults(report).warnings())
         .noneMatch(each -> each.part() == Part.DEFAULT_WARNING);
   }
@@ -54,8 +54,8 @@ class FaultsTest {
 
     assertThat(run.notices())
         .containsExactly(
-            "\"pay\" failed 15 of 15 times with status 500;"
-                + " threshold failed: errorRate(step checkout) was 100% (limit 1%)");
+            "the share of failed requests of \"checkout\" was 100%, limit 1%, all through the run:"
+                + " \"pay\" failed 15 of 15 times with status 500");
   }
 
   @Test
@@ -77,9 +77,11 @@ class FaultsTest {
     assertThat(notices(run.report()))
         .extracting(ToldFault::text)
         .containsExactly(
-            "\"home\" failed 90 of 100 times with status 503; so did \"cart\" (50 of 100) and 1"
-                + " more",
-            "\"pay\" failed 15 of 15 times: broken");
+            "the share of failed requests of scenario \"a\" was 74%, limit 5%, all through the run:"
+                + " \"home\" failed 90 of 100 times with status 503; so did \"cart\" (50 of 100)"
+                + " and 1 more",
+            "the share of failed requests of \"pay\" in \"a\" was 100%, limit 30%, all through the"
+                + " run: \"pay\" failed 15 of 15 times: broken");
   }
 
   @Test
@@ -90,7 +92,9 @@ class FaultsTest {
 
     assertThat(notices(run.report()))
         .extracting(ToldFault::text)
-        .containsExactly("\"say\" failed 15 of 15 times: broken");
+        .containsExactly(
+            "the share of failed requests of scenario \"a\" was 100%, limit 5%, all through the"
+                + " run: \"say\" failed 15 of 15 times: broken");
   }
 
   @Test
@@ -106,11 +110,13 @@ class FaultsTest {
 
     assertThat(notices(run.report()))
         .extracting(ToldFault::text)
-        .containsExactly("\"pay\" failed 15 of 15 times, 10 of them with status 500");
+        .containsExactly(
+            "the share of failed requests of scenario \"a\" was 100%, limit 5%, all through the"
+                + " run: \"pay\" failed 15 of 15 times, 10 of them with status 500");
   }
 
   @Test
-  void tellsSlowResponsesOnceAndNamesTheSlowestRequest() {
+  void tellsEachLimitOfThePlanAndNamesTheSlowestRequest() {
     ScriptedRun run =
         ScriptedRun.of(p95().below(ofMillis(100)), p99().below(ofMillis(150)))
             .second(
@@ -120,11 +126,10 @@ class FaultsTest {
                         .requests("pay", 100, 0, 200));
 
     assertThat(run.notices())
-        .singleElement()
-        .asString()
-        .startsWith("responses were too slow")
-        .endsWith(
-            "; thresholds failed: p95 was 200 ms (limit 100 ms), p99 was 200 ms (limit 150 ms);"
-                + " \"pay\" had the highest p95, 200 ms");
+        .containsExactly(
+            "p95 of all requests was 200 ms, limit 100 ms, all through the run: \"pay\" had the"
+                + " highest p95, 200 ms",
+            "p99 of all requests was 200 ms, limit 150 ms, all through the run: \"pay\" had the"
+                + " highest p95, 200 ms");
   }
 }

@@ -44,8 +44,9 @@ class LostConnectionsTest {
     assertThat(notices(run.report()))
         .map(ToldFault::toString)
         .containsExactly(
-            "scenario \"a\" lost 8 of 10 connections, 7 of them with: reset; threshold failed:"
-                + " lostConnections(scenario a) was 80% (default limit 5%)");
+            "the share of lost connections of scenario \"a\" was 80%, limit 5%, from 00:03 (200"
+                + " arrivals a second) to the end: scenario \"a\" lost 8 of 10 connections, 7 of"
+                + " them with: reset");
     assertThat(run.period().from()).hasSeconds(3);
   }
 
@@ -114,7 +115,7 @@ class LostConnectionsTest {
     assertThat(notices(run.report()))
         .map(ToldFault::toString)
         .satisfiesExactly(
-            first -> assertThat(first).contains("lostConnections(scenario a) was 100%"),
+            first -> assertThat(first).contains("lost connections of scenario \"a\" was 100%"),
             second -> assertThat(second).contains("call hold()"));
   }
 }

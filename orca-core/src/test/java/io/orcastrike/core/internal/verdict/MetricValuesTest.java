@@ -259,8 +259,8 @@ class MetricValuesTest {
         .singleElement()
         .asString()
         .startsWith(
-            "threshold failed: count(step refund) was 0 (minimum 1); step \"refund\" was not"
-                + " recorded (steps: \"cart\"");
+            "number of requests of \"refund\" was 0, minimum 1: step \"refund\" was not recorded"
+                + " (steps: \"cart\"");
   }
 
   @Test
@@ -273,10 +273,10 @@ class MetricValuesTest {
     assertThat(run(cached.atLeast(0)).state()).isEqualTo(State.PASSED);
     assertThat(run(cached.below(0.9)).state()).isEqualTo(State.FAILED);
     assertThat(run(cached.above(0.95)).notices())
-        .containsExactly("threshold failed: share(cached) was 90% (minimum 95%)");
+        .containsExactly("share of \"cached\" was 90%, minimum 95%, all through the run");
     assertThat(run(Metric.share("cahced").above(0.5)).notices())
         .containsExactly(
-            "threshold has no data: share(cahced) (minimum 50%); share \"cahced\" was not recorded"
+            "share of \"cahced\" has no data: share \"cahced\" was not recorded"
                 + " (shares: \"cached\")");
   }
 

@@ -84,8 +84,8 @@ class PeriodsTest {
     assertThat(run.period().from()).hasSeconds(10);
     assertThat(run.notices())
         .containsExactly(
-            "responses were too slow; threshold"
-                + " failed: p95 was 500 ms (limit 100 ms from 10 s until 20 s)");
+            "p95 of all requests from 00:10 until 00:20 was 500 ms, limit 100 ms, from 00:10 (100"
+                + " arrivals a second) to 00:15, and then recovered");
   }
 
   @Test
@@ -204,8 +204,8 @@ class PeriodsTest {
     assertThat(gap.apply(P95).verdict()).isEqualTo(FAILED);
     assertThat(gap.apply(P95).notices())
         .containsExactly(
-            "threshold has no data: p95 (limit 100 ms from 10 s until 14 s); nothing was measured"
-                + " for this metric");
+            "p95 of all requests from 00:10 until 00:14 has no data: nothing was measured for this"
+                + " metric");
     assertThat(gap.apply(errorRate().below(0.1)).state()).isEqualTo(State.NO_DATA);
     assertThat(observed(gap.apply(count().atMost(0)))).isZero();
     assertThat(observed(gap.apply(throughput().above(perSecond(1))))).isZero();

@@ -216,8 +216,8 @@ class RequestThresholdsTest {
             .second(s -> s.requests("leave", 100, 0, 5));
     assertThat(run.notices())
         .containsExactly(
-            "threshold failed: throughput(step leave) was 0/s (minimum 1/s); 100 of 100 ended after"
-                + " the load, which a throughput leaves out");
+            "throughput of \"leave\" was 0/s, minimum 1/s: 100 of 100 ended after the load, which a"
+                + " throughput leaves out");
   }
 
   @Test

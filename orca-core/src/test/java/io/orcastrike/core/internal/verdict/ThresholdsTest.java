@@ -58,8 +58,7 @@ class ThresholdsTest {
         .isEqualTo(State.PASSED);
     assertThat(notices(ScriptedRun.of(rate).second(GOOD).report()))
         .map(ToldFault::toString)
-        .containsExactly(
-            "threshold failed: throughput was 100/s, equal to the limit (minimum 100/s)");
+        .containsExactly("throughput was 100/s, minimum 100/s (equal to the limit)");
   }
 
   @Test

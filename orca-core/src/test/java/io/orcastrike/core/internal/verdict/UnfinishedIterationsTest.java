@@ -76,7 +76,9 @@ class UnfinishedIterationsTest {
     assertThat(report.verdict()).isEqualTo(verdict);
     assertThat(notices(report))
         .map(ToldFault::text)
-        .containsExactly(
+        .singleElement()
+        .asString()
+        .endsWith(
             "%s of %s arrivals of scenario \"a\" were cut off, so any later steps were not tested"
                 .formatted(cut, 100 + cut));
     assertThat(notices(report).getFirst().advice())
@@ -127,9 +129,8 @@ class UnfinishedIterationsTest {
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(run.notices())
         .containsExactly(
-            "5 of 5 iterations of scenario \"a\" were cut off, so any later steps were not"
-                + " tested; threshold failed: interrupted(scenario a) was 100% (default limit 75%);"
-                + " raise grace(...) to let the iterations finish, or let a loop end with while"
-                + " (it.isActive())");
+            "cut-off share of scenario \"a\" was 100%, limit 75%: 5 of 5 iterations of scenario"
+                + " \"a\" were cut off, so any later steps were not tested; raise grace(...) to let"
+                + " the iterations finish, or let a loop end with while (it.isActive())");
   }
 }

@@ -152,7 +152,7 @@ class VerdictRulesTest {
     assertThat(notices(judgement()))
         .map(ToldFault::toString)
         .contains(NO_FILES)
-        .anyMatch(reason -> reason.startsWith("threshold failed: lost(orders) was 2"));
+        .anyMatch(reason -> reason.startsWith("the number of lost writes of \"orders\" was 2"));
   }
 
   @Test
@@ -291,7 +291,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(notices(judgement()))
         .map(ToldFault::toString)
-        .containsExactly("threshold inconclusive: p95 (limit 5 ms); because");
+        .containsExactly("p95 of all requests is uncertain: because");
   }
 
   @Test
@@ -301,7 +301,7 @@ class VerdictRulesTest {
     assertThat(notices(judgement()))
         .map(ToldFault::toString)
         .containsExactly(
-            "threshold undecided: p95 (limit 5 ms); it might pass without Orca's own delays",
+            "p95 of all requests is uncertain: it might pass without Orca's own delays",
             "Orca's machine was too busy; give Orca more free CPU, or lower" + " the load");
     thresholds(State.UNDECIDED, State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
@@ -322,7 +322,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(judgement()))
         .map(ToldFault::toString)
-        .containsExactly("threshold has no data: p95 (limit 5 ms); because");
+        .containsExactly("p95 of all requests has no data: because");
   }
 
   @Test
@@ -351,7 +351,7 @@ class VerdictRulesTest {
         .containsExactly(
             tuple(Part.WHY, "why it ended"),
             tuple(Part.TRUST, "data from a drone is missing"),
-            tuple(Part.LIMIT, "threshold failed: p95 (limit 5 ms); because"));
+            tuple(Part.LIMIT, "p95 of all requests was unknown, limit 5 ms: because"));
   }
 
   @Test

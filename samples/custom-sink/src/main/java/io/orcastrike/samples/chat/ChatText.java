@@ -21,9 +21,7 @@ final class ChatText {
 
   static String of(RunReport report) {
     StringJoiner lines = new StringJoiner("\n");
-    lines.add(
-        "%s %s: %s"
-            .formatted(mark(report.verdict()), plain(report.info().plan()), report.verdict()));
+    lines.add(mark(report.verdict()) + " " + plain(report.answer().firstLine()));
     add(lines, "", report.reasons());
     add(lines, "failed: ", failedThresholds(report));
     add(lines, "warning: ", report.warnings());

@@ -17,8 +17,8 @@ class ChatTextTest {
     assertThat(ChatText.of(SampleReports.failed()).lines())
         .first()
         .asString()
-        .startsWith("❌ ")
-        .endsWith("FAILED");
+        .startsWith("❌ FAILED ")
+        .contains("p95", "limit 5 ms");
     assertThat(ChatText.of(SampleReports.failed())).contains("\nfailed: p95(", "slowest: ", "p99 ");
     assertThat(ChatText.of(SampleReports.passed())).startsWith("✅ ").doesNotContain("failed: ");
   }

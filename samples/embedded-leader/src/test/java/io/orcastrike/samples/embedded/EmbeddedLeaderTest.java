@@ -50,7 +50,7 @@ class EmbeddedLeaderTest {
       assertThat(application.post("/runs/" + id + "/abort", "").statusCode()).isEqualTo(202);
       JsonNode ended = application.await(id, run -> run.hasNonNull("report"));
       assertThat(ended.at("/report/verdict").asText()).isEqualTo("NOT_COMPLETED");
-      assertThat(ended.at("/report/reasons/0/text").asText()).isEqualTo("aborted by http");
+      assertThat(ended.at("/report/reasons/0").asText()).isEqualTo("aborted by http");
     }
   }
 
@@ -91,7 +91,7 @@ class EmbeddedLeaderTest {
     assertThat(ended.at("/report/verdict").asText()).isEqualTo("INTERRUPTED");
     assertThat(ended.get("outcome").asText()).isEqualTo("INTERRUPTED");
     assertThat(ended.get("deliveries").get("failures")).isEmpty();
-    assertThat(ended.at("/report/reasons/0/text").asText()).isEqualTo("stopped by http");
+    assertThat(ended.at("/report/reasons/0").asText()).isEqualTo("stopped by http");
     HttpResponse<String> report = application.get("/runs/" + id + "/report");
     assertThat(report.headers().firstValue("Content-Type").orElseThrow()).contains("text/html");
     assertThat(report.body()).contains(id, "echo");

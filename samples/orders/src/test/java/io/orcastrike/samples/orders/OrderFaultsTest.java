@@ -200,7 +200,7 @@ class OrderFaultsTest {
         .containsExactlyInAnyOrderElementsOf(evidence.duplicates());
     assertThat(orders.lost().orElseThrow().count()).isZero();
     assertTimesAgreeWithLog(orders.duplicated().orElseThrow());
-    assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders)");
+    assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated writes of \"orders\"");
   }
 
   @Test

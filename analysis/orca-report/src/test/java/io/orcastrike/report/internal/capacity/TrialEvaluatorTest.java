@@ -7,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
@@ -17,12 +18,15 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Kind;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +51,12 @@ class TrialEvaluatorTest {
 
   @Test
   void passesWithTheWarningOfADefault() {
-    Fault warning = new Fault.Message(Fault.Topic.TEST, "errorRate was 8%");
+    Fault warning =
+        new Fault.DefaultExceeded(
+            ThresholdResultData.builder(
+                    Threshold.parse("errorRate <= 5%"), Origin.DEFAULT, State.FAILED)
+                .observed(0.08)
+                .build());
 
     Trial trial = trial(run(10).faults(List.of(warning)).build());
 

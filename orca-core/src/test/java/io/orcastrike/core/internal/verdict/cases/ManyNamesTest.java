@@ -136,7 +136,7 @@ class ManyNamesTest extends Cases {
     RunReport report = assertFails(drones, Threshold.Kind.ERROR_RATE);
 
     assertThat(report.errors()).noneMatch(group -> group.key().step().equals("pay"));
-    assertThat(report.reasons().getFirst()).startsWith("\"pay\" failed 210 of 1,050");
+    assertThat(report.reasons().getFirst()).contains(": \"pay\" failed 210 of 1,050");
   }
 
   private void callEachOnce(LongPredicate isSlow, LongPredicate fails) {

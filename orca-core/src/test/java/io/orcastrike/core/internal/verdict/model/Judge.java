@@ -23,8 +23,7 @@ public final class Judge {
               + " )(?<![\\d.])(10[1-9]|1[1-9]\\d|[2-9]\\d\\d)\\W?%");
   private static final Pattern FAILED_AT_ITS_LIMIT =
       Pattern.compile(
-          "thresholds? failed: .* was ([\\d.]+(?: ?(?:ms|%|/s))?) \\((?:default )?(?:limit|minimum)"
-              + " \\1[ )]");
+          "^[a-z].* was ([\\d.]+(?: ?(?:ms|s|%|/s))?), (?:limit|minimum) \\1(?:[,:;] |$)");
 
   private static final Pattern ROW_AT_ITS_LIMIT =
       Pattern.compile("✗ .*  (\\d[\\d.,]*(?: ?(?:ms|s|%|/s))?)  +(?:at least )?\\1(?:  |$)");

@@ -66,7 +66,7 @@ class JudgeTest {
       strings = {
         "it may be -3 478 ms",
         "errors 106%",
-        "threshold failed: throughput was 11.2/s (minimum 11.2/s)",
+        "throughput was 11.2/s, minimum 11.2/s, all through the run",
         "  ✗  throughput of   11.2/s  at least 11.2/s  00:05, at 10/s",
         "  ✗  p95 of all requests   1 s    1 s",
         "p95 NaN ms"
