@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -11,11 +12,16 @@ import java.util.OptionalLong;
  */
 @Experimental
 public interface Finding {
-  /**
-   * Returns the evidence for people, in a few lines that are separated by {@code \n}. The first
-   * names the culprit, and can stand alone. The wording may change.
-   */
-  String text();
+  /** Returns a clause for people that names the culprit. The wording may change. */
+  String culprit();
+
+  /** Returns a few clauses that support it. The wording may change. */
+  List<String> evidence();
+
+  /** Returns the culprit and the evidence, as lines that are separated by {@code \n}. */
+  default String text() {
+    return evidence().isEmpty() ? culprit() : culprit() + "\n" + String.join("\n", evidence());
+  }
 
   /** Returns what the requests spent their time on. */
   Kind kind();

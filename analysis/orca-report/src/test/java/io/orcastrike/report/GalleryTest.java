@@ -763,19 +763,21 @@ class GalleryTest {
   void namesACause() throws Exception {
     buyers().scenario("buy", it -> call(it, "log in", 2_400)).threshold(QUICK);
     TargetMetric threads = new TargetMetric("shop", "threads", TargetMetric.Kind.WAITING, "");
-    String text =
-        """
-        Tickets.chargeCard (line 52) held a lock while sleeping
-        called from Tickets.handle (line 34)
-        26 threads were waiting for a lock (HashMap)
-        while p95 was above 2 s\
-        """;
+    String text = "Tickets.chargeCard (line 52) held a lock while sleeping";
 
     assertAnswer(
         "failed-with-cause",
         report()
             .findings(
-                List.of(FindingData.builder(text, threads, 1).kind(Finding.Kind.LOCK).build())));
+                List.of(
+                    FindingData.builder(text, threads, 1)
+                        .evidence(
+                            List.of(
+                                "called from Tickets.handle (line 34)",
+                                "26 threads were waiting for a lock (HashMap)",
+                                "while p95 was above 2 s"))
+                        .kind(Finding.Kind.LOCK)
+                        .build())));
   }
 
   @Test

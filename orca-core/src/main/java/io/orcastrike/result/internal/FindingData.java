@@ -3,13 +3,15 @@ package io.orcastrike.result.internal;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The implementation of {@link Finding}. */
 @RecordBuilder
 public record FindingData(
-    String text,
+    String culprit,
+    List<String> evidence,
     Finding.Kind kind,
     Optional<String> method,
     OptionalLong line,
@@ -18,16 +20,25 @@ public record FindingData(
     TargetMetric metric,
     double share)
     implements Finding {
+  /** Copies the list. */
+  public FindingData {
+    evidence = List.copyOf(evidence);
+  }
 
   /** Begins a finding with the kind of its metric. */
-  public static FindingDataBuilder builder(String text, TargetMetric metric, double share) {
-    return FindingDataBuilder.builder().text(text).kind(metric.cause()).metric(metric).share(share);
+  public static FindingDataBuilder builder(String culprit, TargetMetric metric, double share) {
+    return FindingDataBuilder.builder()
+        .culprit(culprit)
+        .kind(metric.cause())
+        .metric(metric)
+        .share(share);
   }
 
   /** Returns a finding of any class as this record. */
   public static FindingData copyOf(Finding it) {
     return new FindingData(
-        it.text(),
+        it.culprit(),
+        it.evidence(),
         it.kind(),
         it.method(),
         it.line(),

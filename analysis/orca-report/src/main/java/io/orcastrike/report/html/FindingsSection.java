@@ -6,7 +6,6 @@ import io.orcastrike.report.internal.table.LocationTable;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunReport;
-import java.util.List;
 
 /** What stood out in the service, and where its threads were, with links to the charts of both. */
 final class FindingsSection {
@@ -22,12 +21,11 @@ final class FindingsSection {
     html.section("findings", "Findings");
     html.begin("ol");
     for (Finding finding : report.findings()) {
-      List<String> lines = List.of(finding.text().split("\n", -1));
-      html.begin("li", "dir", "auto").text(lines.getFirst() + " ");
+      html.begin("li", "dir", "auto").text(finding.culprit() + " ");
       lanes
           .find(finding.metric())
           .ifPresent(lane -> html.element("a", "Show", "href", "#chart-" + lane.id()));
-      lines.stream().skip(1).forEach(line -> html.element("div", line, "dir", "auto"));
+      finding.evidence().forEach(line -> html.element("div", line, "dir", "auto"));
       html.end();
     }
     html.end();

@@ -56,14 +56,14 @@ class SearchGalleryTest {
   private static final Duration HOLD = ofSeconds(10);
   private static final Finding LOCK =
       FindingData.builder(
-              """
-              Tickets.chargeCard (line 52) held a lock while sleeping
-              called from Tickets.handle (line 34)
-              3 threads were waiting for a lock (HashMap)\
-              """,
+              "Tickets.chargeCard (line 52) held a lock while sleeping",
               new TargetMetric("tickets", "threads", TargetMetric.Kind.WAITING, ""),
               1)
           .kind(Finding.Kind.LOCK)
+          .evidence(
+              List.of(
+                  "called from Tickets.handle (line 34)",
+                  "3 threads were waiting for a lock (HashMap)"))
           .build();
 
   private LoadProfile planned = users(60).hold(HOLD);

@@ -19,12 +19,7 @@ import java.util.stream.Stream;
 /** A made-up run of a Spring application whose pool runs empty. */
 final class ProfiledRun {
   static final String FINDING =
-      """
-      Billing.reserve (line 88) held the database connections while waiting for PostgreSQL
-      called from Orders.place (line 41), from OrderController.checkout (line 54)
-      23 threads were waiting for a connection from HikariPool-1 (size 10)
-      while p95 was above 2 s\
-      """;
+      "Billing.reserve (line 88) held the database connections while waiting for PostgreSQL";
 
   private static final String POOL = "waiting for a connection";
   private static final String DATABASE = "waiting for PostgreSQL";
@@ -105,7 +100,16 @@ final class ProfiledRun {
     }
     return RunReportData.toBuilder(run)
         .targetSeries(series)
-        .findings(List.of(FindingData.builder(FINDING, series.getLast().metric(), 0.9).build()))
+        .findings(
+            List.of(
+                FindingData.builder(FINDING, series.getLast().metric(), 0.9)
+                    .evidence(
+                        List.of(
+                            "called from Orders.place (line 41), from OrderController.checkout"
+                                + " (line 54)",
+                            "23 threads were waiting for a connection from HikariPool-1 (size 10)",
+                            "while p95 was above 2 s"))
+                    .build()))
         .profiles(profiles)
         .build();
   }

@@ -241,11 +241,7 @@ public final class Cause {
       return List.of();
     }
     List<Line> lines = new ArrayList<>(evidence(findings.getFirst()));
-    findings.stream()
-        .skip(1)
-        .forEach(
-            each ->
-                lines.add(Line.sentence("also, " + each.text().lines().findFirst().orElse(""))));
+    findings.stream().skip(1).forEach(each -> lines.add(Line.sentence("also, " + each.culprit())));
     return List.copyOf(lines);
   }
 
@@ -256,15 +252,13 @@ public final class Cause {
         .toList();
   }
 
-  /** The first line of a finding names the culprit, and the others are its evidence. */
   private static List<Line> evidence(Finding finding) {
-    List<String> lines = finding.text().lines().toList();
-
-    return lines.size() <= 2
-        ? List.of(Line.sentence(String.join(", ", lines)))
-        : List.of(
-            Line.sentence(lines.getFirst()),
-            Line.sentence("Evidence: " + String.join("; ", lines.subList(1, lines.size()))));
+    String evidence = String.join("; ", finding.evidence());
+    return switch (finding.evidence().size()) {
+      case 0 -> List.of(Line.sentence(finding.culprit()));
+      case 1 -> List.of(Line.sentence(finding.culprit() + ", " + evidence));
+      default -> List.of(Line.sentence(finding.culprit()), Line.sentence("Evidence: " + evidence));
+    };
   }
 
   private String whyUnknown() {

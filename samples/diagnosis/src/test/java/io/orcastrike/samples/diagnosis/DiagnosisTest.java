@@ -123,7 +123,12 @@ class DiagnosisTest {
       Optional<String> handler)
       implements Finding {
     @Override
-    public String text() {
+    public List<String> evidence() {
+      throw new AssertionError("the judge read the evidence");
+    }
+
+    @Override
+    public String culprit() {
       throw new AssertionError("the judge read the text");
     }
 

@@ -75,11 +75,16 @@ class JqRecipesTest {
   @Test
   void listsFindings() throws Exception {
     TargetMetric pool = new TargetMetric("shop", "pending", TargetMetric.Kind.WAITING, "waiting");
-    Finding finding = FindingData.builder("4 threads were waiting", pool, 0.75).build();
+    Finding finding =
+        FindingData.builder("4 threads were waiting", pool, 0.75)
+            .evidence(List.of("in pay"))
+            .build();
 
     JsonNode shown = jq(3, report().findings(List.of(finding)).build(), 0).get(0);
 
-    assertThat(shown).map(JsonNode::asText).containsExactly("4 threads were waiting", "0.75");
+    assertThat(shown)
+        .map(JsonNode::toString)
+        .containsExactly("\"4 threads were waiting\"", "[\"in pay\"]", "0.75");
     assertThat(jq(3, passed(), 0)).isEmpty();
   }
 

@@ -1,6 +1,5 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.profile.Site;
@@ -53,9 +52,10 @@ record Suspect(TargetMetric metric, List<String> lines, double share, Blame blam
    * cannot forge a line.
    */
   Finding finding() {
-    String text = lines.stream().map(each -> each.replaceAll("\\R", " ")).collect(joining("\n"));
+    List<String> clauses = lines.stream().map(each -> each.replaceAll("\\R", " ")).toList();
     int line = blame.site.map(Site::line).orElse(0);
-    return FindingData.builder(text, metric, Math.min(1, share))
+    return FindingData.builder(clauses.getFirst(), metric, Math.min(1, share))
+        .evidence(clauses.subList(1, clauses.size()))
         .kind(blame.kind)
         .method(blame.site.map(Site::method))
         .line(line > 0 ? OptionalLong.of(line) : OptionalLong.empty())
