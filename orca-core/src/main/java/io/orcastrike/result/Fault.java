@@ -383,7 +383,15 @@ public sealed interface Fault {
 
   /** Orca could not generate the planned load. */
   @Experimental
-  sealed interface LoadNotGenerated extends Decisive {}
+  sealed interface LoadNotGenerated extends Decisive {
+    /**
+     * Returns how long a drone stood still without a break, if that explains most of this fault and
+     * the drones were otherwise on time.
+     */
+    default Optional<Duration> suspension() {
+      return Optional.empty();
+    }
+  }
 
   /**
    * Late drones dropped iterations.
@@ -392,16 +400,19 @@ public sealed interface Fault {
    * @param droppedByDrone how many it dropped
    */
   @Experimental
-  record DronesLate(long dropped, long planned, String drone, long droppedByDrone)
+  record DronesLate(
+      long dropped, long planned, String drone, long droppedByDrone, Optional<Duration> suspension)
       implements LoadNotGenerated {}
 
   /** A drone stood still for some time, which is a share of the run. */
   @Experimental
-  record DroneFrozen(String drone, Duration time, double share) implements LoadNotGenerated {}
+  record DroneFrozen(String drone, Duration time, double share, Optional<Duration> suspension)
+      implements LoadNotGenerated {}
 
   /** Users lost up to a share of their time because the drones were late. */
   @Experimental
-  record UsersDelayed(String workload, double share) implements LoadNotGenerated {}
+  record UsersDelayed(String workload, double share, Optional<Duration> suspension)
+      implements LoadNotGenerated {}
 
   /** A drone lacked a resource several times. The count includes the warm-up. */
   @Experimental

@@ -353,7 +353,12 @@ class GalleryTest {
     run.throttle(ofSeconds(7), ofSeconds(10), ofSeconds(15));
     buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
 
-    assertAnswer("invalid-suspended", report());
+    var report = report();
+
+    assertAnswer("invalid-suspended", report);
+    assertThat(report.build().reasons())
+        .isNotEmpty()
+        .allMatch(each -> each.contains("suspended") && !each.contains("busy"));
   }
 
   @Test
@@ -862,5 +867,14 @@ class GalleryTest {
 
   private static void assertAnswer(String name, RunReportDataBuilder report) throws IOException {
     Gallery.assertIs(name, TextSummary.of(report.build()));
+  }
+
+  @Test
+  void recognisesASuspensionForMostOfTheRun() throws Exception {
+    run.throttle(ofSeconds(20), ofSeconds(5), ofSeconds(10));
+    plan.load("clerks", users(5).hold(ofSeconds(30)))
+        .scenario("work", it -> call(it, "search", 200));
+
+    assertThat(report().build().answer().trustText()).contains("suspended").doesNotContain("busy");
   }
 }

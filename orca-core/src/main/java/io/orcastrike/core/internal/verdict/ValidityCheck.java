@@ -42,6 +42,9 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** A drone whose threads wake up later than this is frozen, not just busy. */
   private static final Duration FROZEN = Duration.ofMillis(100);
 
+  /** A busy machine delays a thread again and again, but seldom for so long. */
+  private static final Duration SUSPENDED = Duration.ofSeconds(2);
+
   /** The minimum sample: one second of wake-ups. */
   private static final long MIN_WAKE_UPS = 100;
 
@@ -112,11 +115,31 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       long late = wakeUpLag.countFrom(limit);
       if (late > MAX_DELAYED * wakeUpLag.count() && wakeUpLag.count() >= MIN_WAKE_UPS) {
         Duration time = Durations.ofMicros(late * DelayHistory.Delay.PROBE_MICROS);
-        frozen.add(
-            new Fault.DroneFrozen(run.names().get(i), time, (double) late / wakeUpLag.count()));
+        double share = (double) late / wakeUpLag.count();
+        frozen.add(new Fault.DroneFrozen(run.names().get(i), time, share, suspension(share)));
       }
     }
     return frozen.stream().max(Comparator.comparing(Fault.DroneFrozen::time));
+  }
+
+  /** Returns the longest standstill, if it is a suspension that explains half of a lost share. */
+  private Optional<Duration> suspension(double lostShare) {
+    Distribution all = wakeUps();
+    long longest = all.max().orElse(0);
+    double lostMicros =
+        lostShare * all.count() * DelayHistory.Delay.PROBE_MICROS / run.drones().size();
+    boolean explains =
+        longest >= lostMicros / 2
+            && run.drones().stream().allMatch(each -> wasOtherwiseOnTime(each.wakeUpLag()));
+    return Optional.of(Durations.ofMicros(longest))
+        .filter(it -> explains && it.compareTo(SUSPENDED) >= 0);
+  }
+
+  /** Tells whether most wake-ups were on time, apart from those that the longest delay held up. */
+  private static boolean wasOtherwiseOnTime(Distribution wakeUpLag) {
+    long late = wakeUpLag.countFrom(DelayHistory.Delay.PROBE_MICROS);
+    long heldUp = wakeUpLag.max().orElse(0) / DelayHistory.Delay.PROBE_MICROS;
+    return wakeUpLag.count() - late >= Math.max(MIN_WAKE_UPS, late - heldUp);
   }
 
   private Distribution wakeUps() {
@@ -134,7 +157,12 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
     long most = Collections.max(byDrone);
     return Optional.of(
-        new Fault.DronesLate(lost, planned, run.names().get(byDrone.indexOf(most)), most));
+        new Fault.DronesLate(
+            lost,
+            planned,
+            run.names().get(byDrone.indexOf(most)),
+            most,
+            suspension((double) lost / planned)));
   }
 
   private static boolean isTooMuch(long lost, long planned) {
@@ -174,8 +202,8 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
   }
 
-  private static LoadNotGenerated delayed(Schedule workload, double share) {
-    return new Fault.UsersDelayed(workload.workload().name(), share);
+  private LoadNotGenerated delayed(Schedule workload, double share) {
+    return new Fault.UsersDelayed(workload.workload().name(), share, suspension(share));
   }
 
   /**

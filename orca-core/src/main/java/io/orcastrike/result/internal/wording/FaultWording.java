@@ -28,6 +28,8 @@ public record FaultWording(int drones) {
   public static final FaultWording ALONE = new FaultWording(1);
 
   static final String TOO_BUSY = "Orca's machine was too busy";
+  static final String STAY_AWAKE = "run the test again, without suspending Orca";
+  private static final String AS_SUSPENDED = "as when a process is suspended or a laptop sleeps";
   private static final String REMEDY = "give Orca more free CPU, or lower the load";
   private static final String NO_IDS = "keep ids out of names, as in get(\"/items/{id}\", id)";
   private static final int MAX_NAMED = 5;
@@ -233,7 +235,8 @@ public record FaultWording(int drones) {
       case Fault.TooManyNames it -> tooManyNames(it);
       case Fault.FailuresHidden it -> tooManyNames(it.names());
       case Fault.DronesLate it ->
-          tooBusy(
+          late(
+              it,
               "%s iterations never started%s"
                   .formatted(
                       of(it.dropped(), it.planned()),
@@ -241,12 +244,19 @@ public record FaultWording(int drones) {
                           ? ""
                           : ", %s of them on %s"
                               .formatted(count(it.droppedByDrone()), it.drone())));
+      case Fault.DroneFrozen it when it.suspension().isPresent() ->
+          say(
+                  "%s stood still for %s, or %s of the time, %s",
+                  drone(it.drone()), time(it.time()), percent(it.share()), AS_SUSPENDED)
+              .advising(STAY_AWAKE);
       case Fault.DroneFrozen it ->
-          tooBusy(
+          late(
+              it,
               "%s stood still for %s, or %s of the time"
                   .formatted(drone(it.drone()), time(it.time()), percent(it.share())));
       case Fault.UsersDelayed it ->
-          tooBusy(
+          late(
+              it,
               "the users of %s lost up to %s of their time waiting for it"
                   .formatted(workload(it.workload()), percent(it.share())));
       case Fault.DroneShortage it -> shortage(it);
@@ -442,8 +452,15 @@ public record FaultWording(int drones) {
     return Formats.clock(since.toSeconds());
   }
 
-  private static Words tooBusy(String effect) {
-    return say("%s: %s", TOO_BUSY, effect).advising(REMEDY);
+  private static Words late(Fault.LoadNotGenerated fault, String effect) {
+    return fault
+        .suspension()
+        .map(length -> say("%s: %s", suspended(length), effect).advising(STAY_AWAKE))
+        .orElseGet(() -> say("%s: %s", TOO_BUSY, effect).advising(REMEDY));
+  }
+
+  static String suspended(Duration length) {
+    return "Orca stood still for %s without a break, %s".formatted(time(length), AS_SUSPENDED);
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // that annotation would be a dependency

@@ -1,6 +1,5 @@
 package io.orcastrike.result.internal.wording;
 
-import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Answer;
 import io.orcastrike.result.Answer.Line;
@@ -22,11 +21,6 @@ import java.util.stream.Stream;
 public record Trust(RunReport report) {
   /** A run that started less than this share of its iterations has visibly less load. */
   private static final double ALL_SENT = 0.99;
-
-  /** A busy machine delays a thread again and again, but seldom for so long. */
-  private static final Duration SUSPENDED = Duration.ofSeconds(2);
-
-  private static final long PROMPT_MICROS = 10_000;
 
   /** Tells whether a fault can have made times longer, and can have done nothing else. */
   public static boolean addsTime(Fault fault) {
@@ -75,10 +69,7 @@ public record Trust(RunReport report) {
   /** Returns the sentences that follow the first word. */
   public String details() {
     if (suspension().isPresent()) {
-      return sentences(
-          List.of(
-              "Orca stood still for %s without a break, as when a process is suspended or a laptop sleeps"
-                  .formatted(Formats.time(suspension().get()))));
+      return sentences(List.of(FaultWording.suspended(suspension().get())));
     }
     List<String> clauses =
         new ArrayList<>(Texts.few(doubts().stream().map(ToldFault::text).toList()));
@@ -149,20 +140,13 @@ public record Trust(RunReport report) {
         .toList();
   }
 
-  /**
-   * Returns how long Orca stood still, if it was otherwise on time and that explains most of the
-   * missing load.
-   */
+  /** Returns how long Orca was suspended, if that explains each way in which it was too late. */
   private Optional<Duration> suspension() {
-    double missingSeconds = (1 - Math.min(sent(), awake())) * Durations.seconds(report.elapsed());
-    boolean wasOnTime =
-        report.drones().stream()
-            .allMatch(each -> each.wakeUpLagMicros().percentile(50).orElse(0) < PROMPT_MICROS);
-    return report.drones().stream()
-        .flatMap(each -> Durations.ofMicros(each.wakeUpLagMicros().max()).stream())
-        .max(Duration::compareTo)
-        .filter(longest -> wasOnTime && !hasTimes() && longest.compareTo(SUSPENDED) >= 0)
-        .filter(longest -> 2 * Durations.seconds(longest) >= missingSeconds);
+    return report.faults(Fault.LoadNotGenerated.class).stream()
+        .filter(Trust::wasLate)
+        .map(Fault.LoadNotGenerated::suspension)
+        .reduce((one, other) -> one.isPresent() ? other : one)
+        .orElse(Optional.empty());
   }
 
   /** Says in a few words why an invalid run has no result. */
@@ -197,7 +181,7 @@ public record Trust(RunReport report) {
   public Optional<List<Line>> remedy() {
     NextSteps steps = new NextSteps(report.info());
     if (suspension().isPresent()) {
-      return Optional.of(steps.runAgain("run the test again, without suspending Orca"));
+      return Optional.of(steps.runAgain(FaultWording.STAY_AWAKE));
     }
     List<ToldFault> doubts = doubts();
     List<ToldFault> limited =

@@ -210,7 +210,7 @@ class RunAnswerTest {
         passed()
             .verdict(Verdict.INVALID)
             .iterationTotals(IterationTotals.ZERO)
-            .faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
+            .faults(List.of(new Fault.UsersDelayed("buyers", 0.4, Optional.empty())));
     invalid.info(RunInfoData.toBuilder(invalid.build().info()).scale(0.2).build());
 
     assertThat(next(invalid)).endsWith("orca run Shop.java --scale 0.1");
@@ -219,7 +219,9 @@ class RunAnswerTest {
   @Test
   void offersNoScaleForATrialOfASearch() {
     RunReportDataBuilder invalid =
-        passed().verdict(Verdict.INVALID).faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
+        passed()
+            .verdict(Verdict.INVALID)
+            .faults(List.of(new Fault.UsersDelayed("buyers", 0.4, Optional.empty())));
     invalid.info(RunInfoData.toBuilder(invalid.build().info()).isTrial(true).build());
 
     assertThat(answer(invalid).next()).map(Line::kind).containsExactly(Line.Kind.TEXT);
