@@ -10,7 +10,8 @@ import java.util.Optional;
  * <p>A limit on a percentile or a share allows some bad cases, such as 5% for a p95. Its period is
  * the stretch of seconds in which the bad cases exceeded that allowance by the most. For any other
  * limit, it begins with the first window, or other measurement, that failed, and lasts while the
- * next ones fail too. A request counts in the second in which it ended.
+ * next ones fail too. A request counts in the second in which it ended, but a failure that a stall
+ * led to begins with that stall.
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */

@@ -387,7 +387,11 @@ class GalleryTest {
         .scenario("work", it -> call(it, "search", run.millis() / 1_000 == 14 ? 7_000 : 200))
         .threshold(Metric.p99().eachRequest().below(ofSeconds(1)).over(ofSeconds(10)));
 
-    assertAnswer("failed-stall", report());
+    var report = report();
+
+    assertAnswer("failed-stall", report);
+    assertThat(report.build().thresholds().getFirst().period().orElseThrow().from())
+        .isEqualTo(report.build().faults(Fault.Stall.class).getFirst().since());
   }
 
   @Test

@@ -2,19 +2,25 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.FailurePeriod;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.internal.FailurePeriodData;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Places the failures of thresholds in the load of a run.
  *
  * @param endedWell whether, in the {@link LastSeconds}, requests succeeded and every limit held
+ * @param stalls those of the service
  */
-record FailurePeriods(LoadPeriods load, boolean endedWell) {
+record FailurePeriods(LoadPeriods load, boolean endedWell, List<Fault.Stall> stalls) {
+  /** A failure that shows this close to the end of a stall is put down to it. */
+  private static final int STALL_SLACK_SECONDS = 3;
+
   /** Returns periods from which the service is not known to have recovered. */
   static FailurePeriods withoutRecovery(LoadPeriods load) {
-    return new FailurePeriods(load, false);
+    return new FailurePeriods(load, false, List.of());
   }
 
   /**
@@ -24,15 +30,27 @@ record FailurePeriods(LoadPeriods load, boolean endedWell) {
    *     request that fails until its workload ends has not recovered, whatever runs after that.
    */
   FailurePeriod of(Stretch failed, boolean metAtEnd) {
-    double middle = failed.from() + 0.5;
+    long from = start(failed);
+    double middle = from + 0.5;
     return new FailurePeriodData(
-        Duration.ofSeconds(failed.from()),
+        Duration.ofSeconds(from),
         failed.until() < load.end()
             ? Optional.of(Duration.ofSeconds(failed.until()))
             : Optional.empty(),
         planned(middle, true),
         Math.round(planned(middle, false)),
         endedWell && metAtEnd && failed.until() <= LastSeconds.start(load));
+  }
+
+  /** The requests of a stall count when it is over, but the trouble began with the stall. */
+  private long start(Stretch failed) {
+    int shown = Math.min(failed.from(), load.end());
+    return stalls.stream()
+        .filter(
+            it -> Math.abs(it.since().plus(it.length()).toSeconds() - shown) <= STALL_SLACK_SECONDS)
+        .mapToLong(it -> it.since().toSeconds())
+        .findFirst()
+        .orElse(failed.from());
   }
 
   /** Returns the arrivals a second, or else the users, that all workloads plan for a time. */

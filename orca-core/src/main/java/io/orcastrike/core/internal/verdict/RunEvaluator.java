@@ -78,7 +78,7 @@ public final class RunEvaluator {
     ValidityCheck check = new ValidityCheck(run, maxLag);
     // Without the load, a silence may be the drones' own.
     List<Fault.Hang> hangs = check.faults().isEmpty() ? hangs(run) : List.of();
-    RunThresholds.Judged judged = thresholds.atEnd(run, end, hangs);
+    RunThresholds.Judged judged = thresholds.atEnd(run, end, hangs, stalls.faults(run, List.of()));
     VerdictRules rules = new VerdictRules(check, end, judged.results());
     List<Fault> faults = new ArrayList<>(rules.faults());
     faults.addAll(end.reported());

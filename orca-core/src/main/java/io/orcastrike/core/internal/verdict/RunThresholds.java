@@ -67,13 +67,14 @@ final class RunThresholds {
   }
 
   /** Judges a run that has ended. */
-  Judged atEnd(Measurements run, RunEnd end, List<Fault.Hang> hangs) {
+  Judged atEnd(Measurements run, RunEnd end, List<Fault.Hang> hangs, List<Fault.Stall> stalls) {
     List<ThresholdResult> verified = verify(run, end.verified());
     boolean endedWell =
         end.complete()
             && heldAtEnd(run)
             && verified.stream().noneMatch(each -> each.state() == State.FAILED);
-    return judge(run, end.missing(), new FailurePeriods(run.periods(), endedWell), hangs, verified);
+    return judge(
+        run, end.missing(), new FailurePeriods(run.periods(), endedWell, stalls), hangs, verified);
   }
 
   /** Returns the results of ledgers and final checks only. */

@@ -81,7 +81,7 @@ final class StallDetector {
       return run.place(request.scenario(), request.step());
     }
 
-    Fault toFault(Measurements run) {
+    Fault.Stall toFault(Measurements run) {
       return new Fault.Stall(
           request.workload(), place(run), Duration.ofSeconds(from), Duration.ofSeconds(length));
     }
@@ -148,7 +148,7 @@ final class StallDetector {
    * Returns the longest stall of each workload that was unusual for its request, unless it is part
    * of a hang that a threshold reports.
    */
-  List<Fault> faults(Measurements run, List<ThresholdResult> thresholds) {
+  List<Fault.Stall> faults(Measurements run, List<ThresholdResult> thresholds) {
     Map<String, Stall> byWorkload = new TreeMap<>();
     longest.values().stream()
         .filter(each -> each.isUnusual(run))

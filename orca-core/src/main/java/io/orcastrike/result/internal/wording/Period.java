@@ -41,12 +41,9 @@ public record Period(
 
   private static Optional<Period> of(RunReport report, FailurePeriod failed, Duration earliest) {
     Duration end = loadEnd(report);
-    // The requests of a stall count when it is over, but the trouble began with the stall.
+    Duration from = failed.from();
     Optional<Fault.Stall> stall =
-        report.faults(Fault.Stall.class).stream()
-            .filter(it -> isNear(end(it), Collections.min(List.of(failed.from(), end))))
-            .findFirst();
-    Duration from = stall.map(Fault.Stall::since).orElse(failed.from());
+        report.faults(Fault.Stall.class).stream().filter(it -> it.since().equals(from)).findFirst();
     if (from.compareTo(end) >= 0) {
       return Optional.empty();
     }
