@@ -353,7 +353,7 @@ class GalleryTest {
     run.throttle(ofSeconds(7), ofSeconds(10), ofSeconds(15));
     buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
 
-    var report = report();
+    RunReportDataBuilder report = report();
 
     assertAnswer("invalid-suspended", report);
     assertThat(report.build().reasons())
@@ -387,7 +387,7 @@ class GalleryTest {
         .scenario("work", it -> call(it, "search", run.millis() / 1_000 == 14 ? 7_000 : 200))
         .threshold(Metric.p99().eachRequest().below(ofSeconds(1)).over(ofSeconds(10)));
 
-    var report = report();
+    RunReportDataBuilder report = report();
 
     assertAnswer("failed-stall", report);
     assertThat(report.build().thresholds().getFirst().period().orElseThrow().from())

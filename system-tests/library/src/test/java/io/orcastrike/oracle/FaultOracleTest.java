@@ -134,7 +134,7 @@ class FaultOracleTest {
               .orElseThrow();
       Oracle its = result.scenario().map(name -> log.where("scenario", name)).orElse(log);
       checkObserved(rule, result, its, notices);
-      checkPeriod(rule, result, its, drawn);
+      checkPeriod(rule, result, its, drawn, report.faults(Fault.Stall.class));
     }
   }
 
@@ -177,7 +177,7 @@ class FaultOracleTest {
   }
 
   private static void checkPeriod(
-      Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn) {
+      Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn, List<Fault.Stall> stalls) {
     boolean isMinimum = result.comparison().isMinimum();
     if (result.observed().stream().noneMatch(rule::fails)
         || (isMinimum && rule.threshold.over().isEmpty())) {
@@ -186,9 +186,9 @@ class FaultOracleTest {
     }
     assertThat(result.period()).as(result.expression()).isPresent();
     if (isMinimum) {
-      checkFirstFailingWindow(rule, result, log, drawn);
+      checkFirstFailingWindow(rule, result, log, drawn, stalls);
     } else {
-      checkWorstStretch(rule, result, log, drawn);
+      checkWorstStretch(rule, result, log, drawn, stalls);
     }
   }
 
@@ -197,9 +197,14 @@ class FaultOracleTest {
    * together, so no period begins or ends within one.
    */
   private static void checkFirstFailingWindow(
-      Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn) {
+      Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn, List<Fault.Stall> stalls) {
     Oracle.Load load = drawn.loads.get(result.scenario().orElseThrow());
-    int first = (int) result.period().orElseThrow().from().toSeconds();
+    FailurePeriod period = result.period().orElseThrow();
+    int first =
+        starts(period, stalls)
+            .filter(from -> rule.extremes(log.period(from, from + WINDOW)).anyMatch(rule::fails))
+            .findFirst()
+            .orElse((int) period.from().toSeconds());
     assertThat(rule.extremes(log.period(first, first + WINDOW)))
         .as("%s from %s s", result.expression(), first)
         .anyMatch(rule::fails);
@@ -214,9 +219,19 @@ class FaultOracleTest {
     }
   }
 
+  /** Returns when a failure can have shown in the log: at its start, or as its stall ended. */
+  private static IntStream starts(FailurePeriod period, List<Fault.Stall> stalls) {
+    return IntStream.concat(
+        IntStream.of((int) period.from().toSeconds()),
+        stalls.stream()
+            .filter(it -> it.since().equals(period.from()))
+            .mapToInt(it -> (int) it.since().plus(it.length()).toSeconds())
+            .flatMap(end -> IntStream.rangeClosed(end - 3, end + 3)));
+  }
+
   /** No other stretch surely has more bad requests beyond their allowance than the period. */
   private static void checkWorstStretch(
-      Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn) {
+      Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn, List<Fault.Stall> stalls) {
     int end =
         (int)
             (drawn.loads.values().stream().mapToDouble(Oracle.Load::end).max().orElseThrow() / 1e3);
@@ -228,7 +243,12 @@ class FaultOracleTest {
             .until()
             .map(until -> IntStream.of((int) until.toSeconds()))
             .orElseGet(() -> IntStream.rangeClosed(end, last))
-            .mapToDouble(until -> rule.excess(log.period(first, until)).high())
+            .boxed()
+            .flatMapToDouble(
+                until ->
+                    starts(period, stalls)
+                        .filter(from -> from == first || from < until)
+                        .mapToDouble(from -> rule.excess(log.period(from, until)).high()))
             .max()
             .orElseThrow();
     int[] edges =

@@ -352,8 +352,8 @@ class DefaultThresholdsTest {
                 + " arrivals a second) to the end: 6 of 100 requests of scenario \"a\" failed");
     assertThat(requests(94, 6).warns(ON_ERRORS))
         .isEqualTo(
-            "6 of 100 requests of scenario \"a\" failed; errorRate(scenario a) was 6% (default"
-                + " limit 5%); to fail such a run, add"
+            "6 of 100 requests of scenario \"a\" failed; the share of failed requests of scenario"
+                + " \"a\" was 6%, limit 5%; to fail such a run, add"
                 + " .threshold(errorRate().scenario(\"a\").atMost(0.05))");
     requests(94, 6)
         .offers(
