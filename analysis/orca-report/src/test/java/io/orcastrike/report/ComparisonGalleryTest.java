@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
+import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.ProbeResult;
@@ -21,6 +22,7 @@ import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -129,10 +131,12 @@ class ComparisonGalleryTest {
     assertAnswer("failed", 99, baseline().check(paying(3200)));
   }
 
-  private static void assertAnswer(String name, int exitCode, Conclusion result)
-      throws IOException {
+  private void assertAnswer(String name, int exitCode, Conclusion result) throws IOException {
     assertThat(result.exitCode()).isEqualTo(exitCode);
     Gallery.assertIs("baseline-" + name, TextSummary.of(result));
+    Path saved = Files.writeString(folder.resolve(ResultJson.NAME), ResultJson.text(result));
+    assertThat(TextSummary.of(ResultJson.readConclusion(saved)).text())
+        .isEqualTo(TextSummary.of(result).text());
   }
 
   private static TextSummary compared(RunReport before, RunReport after) {

@@ -3,6 +3,8 @@ package io.orcastrike.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +13,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResultFilesTest {
+  @Test
+  void storesNothingWhileOtherSinksAreAtWork(@TempDir Path parent) throws IOException {
+    Path kept = parent.resolve("kept");
+    Path summary = parent.resolve("out/summary.md");
+    ResultFiles files = ResultFiles.in(parent.resolve("out")).against(Baseline.in(kept));
+    RunReport report = SampleReports.passed();
+
+    files.ending(report, Deliveries.NONE);
+    assertThat(kept).doesNotExist();
+    assertThat(Files.readString(summary))
+        .containsIgnoringWhitespaces("This run was not stored yet.");
+
+    files.ended(report, Deliveries.NONE);
+    assertThat(kept).isDirectoryContaining("glob:**.json");
+    assertThat(Files.readString(summary)).containsIgnoringWhitespaces("This run was stored.");
+  }
+
   @Test
   void forgetsFailuresAfterASuccessfulRetry(@TempDir Path parent) throws IOException {
     Path blocked = Files.createFile(parent.resolve("results"));

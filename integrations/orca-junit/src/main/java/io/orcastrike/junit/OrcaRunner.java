@@ -130,6 +130,12 @@ public final class OrcaRunner {
       print(smokeSummary(report, deliveries));
       return report;
     }
+    print(expect(expected, conclusion) + link);
+    return report;
+  }
+
+  /** Returns the answer of a run that ended as expected, and otherwise throws it. */
+  static String expect(Verdict expected, Conclusion conclusion) {
     String answer = LoadTestRunner.answer(conclusion);
     if (expected == Verdict.PASSED ? !conclusion.passed() : conclusion.runOutcome() != expected) {
       // withPlaces adds the link
@@ -138,8 +144,7 @@ public final class OrcaRunner {
               ? answer
               : "expected the verdict to be %s, but it was:\n%s".formatted(expected, answer));
     }
-    print(answer + link);
-    return report;
+    return answer;
   }
 
   private static void addToJob(Supplier<String> markdown) {
