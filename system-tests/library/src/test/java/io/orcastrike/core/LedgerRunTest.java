@@ -247,8 +247,8 @@ class LedgerRunTest {
         .map(ToldFault::toString)
         .containsExactly(
             "lost writes of \"orders\" has no data: no write was acknowledged",
-            "scenario \"buy\" failed 60 of 60 times: IOException: refused; the share of failed"
-                + " requests of scenario \"buy\" was 50%, limit 5%");
+            "scenario \"buy\" failed 60 of 60 times: IOException: refused; the share of failures"
+                + " between requests of \"buy\" was 50%, limit 5%");
   }
 
   @Test

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.oracle.Oracle.Range;
 import io.orcastrike.oracle.Oracle.Row;
@@ -160,7 +159,7 @@ class FaultOracleTest {
       int end = (int) result.windowEnd().get().toSeconds();
       assertThat(result.windowStart()).contains(ofSeconds(end - WINDOW));
       period = log.period(end - WINDOW, end);
-      shown += " in the window from " + Formats.clock(end - WINDOW) + " to " + Formats.clock(end);
+      shown = " (worst %s s)".formatted(WINDOW) + shown;
     }
     check(shown, result.observed(), rule.figure.apply(period));
     for (ToldFault notice : notices) {
