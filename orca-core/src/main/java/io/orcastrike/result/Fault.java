@@ -461,7 +461,7 @@ public sealed interface Fault {
   /**
    * The service ran on the machine of a drone, whose processors were fully busy.
    *
-   * @param share how busy they were on average in the measured load
+   * @param share how busy they were on average in the measured load, or in its fully busy seconds
    */
   @Experimental
   record SharedMachineBusy(double share) implements Disturbance {}

@@ -22,9 +22,18 @@ import java.util.function.Supplier;
 final class SharedMachine {
   private static final double FULLY_BUSY = 0.9;
 
+  /** The measured seconds in which cold JVMs may fill a machine that copes with the load. */
+  private static final int COLD_SECONDS = 10;
+
+  /** A peak counts if it is long enough to move the p95, and more than a hiccup. */
+  private static final double MIN_PEAK_SHARE = 0.05;
+
+  private static final int MIN_PEAK_SECONDS = 5;
+
   private final Supplier<OptionalDouble> cpu;
   private final Executor lookups;
   private final DoubleSummaryStatistics busy = new DoubleSummaryStatistics();
+  private final DoubleSummaryStatistics peak = new DoubleSummaryStatistics();
   private final Set<String> lookedUp = new HashSet<>();
   private volatile boolean isShared;
 
@@ -60,6 +69,9 @@ final class SharedMachine {
       share.ifPresent(busy);
     }
     if (share.orElse(0) >= FULLY_BUSY) { // most runs need no lookup
+      if (isMeasured && busy.getCount() > COLD_SECONDS) {
+        share.ifPresent(peak);
+      }
       called.get().stream()
           .map(Target::host)
           .filter(lookedUp::add)
@@ -81,10 +93,12 @@ final class SharedMachine {
     }
   }
 
-  /** Returns the mean busy share of the measured load, if the machine was shared and fully busy. */
+  /** Returns the mean busy share, if a shared machine was fully busy overall or in a peak. */
   OptionalDouble busyShare() {
-    return isShared && busy.getAverage() >= FULLY_BUSY
-        ? OptionalDouble.of(busy.getAverage())
+    boolean hasPeak =
+        peak.getCount() >= Math.max(MIN_PEAK_SECONDS, MIN_PEAK_SHARE * busy.getCount());
+    return isShared && (hasPeak || busy.getAverage() >= FULLY_BUSY)
+        ? OptionalDouble.of((hasPeak ? peak : busy).getAverage())
         : OptionalDouble.empty();
   }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SharedMachineTest {
@@ -46,6 +47,23 @@ class SharedMachineTest {
     second(true, 70);
 
     assertThat(machine.busyShare()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "the end of a ramp, 55, 5, 0, true",
+    "a peak, 95, 10, 95, true",
+    "a hiccup, 20, 4, 6, false",
+    "a short job in a long run, 100, 10, 100, false",
+    "a cold start, 0, 12, 18, false"
+  })
+  void reportsOnlyALastingPeak(String what, int before, int full, int after, boolean isReported)
+      throws IOException {
+    for (int i = -before; i < full + after; i++) {
+      second(true, i >= 0 && i < full ? 100 : 40);
+    }
+
+    assertThat(machine.busyShare().orElse(0)).as(what).isEqualTo(isReported ? 1 : 0);
   }
 
   @Test
