@@ -37,6 +37,11 @@ sealed interface MetricReader permits ShareReader, StatisticReader, TotalReader 
     return OptionalDouble.empty();
   }
 
+  /** Tells whether a default needs several bad cases to fail, because one could be bad luck. */
+  default boolean needsCases(Measurements run) {
+    return true;
+  }
+
   /** Returns what a reader of the result should know about the value of the whole run. */
   default Optional<Remark> remark(Sample whole, Measurements run, boolean passed) {
     return Optional.empty();

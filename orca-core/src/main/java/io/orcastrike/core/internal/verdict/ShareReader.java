@@ -179,10 +179,13 @@ sealed interface ShareReader extends MetricReader {
     @Override
     public Optional<Sample> whole(Measurements run) {
       Schedule users = run.plan().schedule(workload);
-      Sample all = sample(run.pauses(), run.periods().userSeconds(users), run.whole());
-      // A user who left is more than one unlucky request, and may have left in the warm-up.
-      run.usersLeft(users).ifPresent(any -> all.badCases += Measurements.MIN_CASES);
-      return Optional.of(all);
+      return Optional.of(sample(run.pauses(), run.periods().userSeconds(users), run.whole()));
+    }
+
+    /** A user who left is more than one unlucky request, and may have left in the warm-up. */
+    @Override
+    public boolean needsCases(Measurements run) {
+      return run.usersLeft(run.plan().schedule(workload)).isEmpty();
     }
   }
 

@@ -317,8 +317,9 @@ final class ThresholdTracker implements ThresholdEvaluator {
     Optional<Sample> totals = Selection.hasPeriod(threshold) ? Optional.empty() : reader.whole(run);
     Sample whole = whole(measured, totals, run);
     boolean isDefault = origin == Origin.DEFAULT;
-    long minCases = isDefault && whole.badCases > 0 ? run.minCases(threshold.metric()) : 0;
-    if (isDefault && whole.badCases < Math.max(1, minCases)) {
+    boolean needsCases = isDefault && reader.needsCases(run);
+    long minCases = needsCases && whole.badCases > 0 ? run.minCases(threshold.metric()) : 0;
+    if (needsCases && whole.badCases < Math.max(1, minCases)) {
       return ThresholdResultData.builder(threshold, origin, State.PASSED).build();
     }
     Optional<Remark> unknownName =
