@@ -46,6 +46,10 @@ public sealed interface Fault {
   @Experimental
   record EndedByThreshold(String threshold) implements Decisive {}
 
+  /** The run ended early, because all users had left for good and no other load was to come. */
+  @Experimental
+  record EndedWithoutUsers() implements Decisive {}
+
   /**
    * An iteration ran into a mistake in the test, which ended the run.
    *

@@ -40,6 +40,10 @@ public sealed interface Remark {
   @Experimental
   record DataMissing() implements Remark {}
 
+  /** A minimum held until the run ended for lack of users, but the rest could have failed it. */
+  @Experimental
+  record HeldUntilUsersLeft() implements Remark {}
+
   /** A probe measured the cost, but not for a known number of iterations. */
   @Experimental
   record CostUnknown() implements Remark {}

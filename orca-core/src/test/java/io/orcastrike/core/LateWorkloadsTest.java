@@ -10,9 +10,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.internal.Durations;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.util.List;
@@ -118,5 +120,40 @@ class LateWorkloadsTest {
             "workload \"late\" did not start within the run's maximum duration",
             "workload \"later\" did not start within the run's maximum duration");
     assertThat(report.workloads().get("later").iterationTotals().notReached()).isEqualTo(5);
+  }
+
+  @Test
+  void endsOnceAllUsersOfTheLastWorkloadHaveLeft() throws Exception {
+    Plan.Builder plan =
+        Plan.named("soak")
+            .load("first", iterations(2))
+            .scenario("a", Script::step)
+            .load("staff", users(2).hold(ofHours(1)))
+            .startAfter("first")
+            .scenario("b", it -> it.leave("wrong password"));
+
+    RunReport report = run(plan).start().await();
+
+    assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
+    assertThat(report.faults()).contains(new Fault.EndedWithoutUsers());
+    assertThat(report.iterationTotals().balanced()).isTrue();
+  }
+
+  @Test
+  void reportsRowsThatRanOutAlthoughAllOtherUsersLeft() throws Exception {
+    Plan.Builder plan =
+        Plan.named("soak")
+            .load("fed", users(3).hold(ofHours(1)))
+            .scenario("a", Script::step)
+            .feed(Feeder.of("rows", List.of(1, 2, 3)).once())
+            .load("staff", users(2).hold(ofHours(1)))
+            .startAfter(ofSeconds(1))
+            .scenario("b", it -> it.leave("wrong password"));
+
+    RunReport report = run(plan).start().await();
+
+    assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(report.faults(Fault.LoadFailed.class)).singleElement().asString().contains("rows");
+    assertThat(report.faults()).contains(new Fault.EndedWithoutUsers());
   }
 }

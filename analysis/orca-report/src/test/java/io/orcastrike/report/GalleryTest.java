@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.failedTime;
 import static io.orcastrike.api.Metric.p95;
+import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -43,6 +44,7 @@ import io.orcastrike.result.internal.ThresholdResultData;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,7 @@ import java.util.OptionalDouble;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -880,5 +883,32 @@ class GalleryTest {
         .scenario("work", it -> call(it, "search", 200));
 
     assertThat(report().build().answer().trustText()).contains("suspended").doesNotContain("busy");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "failed-all-left-in-warm-up, 0",
+    "failed-all-left-midway, 20",
+    "failed-all-left-late, 55"
+  })
+  void endsEarlyAndSetsNoBaselineOnceAllUsersHaveLeft(
+      String name, int second, @TempDir Path baseline) throws Exception {
+    plan.load("clerks", users(5).hold(ofSeconds(65)).warmUp(ofSeconds(5)))
+        .scenario(
+            "work",
+            it -> {
+              try {
+                call(it, "log in", 200, run.millis() >= second * 1_000L ? 401 : 200);
+              } catch (Refusal e) {
+                it.leave("the login failed");
+              }
+            })
+        .threshold(throughput().above(perSecond(22)));
+
+    RunReportDataBuilder report = report();
+
+    assertAnswer(name, report);
+    assertThat(Baseline.in(baseline).accepting().check(report.build()).exitCode()).isEqualTo(99);
+    assertThat(baseline.toFile().list()).containsExactly("history");
   }
 }

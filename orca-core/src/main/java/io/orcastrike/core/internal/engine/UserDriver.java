@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Has each user run one iteration after another, on a virtual thread of its own while it is active.
  * A user who starts an iteration takes the next of the drone's numbers. The load ends when its time
  * is over, or when the numbers are used up and the last user has finished. Fixed iterations also
- * end when all users have left for good.
+ * end when all users have left for good. A timed load then waits for the leader to stop it.
  */
 final class UserDriver implements WorkloadDriver, Runnable {
   /** How often the curve is looked at. */

@@ -356,8 +356,9 @@ public final class Leader {
   }
 
   /**
-   * Ends the run if a mistake, threshold or timeout requires it, and publishes progress once a
-   * second. The first update precedes the load, so that cold code does not disturb it.
+   * Ends the run if a mistake, threshold, timeout or lack of users requires it, and publishes
+   * progress once a second. The first update precedes the load, so that cold code does not disturb
+   * it.
    */
   private void watch(RunningLoad running, LeaderInbox inbox) {
     if (!reports.isEnding()) {
@@ -368,6 +369,9 @@ public final class Leader {
       probes.loadEnded();
     } else if (failed.isPresent() && !reports.isEnding()) {
       control.endLoad(StopReason.thresholdFailed(failed.get()));
+    } else if (!reports.isEnding() && running.results().cutShortIfIdle()) {
+      // No StopReason, since no iteration is lost: the rules for a complete run still apply.
+      pending.addAll(running.machine().order(Message.Order.STOP, "all users have left", now()));
     }
     if (running.isOverdue(now())) {
       // Also applies if an earlier stop had no effect.

@@ -17,6 +17,7 @@ import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.ProbeTotals;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
+import io.orcastrike.core.internal.verdict.IdleWorkloads;
 import io.orcastrike.core.internal.verdict.LoadPeriods;
 import io.orcastrike.core.internal.verdict.Measurements;
 import io.orcastrike.core.internal.verdict.RunEnd;
@@ -68,6 +69,7 @@ public final class RunResults {
   private final ThresholdParts parts;
   private final CostHistory costs;
   private ProbeTotals probed = ProbeTotals.none();
+  private List<String> cutShort = List.of();
 
   /**
    * Creates the results of a run.
@@ -125,6 +127,19 @@ public final class RunResults {
   /** Returns the first threshold that demands the run to end now. */
   public Optional<Threshold> abortDemanded() {
     return evaluator.abortDemanded();
+  }
+
+  /**
+   * Gives up the rest of the run if all its users have left.
+   *
+   * @return true, at most once, if the caller must now stop the drones
+   */
+  boolean cutShortIfIdle() {
+    if (!cutShort.isEmpty()) {
+      return false;
+    }
+    cutShort = new IdleWorkloads(plan.get(), aggregation.drones()).find();
+    return !cutShort.isEmpty();
   }
 
   /**
@@ -295,6 +310,7 @@ public final class RunResults {
         aggregation.drones(),
         names,
         target,
-        costs.results(probed));
+        costs.results(probed),
+        cutShort);
   }
 }

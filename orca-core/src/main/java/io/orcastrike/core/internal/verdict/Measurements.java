@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param names the drones' names, in the same order
  * @param target what the probes have measured
  * @param costs what an iteration has cost the target
+ * @param cutShort the {@linkplain IdleWorkloads idle workloads} whose end the run did not wait for
  */
 public record Measurements(
     LoadPeriods periods,
@@ -44,7 +45,8 @@ public record Measurements(
     List<DroneAggregator> drones,
     List<String> names,
     TargetHistory target,
-    List<CostResult> costs) {
+    List<CostResult> costs,
+    List<String> cutShort) {
   /**
    * A window or a default needs this many bad cases to fail, so that one unlucky request cannot
    * fail it.
@@ -54,6 +56,16 @@ public record Measurements(
   /** Returns the plan with the starts that are known by now. */
   public RunPlan plan() {
     return periods.plan();
+  }
+
+  /** Returns the periods that the run would have had if no workload had been cut short. */
+  LoadPeriods uncut() {
+    return new LoadPeriods(
+        plan(),
+        name ->
+            cutShort.contains(name)
+                ? Double.POSITIVE_INFINITY
+                : periods.stopped().applyAsDouble(name));
   }
 
   /** Returns the figures that the report shows. */
@@ -98,7 +110,7 @@ public record Measurements(
 
   /** Returns the share of its users' time that a workload lost because pauses ended late. */
   double lateShare(Schedule workload, Duration maxLag) {
-    return Math.min(1, lateShare(workload, pauses(), maxLag, () -> periods.userSeconds(workload)));
+    return Math.min(1, lateShare(workload, pauses(), maxLag, () -> uncut().userSeconds(workload)));
   }
 
   /**

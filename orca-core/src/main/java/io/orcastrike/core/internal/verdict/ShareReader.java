@@ -179,7 +179,10 @@ sealed interface ShareReader extends MetricReader {
     @Override
     public Optional<Sample> whole(Measurements run) {
       Schedule users = run.plan().schedule(workload);
-      return Optional.of(sample(run.pauses(), run.periods().userSeconds(users), run.whole()));
+      double elapsed = run.periods().userSeconds(users);
+      double skipped = run.uncut().userSeconds(users) - elapsed;
+      return Optional.of(
+          sample(run.pauses(), elapsed, run.whole()).add(Sample.of(skipped, skipped, 0)));
     }
 
     /** A user who left is more than one unlucky request, and may have left in the warm-up. */

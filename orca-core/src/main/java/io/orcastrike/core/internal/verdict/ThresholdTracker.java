@@ -364,6 +364,9 @@ final class ThresholdTracker implements ThresholdEvaluator {
     if (figure.fails) {
       result.period(failedSeconds().map(it -> periods.of(it, metAtEnd(run))));
     }
+    if (state == State.PASSED && couldFailInSkippedTime(run)) {
+      return result.state(State.INCONCLUSIVE).remark(new Remark.HeldUntilUsersLeft()).build();
+    }
     if (missing > 0 && state != state(figure, whole, best.apply(missing), missing)) {
       return result.state(State.INCONCLUSIVE).remark(new Remark.DataMissing()).build();
     }
@@ -387,6 +390,13 @@ final class ThresholdTracker implements ThresholdEvaluator {
             ? Optional.<Remark>of(new Remark.RampsJudged()).filter(any -> isOnRamp)
             : reader.remark(whole, run, state == State.PASSED);
     return result.remark(unknownName.or(() -> remark)).build();
+  }
+
+  /** Tells whether the idle time that the run did not wait for could have failed the threshold. */
+  private boolean couldFailInSkippedTime(Measurements run) {
+    return isMinimumTotal
+        && (isCountPerWindow || (reader instanceof TotalReader total && total.isRate()))
+        && run.uncut().seconds(makers, threshold) > run.periods().seconds(makers, threshold);
   }
 
   /**

@@ -109,11 +109,14 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** Finds the drone that was frozen longest, if that was too long. */
   private Optional<Fault.DroneFrozen> frozen() {
     long limit = Math.max(FROZEN.toNanos(), maxLag.toNanos()) / 1_000;
+    // Otherwise a cold start would be most of a run whose users all left at once.
+    double skipped =
+        (run.uncut().end() - run.periods().end()) * 1e6 / DelayHistory.Delay.PROBE_MICROS;
     List<Fault.DroneFrozen> frozen = new ArrayList<>();
     for (int i = 0; i < run.drones().size(); i++) {
       Distribution wakeUpLag = run.drones().get(i).wakeUpLag();
       long late = wakeUpLag.countFrom(limit);
-      if (late > MAX_DELAYED * wakeUpLag.count() && wakeUpLag.count() >= MIN_WAKE_UPS) {
+      if (late > MAX_DELAYED * (wakeUpLag.count() + skipped) && wakeUpLag.count() >= MIN_WAKE_UPS) {
         Duration time = Durations.ofMicros(late * DelayHistory.Delay.PROBE_MICROS);
         double share = (double) late / wakeUpLag.count();
         frozen.add(new Fault.DroneFrozen(run.names().get(i), time, share, suspension(share)));
@@ -217,7 +220,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
         Math.max(
             run.whole().count(measured.and(SeriesKey::isIteration)),
             run.whole().count(measured.and(SeriesKey::isRequestOrGroup)));
-    double micros = run.periods().userSeconds(workload) * 1e6;
+    double micros = run.uncut().userSeconds(workload) * 1e6;
     Distribution wakeUps = wakeUps();
     if (micros == 0 || wakeUps.percentile(99).orElse(0) <= maxLag.toNanos() / 1_000) {
       return 0;

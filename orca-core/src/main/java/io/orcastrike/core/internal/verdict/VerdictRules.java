@@ -174,7 +174,7 @@ final class VerdictRules {
     if (end.totals().started() == 0 && end.complete() && isValid()) {
       return Validity.NO_LOAD;
     }
-    if (!end.isRegular() || !notCompleted.isEmpty()) {
+    if (!end.isRegular() || !notCompleted.isEmpty() || !run.cutShort().isEmpty()) {
       return Validity.PARTIAL;
     }
     if (isValid() && (!end.complete() || namesHideFailures())) {
@@ -229,6 +229,9 @@ final class VerdictRules {
       faults.addAll(verdict == Verdict.FAILED ? List.of() : invalid);
       faults.addAll(limited);
       faults.addAll(abandoned);
+      if (!run.cutShort().isEmpty()) {
+        faults.add(new Fault.EndedWithoutUsers());
+      }
       lostDrones().ifPresent(faults::add);
       if (faults.isEmpty()
           && !wasMeasured()

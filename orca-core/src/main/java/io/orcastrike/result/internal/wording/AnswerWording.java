@@ -110,7 +110,7 @@ public final class AnswerWording {
     return switch (report.verdict()) {
       case PASSED -> passed();
       case FAILED ->
-          breaches.isEmpty()
+          breaches.isEmpty() || cause.wasOnlyAbandoned()
               ? because(none, withoutBreach())
               : new Headline(Breach.headline(breaches));
       case INVALID -> new Headline(none + ": " + trust.shortfall());

@@ -90,6 +90,11 @@ public final class Cause {
     return Stream.concat(Stream.of(title), lines().stream()).toList();
   }
 
+  /** Tells whether users abandoned a workload, although no limit failed. */
+  boolean wasOnlyAbandoned() {
+    return failed.isEmpty() && !report.faults(Fault.WorkloadAbandoned.class).isEmpty();
+  }
+
   /** Tells whether users left, while any others kept their pace. */
   private static boolean onlyLostUsers(RunReport report) {
     return report.faults(Fault.PaceMissed.class).isEmpty()
@@ -278,6 +283,9 @@ public final class Cause {
 
   /** Returns the step against a known cause, or else against the worst breach. */
   public Optional<List<Line>> remedy() {
+    if (wasOnlyAbandoned()) {
+      return againstDepartures();
+    }
     if (failed.isEmpty()) {
       return Breach.all(report).isEmpty()
           ? Optional.empty()

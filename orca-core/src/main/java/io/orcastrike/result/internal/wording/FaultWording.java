@@ -72,6 +72,7 @@ public record FaultWording(int drones) {
     return switch (fault) {
       case Fault.Stopped it -> say("%s", it.reason());
       case Fault.EndedByThreshold it -> say("threshold %s ended the run early", it.threshold());
+      case Fault.EndedWithoutUsers it -> say("the run ended early, because all users had left");
       case Fault.Mistake it ->
           say(
               "mistake in the test%s: %s",

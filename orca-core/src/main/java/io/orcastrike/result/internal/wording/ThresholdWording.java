@@ -119,6 +119,7 @@ public final class ThresholdWording {
       case Remark.NoNamedRequest it -> "no named request was measured";
       case Remark.NamesMerged it -> "one of the names that were merged could have failed it";
       case Remark.NeverCounted it -> "never counted";
+      case Remark.HeldUntilUsersLeft it -> "the minimum was met only until the users left";
       case Remark.DataMissing it ->
           kind == Kind.COST
               ? "it includes the cost of iterations that were not reported"

@@ -34,6 +34,7 @@ public record ToldFault(RunReport report, Fault fault, List<Fault> faults) {
       return switch (fault) {
         case Fault.ThresholdNotPassed it -> LIMIT;
         case Fault.EndedByThreshold it -> TESTED;
+        case Fault.EndedWithoutUsers it -> TESTED;
         case Fault.LoadNotGenerated it -> TRUST;
         case Fault.ThresholdsUndecided it -> TRUST;
         case Fault.Lag it -> TRUST;

@@ -62,6 +62,12 @@ public final class SimulatedRun {
 
   private Optional<Consumer<Progress>> watcher = Optional.empty();
   private Optional<Path> logFolder = Optional.empty();
+  private boolean endsWhenIdle = true;
+
+  /** Lets the run last until its planned end, even if all its users have left. */
+  public void neverEndEarly() {
+    endsWhenIdle = false;
+  }
 
   /** Writes request logs, in which the run starts at the epoch. */
   public void requestLog(Path folder) {
@@ -111,6 +117,9 @@ public final class SimulatedRun {
       for (long tick = T0; lasts.size() < drones; tick = (time.get() / TICK + 1) * TICK) {
         advanceTo(tick, team);
         watcher.ifPresent(each -> each.accept(progress(plan, results)));
+        if (endsWhenIdle && results.cutShortIfIdle()) {
+          team.forEach(drone -> drone.load.stop());
+        }
         for (Drone drone : team) {
           if (!lasts.containsKey(drone.number)) {
             drone.tick(results.aggregation()).ifPresent(last -> lasts.put(drone.number, last));

@@ -104,6 +104,7 @@ class VerdictRulesTest {
         sums.drones(),
         List.of("north"),
         new TargetHistory(Set.of(), 0),
+        List.of(),
         List.of());
   }
 

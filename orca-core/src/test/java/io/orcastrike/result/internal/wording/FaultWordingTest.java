@@ -36,6 +36,7 @@ class FaultWordingTest {
       List.of(
           new Fault.Stopped("the run was closed"),
           new Fault.EndedByThreshold("p95 < 5 ms"),
+          new Fault.EndedWithoutUsers(),
           new Fault.Mistake("Shop.java:31", "no such column"),
           new Fault.RunFailed("the run did not end in time"),
           new Fault.LoadFailed("drone north was lost"),

@@ -102,14 +102,20 @@ public final class RunAnswer {
             || (report.validity() == Validity.PARTIAL
                 && Period.loadEnd(report).compareTo(report.info().planned()) < 0);
     if (endedEarly) {
-      boolean byLimit = !report.faults(Fault.EndedByThreshold.class).isEmpty();
       lines.add(
-          "but it ended early, at %s%s"
-              .formatted(
-                  Period.clock(report.elapsed()), byLimit ? ", because a limit failed" : ""));
+          "but it ended early, at %s%s".formatted(Period.clock(report.elapsed()), whyEarly()));
     }
     lines.addAll(Texts.few(openConnections()));
     return lines;
+  }
+
+  private String whyEarly() {
+    if (!report.faults(Fault.EndedByThreshold.class).isEmpty()) {
+      return ", because a limit failed";
+    }
+    return report.faults(Fault.EndedWithoutUsers.class).isEmpty()
+        ? ""
+        : ", because all users had left";
   }
 
   private List<String> openConnections() {
