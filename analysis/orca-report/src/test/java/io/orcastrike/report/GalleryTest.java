@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.RequirementException;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.failedTime;
@@ -833,6 +834,31 @@ class GalleryTest {
     assertAnswer(
         verdict.name().toLowerCase(Locale.ROOT).replace('_', '-'),
         validity == Validity.NO_LOAD ? report.measured(StatsData.NONE) : report);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"failed-wrong-password, true", "failed-two-faults, false"})
+  void showsOneDefaultForEachFault(String name, boolean hasTitle) throws Exception {
+    plan.load("clerks", users(5).hold(ofSeconds(30)))
+        .scenario(
+            "work",
+            it -> {
+              call(it, "login page", 100);
+              it.check("has a title", hasTitle);
+              it.step(
+                  "log in",
+                  (Iteration.Action) () -> {
+                    run.sleep(900);
+                    it.check("log in: redirected", false); // as an HTTP client does
+                                          throw new RequirementException("redirected, expected /, was status 200");
+                  });
+            })
+        .threshold(FEW_ERRORS);
+    RunReportDataBuilder report = report();
+
+    assertAnswer(name, report);
+    assertThat(TextSummary.of(report.build()).text())
+        .contains("time that", "failed iterations of", "pass rate of \"log in:");
   }
 
   private Plan.Builder buyers() {

@@ -67,6 +67,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
    */
   static String headline(List<Breach> all) {
     Breach first = all.getFirst();
+    Repetitions repetitions = new Repetitions(first.report);
     Optional<String> second =
         all.stream()
             .filter(
@@ -74,6 +75,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
                     each.hasFailed()
                         && each.topic() != first.topic()
                         && each.topic() != Topic.OTHER)
+            .filter(each -> !repetitions.repeats(each, first))
             .findFirst()
             .map(each -> ", and " + each.clause());
     boolean isBetween = first.blamesNeither() && new Failures(first.report).wereBetweenRequests();

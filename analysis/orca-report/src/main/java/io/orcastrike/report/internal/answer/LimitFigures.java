@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.result.internal.wording.Repetitions;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -28,12 +29,14 @@ import java.util.stream.Stream;
 public record LimitFigures(RunReport report) {
   private static final int MAX_ROWS = 8;
 
-  /** Returns each limit once, the worst first. */
+  /** Returns each limit once, the worst first, with one failed default for one fault. */
   static Figures<?> of(RunReport report) {
     LimitFigures limits = new LimitFigures(report);
+    List<String> distinct =
+        new Repetitions(report).distinct().stream().map(each -> each.limit().expression()).toList();
     Stream<ThresholdResult> shown =
         report.thresholds().stream()
-            .filter(each -> each.origin() == Origin.PLAN || Limits.isBreach(report, each))
+            .filter(each -> each.origin() == Origin.PLAN || distinct.contains(each.expression()))
             .filter(any -> report.measured().count() > 0 || Limits.isBreach(report, any));
     return limits.figures(shown, MAX_ROWS, limits::wasJudged);
   }
