@@ -861,6 +861,22 @@ class GalleryTest {
         .contains("time that", "failed iterations of", "pass rate of \"log in:");
   }
 
+  @Test
+  void marksAnUndecidedRequestAboveItsLimit() throws Exception {
+    run.throttle(ofMillis(200), ofMillis(1_050), ofSeconds(30));
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "catalog", 450);
+              call(it, "cart", 10);
+              call(it, "pay", 2_000);
+            })
+        .threshold(p95().eachRequest().below(ofMillis(500)));
+
+    assertAnswer("failed-beside-undecided", report());
+  }
+
   private Plan.Builder buyers() {
     return plan.load("buyers", ARRIVALS);
   }

@@ -334,6 +334,16 @@ public record Breach(RunReport report, ThresholdResult limit) {
     return Stream.concat(judged, failed);
   }
 
+  /** Returns the scenarios whose failures outside any named request broke it. */
+  public Stream<String> scenariosOutsideRequests() {
+    return limit.faults().stream()
+        .flatMap(
+            each ->
+                hasFailed() && each instanceof Fault.IterationsFailed it
+                    ? Stream.of(it.place().scenario())
+                    : Stream.empty());
+  }
+
   public Topic topic() {
     return Topic.of(limit.kind());
   }

@@ -39,6 +39,11 @@ public final class Limits {
     return breaches(run).anyMatch(each -> each.expression().equals(limit.expression()));
   }
 
+  /** Tells whether the measured figure is beyond its limit, whatever was decided about it. */
+  public static boolean isBeyondBound(ThresholdResult limit) {
+    return limit.observed().stream().anyMatch(it -> !limit.comparison().passes(it, limit.bound()));
+  }
+
   private static boolean isOfTimeouts(ThresholdResult limit, Stats run) {
     Stats judged = requests(limit, run);
     return limit.kind() == Threshold.Kind.ERROR_RATE && 2 * judged.timeouts() > judged.failed();

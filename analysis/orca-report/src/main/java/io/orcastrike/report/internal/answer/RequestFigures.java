@@ -32,6 +32,12 @@ final class RequestFigures {
   /** The requests that broke a limit, the worst first. */
   private final List<String> blamed;
 
+  /** The rows of scenarios whose failures outside any request broke a limit. */
+  private final List<String> blamedUnnamed;
+
+  /** The requests whose figure is beyond its limit, even if that decided nothing. */
+  private final List<String> beyondLimit;
+
   /** The limit on a percentile that is closest to failing, or furthest beyond. */
   private final Optional<ChartedLimit> tightest;
 
@@ -41,6 +47,18 @@ final class RequestFigures {
     this.report = report;
     this.hasTimes = hasTimes;
     blamed = breaches.stream().flatMap(Breach::requests).distinct().toList();
+    blamedUnnamed =
+        breaches.stream()
+            .flatMap(Breach::scenariosOutsideRequests)
+            .distinct()
+            .flatMap(name -> unnamedRows(report.measured().scenario(name)))
+.map(Row::name).toList();
+    beyondLimit =
+        report.thresholds().stream()
+            .flatMap(Limits::byRequest)
+            .filter(each -> hasTimes && Limits.isBeyondBound(each))
+            .flatMap(each -> each.step().stream())
+            .toList();
     tightest =
         report.thresholds().stream()
             .filter(each -> each.margin().isPresent())
@@ -119,6 +137,7 @@ final class RequestFigures {
     return rows.sorted(
             Comparator.comparingInt(
                     (Row row) -> isBlamed(row) ? blamed.indexOf(row.name) : blamed.size())
+.thenComparing(row -> status(row).isEmpty())
                 .thenComparingLong(row -> -row.stats.failed())
                 .thenComparing(
                     row -> time.apply(row).orElse(Duration.ZERO), Comparator.reverseOrder()))
@@ -133,7 +152,10 @@ final class RequestFigures {
   }
 
   private Optional<StatusStyle> status(Row row) {
-    return Optional.of(StatusStyle.BAD).filter(any -> isBlamed(row));
+    if (isBlamed(row) || blamedUnnamed.contains(row.name)) {
+      return Optional.of(StatusStyle.BAD);
+    }
+    return Optional.of(StatusStyle.DOUBTFUL).filter(any -> beyondLimit.contains(row.name));
   }
 
   private static String more(int names) {
