@@ -19,6 +19,12 @@ import java.util.stream.Stream;
 
 /** Says how far the result of a run can be trusted, and whose machine was busy. */
 public record Trust(RunReport report) {
+  private static final String BUSY = "Orca's machine was busy";
+  private static final String TOO_HIGH = "the times may be too high";
+
+  /** A busy machine makes times longer, and never shorter. */
+  private static final String HELD_ANYWAY = TOO_HIGH + ", but the limits held anyway";
+
   /** A run that started less than this share of its iterations has visibly less load. */
   private static final double ALL_SENT = 0.99;
 
@@ -68,16 +74,66 @@ public record Trust(RunReport report) {
 
   /** Returns the sentences that follow the first word. */
   public String details() {
+    return sentences(clauses());
+  }
+
+  /** Like {@link #details}, for a comparison. What is true of both runs is said once. */
+  public String detailsBeside(Trust earlier) {
+    List<String> before =
+        earlier.comparedClauses().filter(each -> !each.equals(earlier.bestCase())).toList();
+    List<String> after = comparedClauses().toList();
+    if (before.equals(after)) {
+      return sentences(after);
+    }
+    return sentences(
+        List.of(
+            labelled("Earlier run", before.stream().filter(each -> !after.contains(each))),
+            labelled("Later run", after.stream().filter(each -> !before.contains(each))),
+            labelled("Both runs", after.stream().filter(before::contains))));
+  }
+
+  /** That the limits held is no reason to trust a comparison. */
+  private Stream<String> comparedClauses() {
+    return clauses().stream().map(each -> each.equals(HELD_ANYWAY) ? TOO_HIGH : each);
+  }
+
+  private static String labelled(String label, Stream<String> clauses) {
+    String text = sentences(clauses.toList());
+    return text.isEmpty() ? "" : label + ": " + text;
+  }
+
+  /** Words one of the {@link #doubts}, without a figure that only the details have. */
+  public String text(ToldFault doubt) {
+    return switch (doubt.fault()) {
+      case Fault.TimesInflated it -> BUSY;
+      case Fault.SharedMachineBusy it when wasTooBusy() -> "the service ran on Orca's machine too";
+      default -> doubt.text();
+    };
+  }
+
+  private boolean wasTooBusy() {
+    return report.faults().stream()
+        .anyMatch(each -> wasLate(each) && !(each instanceof Fault.TimesInflated));
+  }
+
+  /** Says what the figure of a limit might be without Orca's delays; may be empty. */
+  private String bestCase() {
+    return report.thresholds().stream()
+        .filter(each -> hasTimes() && !new ThresholdWords(each).bestCase().isEmpty())
+        .map(each -> each.description() + " " + new ThresholdWords(each).bestCase())
+        .findFirst()
+        .orElse("");
+  }
+
+  private List<String> clauses() {
     if (suspension().isPresent()) {
-      return sentences(List.of(FaultWording.suspended(suspension().get())));
+      return List.of(FaultWording.suspended(suspension().get()));
     }
     List<String> clauses =
-        new ArrayList<>(Texts.few(doubts().stream().map(ToldFault::text).toList()));
-    report.thresholds().stream()
-        .filter(each -> hasTimes() && !new ThresholdWords(each).bestCase().isEmpty())
-        .limit(1)
-        .forEach(
-            each -> clauses.add(each.description() + " " + new ThresholdWords(each).bestCase()));
+        new ArrayList<>(Texts.few(doubts().stream().map(this::text).toList()));
+    if (!bestCase().isEmpty()) {
+      clauses.add(bestCase());
+    }
     if (waitedForPool()) {
       clauses.add("the times are mostly the wait for the test's own connections");
     } else if (clauses.isEmpty()) {
@@ -88,10 +144,12 @@ public record Trust(RunReport report) {
         clauses.add("the errors are real all the same");
       }
     } else if (report.validity() != Validity.PARTIAL
+        && isUsable()
+        && report.measured().succeeded() > 0
         && report.faults().stream().anyMatch(Trust::addsTime)) {
-      clauses.add(consequence());
+      clauses.add(report.verdict() == Verdict.PASSED ? HELD_ANYWAY : TOO_HIGH);
     }
-    return sentences(clauses);
+    return clauses;
   }
 
   public static String sentences(List<String> clauses) {
@@ -101,20 +159,12 @@ public record Trust(RunReport report) {
         .collect(Collectors.joining(" "));
   }
 
-  /** A busy machine makes times longer, and never shorter. */
-  private String consequence() {
-    if (report.verdict() == Verdict.PASSED) {
-      return "the times may be too high, but the limits held anyway";
-    }
-    return isUsable() ? "the times may be too high" : "";
-  }
-
   private String general() {
     long dropped = report.iterationTotals().dropped().total();
     return switch (report.validity()) {
       case AS_PLANNED ->
           isUsable() ? "Orca generated the whole load on time" : "the figures cannot be judged";
-      case LATE, UNDECIDED -> "Orca's machine was busy";
+      case LATE, UNDECIDED -> BUSY;
       case NOT_AS_PLANNED ->
           dropped == 0
               ? "the load was not the one in the plan"
@@ -136,6 +186,7 @@ public record Trust(RunReport report) {
         .filter(each -> each.part() == ToldFault.Part.TRUST)
         .filter(each -> hasTimes() || !(each.faults().getFirst() instanceof Fault.Lag))
         .filter(each -> !isShared || !(each.faults().getFirst() instanceof Fault.TargetMachineBusy))
+        .filter(each -> !(each.fault() instanceof Fault.TimesInflated && (isShared || wasTooBusy())))
         .filter(each -> seen.add(each.advice().orElse(each.text())))
         .toList();
   }

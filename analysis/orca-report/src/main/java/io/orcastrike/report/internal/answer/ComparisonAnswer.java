@@ -250,8 +250,6 @@ public final class ComparisonAnswer {
     if (outcome == Outcome.NOT_COMPARABLE) {
       return Trust.sentences(List.of("these runs cannot rule out a regression"));
     }
-    Trust earlier = new Trust(before);
-    Trust later = new Trust(after);
     List<String> text = new ArrayList<>();
     text.add(
         "%s compared with %s%s."
@@ -259,12 +257,7 @@ public final class ComparisonAnswer {
                 Formats.plural(comparison.runsAfter(), "run"),
                 Formats.plural(comparison.runsBefore(), "earlier run"),
                 isCoarse() ? ", so only a large change would show" : ""));
-    if (earlier.details().equals(later.details())) {
-      text.add(later.details());
-    } else {
-      text.add("Earlier run: " + earlier.details());
-      text.add("Later run: " + later.details());
-    }
+    text.add(new Trust(after).detailsBeside(new Trust(before)));
     List<String> unjudged = comparison.unjudged();
     if (!unjudged.isEmpty()) {
       text.add("Orca could not compare " + String.join(", ", Texts.few(unjudged)));

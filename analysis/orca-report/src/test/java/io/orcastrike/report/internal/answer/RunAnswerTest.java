@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.result.internal.wording.Trust;
 import static io.orcastrike.report.internal.table.Nodes.request;
 import static io.orcastrike.report.internal.table.Nodes.run;
 import static io.orcastrike.report.internal.table.Nodes.scenario;
@@ -185,6 +186,40 @@ class RunAnswerTest {
     assertThat(next(by(Launch.by(Launch.Tool.COMMAND_LINE), slow))).hasSize(1);
     assertThat(next(by(maven, slow.probes(List.of(new ProbeResult("JvmProbe", true))))))
         .endsWith("mvn orca:run -Dorca.scale=0.5");
+  }
+
+  @Test
+  void saysOnceThatTheMachineWasBusy() {
+    Fault shared = new Fault.SharedMachineBusy(0.98);
+    Fault late = new Fault.LagIgnored(new Fault.UsersDelayed("buyers", 0.4));
+
+    assertThat(
+            List.of(
+                trust(inflatedTo(90)), trust(inflatedTo(90), shared), trust(late, inflatedTo(90), shared)))
+        .map(Trust::details)
+        .allSatisfy(text -> assertThat(text).containsOnlyOnce("busy").doesNotContain("p95"));
+    assertThat(trust(late, shared).details()).contains("The service ran on Orca's machine too");
+  }
+
+  @Test
+  void namesADoubtOfBothComparedRunsOnce() {
+    Fault dumps = new Fault.TargetPausedByDumps("shop", 0.2);
+    String busy = "Orca's machine was busy. The times may be too high.";
+
+    assertThat(trust(inflatedTo(90)).detailsBeside(trust(inflatedTo(70)))).isEqualTo(busy);
+    assertThat(trust(inflatedTo(90), dumps).detailsBeside(trust(inflatedTo(70))))
+        .isEqualTo(
+            "Later run: Orca's thread dumps paused the target for 20% of the time. Both runs: " + busy);
+    assertThat(trust().detailsBeside(trust(inflatedTo(70))))
+        .isEqualTo("Earlier run: " + busy + " Later run: Orca generated the whole load on time.");
+  }
+
+  private static Trust trust(Fault... faults) {
+    return new Trust(passed().faults(List.of(faults)).build());
+  }
+
+  private static Fault inflatedTo(long millis) {
+    return new Fault.TimesInflated("buy", Duration.ofMillis(millis), Duration.ofMillis(20));
   }
 
   private static RunReportDataBuilder by(Launch launch, RunReportDataBuilder report) {
