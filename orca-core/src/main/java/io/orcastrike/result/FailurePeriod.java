@@ -41,4 +41,7 @@ public interface FailurePeriod {
    * that, and always while the run is in progress.
    */
   boolean recovered();
+
+  /** Tells whether the planned load had not changed in the 5 s before it began. */
+  boolean beganInSteadyLoad();
 }

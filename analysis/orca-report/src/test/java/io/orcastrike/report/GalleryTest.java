@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.result.ProbeResult;
 import io.orcastrike.api.RequirementException;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
@@ -313,7 +314,10 @@ class GalleryTest {
                     }))
         .threshold(FEW_ERRORS);
 
-    assertAnswer("failed-hang", report());
+    RunReportDataBuilder report = report();
+    assertAnswer("failed-hang", report);
+    assertThat(with(new Fault.SharedMachineBusy(0.98), report).build().answer().next().getLast().text())
+        .contains("--jvm");
   }
 
   @Test
@@ -875,6 +879,17 @@ class GalleryTest {
         .threshold(p95().eachRequest().below(ofMillis(500)));
 
     assertAnswer("failed-beside-undecided", report());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 'log, from 10:15:16 UTC'", "14, orca find Shop.java", "30, orca find Shop.java"})
+  void pointsToTheLogOnlyIfTheLoadWasSteady(int rampSeconds, String next) throws Exception {
+    plan.load("clerks", users(1).rampTo(10, ofSeconds(rampSeconds)).hold(ofSeconds(20)))
+        .scenario("work", it -> call(it, "search", run.millis() < 15_000 ? 200 : 1_200))
+        .threshold(p95().below(ofSeconds(1)));
+    RunReport report = report().probes(List.of(new ProbeResult("JvmProbe", true))).build();
+
+    assertThat(report.answer().next().getLast().text()).contains(next);
   }
 
   private Plan.Builder buyers() {

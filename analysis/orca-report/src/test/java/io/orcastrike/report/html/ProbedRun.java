@@ -65,7 +65,7 @@ final class ProbedRun {
                     .period(
                         Optional.of(
                             new FailurePeriodData(
-                                Duration.ofSeconds(30), Optional.empty(), 120, 0, false)))
+                                Duration.ofSeconds(30), Optional.empty(), 120, 0, false, false)))
                     .build()))
         .targetSeries(target)
         .findings(List.of(finding))

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import java.util.stream.IntStream;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
@@ -17,6 +18,8 @@ import java.util.Optional;
 record FailurePeriods(LoadPeriods load, boolean endedWell, List<Fault.Stall> stalls) {
   /** A failure that shows this close to the end of a stall is put down to it. */
   private static final int STALL_SLACK_SECONDS = 3;
+
+  private static final int STEADY_SECONDS = 5;
 
   /** Returns periods from which the service is not known to have recovered. */
   static FailurePeriods withoutRecovery(LoadPeriods load) {
@@ -39,7 +42,17 @@ record FailurePeriods(LoadPeriods load, boolean endedWell, List<Fault.Stall> sta
             : Optional.empty(),
         planned(middle, true),
         Math.round(planned(middle, false)),
-        endedWell && metAtEnd && failed.until() <= LastSeconds.start(load));
+        endedWell && metAtEnd && failed.until() <= LastSeconds.start(load), isSteadyAt(middle));
+  }
+
+  private boolean isSteadyAt(double time) {
+    return IntStream.rangeClosed(1, STEADY_SECONDS)
+        .mapToDouble(seconds -> time - seconds)
+        .allMatch(
+            earlier ->
+                earlier > 0
+                    && planned(earlier, true) == planned(time, true)
+                    && planned(earlier, false) == planned(time, false));
   }
 
   /** The requests of a stall count when it is over, but the trouble began with the stall. */

@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal.wording;
 
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Answer.Line;
@@ -326,7 +327,7 @@ public final class Cause {
       return remedy();
     }
     return knownRemedy()
-        .or(() -> NextSteps.firstAdvice(warnings(Fault.Disturbance.class::isInstance)))
+        .or(this::againstDisturbance)
         .or(() -> report.probes().isEmpty() ? Optional.of(steps.probe()) : Optional.empty());
   }
 
@@ -380,14 +381,35 @@ public final class Cause {
         period.filter(it -> it.from().isEmpty() && it.recovered()).flatMap(Period::until);
     return coldUntil
         .map(NextSteps::warmUp)
-        .or(() -> NextSteps.firstAdvice(warnings(Fault.Disturbance.class::isInstance)))
+        .or(this::againstDisturbance)
         .or(
             () ->
                 period
                     .filter(it -> it.stall().isPresent())
                     .flatMap(Period::from)
                     .map(steps::readLog))
-        .orElseGet(() -> report.probes().isEmpty() ? steps.probe() : steps.searchLower());
+        .orElseGet(() -> report.probes().isEmpty() ? steps.probe() : afterProbes(worst));
+  }
+
+  /** A busy machine explains slow responses, but hardly those that never came. */
+  private Optional<List<Line>> againstDisturbance() {
+    return hasErrors() && failures.mostlyTimedOut()
+        ? Optional.empty()
+        : NextSteps.firstAdvice(warnings(Fault.Disturbance.class::isInstance));
+  }
+
+  /** If the service had coped with the same load until then, something else must have changed. */
+  private List<Line> afterProbes(Breach worst) {
+    return worst
+        .period()
+        .flatMap(Period::from)
+        .filter(any -> worst.limit().period().filter(FailurePeriod::beganInSteadyLoad).isPresent())
+        .map(steps::readLog)
+        .orElseGet(
+            () ->
+                wasProbed()
+                    ? steps.searchLower()
+                    : NextSteps.say("correct the probe, which recorded nothing, and run the test again"));
   }
 
   /** Returns the step that shows why a user left, if one did. */

@@ -170,7 +170,7 @@ class RunAnswerTest {
 
     assertThat(next(slow)).endsWith("orca run Shop.java --jvm http://localhost:8080");
     assertThat(next(slow.probes(List.of(new ProbeResult("JvmProbe", false)))))
-        .noneMatch(line -> line.contains("--jvm"));
+        .containsExactly("Correct the probe, which recorded nothing, and run the test again.");
     assertThat(next(slow.probes(List.of(new ProbeResult("JvmProbe", true)))))
         .endsWith("orca find Shop.java");
   }
