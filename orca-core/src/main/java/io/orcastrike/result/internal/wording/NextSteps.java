@@ -63,11 +63,12 @@ public record NextSteps(RunInfo info) {
     return scaled("give Orca more free processors, or lower the load", scale.doubleValue());
   }
 
+  /** A baseline has no runs with the other load, and one that is read-only would reject it. */
   private List<Line> scaled(String advice, double scale) {
     String value = Formats.exact(scale);
     return step(
         advice,
-        sameCommand(option("scale", value))
+        sameCommand(Commands.withoutBaseline(launch().run()), option("scale", value))
             .or(() -> java("scale = " + value, ".scale(" + value + ")"))
             .filter(any -> !info.isTrial())); // a search takes no scale
   }
@@ -85,7 +86,7 @@ public record NextSteps(RunInfo info) {
     }
     boolean isLocal = LOOPBACK.contains(service.get().host());
     String origin = info.targets().getFirst();
-    String url = origin.matches("https?://.*") ? origin : "http://" + service.get();
+    String url = origin.matches("(https?|grpc)://.*") ? origin : "http://" + service.get();
     String jvm = isLocal ? url : new Target(service.get().host(), JMX_PORT).toString();
     return step(
         "if the service runs on Java, %slet Orca watch its threads"
@@ -178,7 +179,7 @@ public record NextSteps(RunInfo info) {
   }
 
   private Optional<Line> runCommand(String options) {
-    return sameCommand(Launch.isMasked(launch().run()) ? options : scale() + options);
+    return sameCommand(launch().run(), Launch.isMasked(launch().run()) ? options : scale() + options);
   }
 
   private String scale() {
@@ -186,10 +187,11 @@ public record NextSteps(RunInfo info) {
   }
 
   /** If the run's command held a secret, only the options to add to it can be shown. */
-  private Optional<Line> sameCommand(String options) {
-    return Launch.isMasked(launch().run())
-        ? Optional.of(options).filter(it -> !it.isEmpty()).map(NextSteps::ownCommand)
-        : command(launch().run(), options);
+  private Optional<Line> sameCommand(String run, String options) {
+    String changes = run.equals(launch().run()) ? options : options + " and no baseline";
+    return Launch.isMasked(run)
+        ? Optional.of(changes).filter(it -> !it.isEmpty()).map(NextSteps::ownCommand)
+        : command(run, options);
   }
 
   /** Stands for a command that cannot be shown. */

@@ -34,7 +34,7 @@ public final class JmxTarget {
   private static final Pattern ADDRESS =
       Pattern.compile("([\\w.-]+|\\[[0-9a-fA-F:.]+]):([1-9][0-9]{0,4})");
 
-  private static final Pattern URL = Pattern.compile("(?i)https?://.*");
+  private static final Pattern URL = Pattern.compile("(?i)(https?|grpc)://.*");
 
   /** Where the JVM is. */
   private sealed interface Place {}

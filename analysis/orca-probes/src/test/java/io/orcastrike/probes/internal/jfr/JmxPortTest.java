@@ -54,6 +54,11 @@ class JmxPortTest {
   }
 
   @Test
+  void acceptsTheAddressOfAGrpcService() {
+    assertThat(JmxTarget.parse("grpc://localhost:9090").name()).isEqualTo("localhost:9090");
+  }
+
+  @Test
   void runsDocumentedRecipeBehindForwardedPort() throws Exception {
     DocPage page = DocPage.read("docs/guides/diagnosis.md");
     String run = page.block("shop:9010 --jvm-require-tls");

@@ -1,5 +1,7 @@
 package io.orcastrike.report.internal.answer;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.orcastrike.result.internal.wording.Trust;
 import static io.orcastrike.report.internal.table.Nodes.request;
 import static io.orcastrike.report.internal.table.Nodes.run;
@@ -220,6 +222,44 @@ class RunAnswerTest {
 
   private static Fault inflatedTo(long millis) {
     return new Fault.TimesInflated("buy", Duration.ofMillis(millis), Duration.ofMillis(20));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "COMMAND_LINE | orca run A --baseline 'Al'\\''s runs' --baseline-read-only --only b | orca run A --only b --scale 2",
+        "COMMAND_LINE | orca run A --baseline \"a b\" --baseline-ignore c | orca run A --scale 2",
+        "COMMAND_LINE | orca run 'A --baseline b' | orca run 'A --baseline b' --scale 2",
+        "COMMAND_LINE | orca run *** --baseline b | (your command, with --scale 2 and no baseline)",
+        "MAVEN | mvn '-Dorca.baseline=a b' -Dorca.baselineReadOnly=true -o | mvn -o -Dorca.scale=2"
+      })
+  @DisabledOnOs(OS.WINDOWS)
+  void offersAnotherScaleWithoutTheBaseline(Launch.Tool tool, String run, String offered) {
+    assertThat(next(by(new Launch(tool, run, "", "", ""), passed()))).endsWith(offered);
+  }
+
+  @Test
+  void namesTheJvmOfAGrpcServiceByItsOwnAddress() {
+    RunReportDataBuilder slow = failed("p95 < 1 ms");
+    slow.info(
+        RunInfoData.toBuilder(slow.build().info()).targets(List.of("grpc://localhost:9090")).build());
+
+    assertThat(next(slow)).endsWith("orca run Shop.java --jvm grpc://localhost:9090");
+  }
+
+  @Test
+  void wrapsNoStringOfJavaCode() {
+    String code = ".threshold(errorRate().step(\"log in 2 times\").atMost(0.5))";
+    for (int words = 0; words < 40; words++) {
+      Fault reason = new Fault.RunFailed("a ".repeat(words) + code);
+      RunReport report = passed().verdict(Verdict.NOT_COMPLETED).faults(List.of(reason)).build();
+
+      assertThat(onTerminal(report).lines().filter(line -> line.contains(".threshold(")))
+          .isNotEmpty()
+          .allMatch(line -> line.contains(code));
+    }
   }
 
   private static RunReportDataBuilder by(Launch launch, RunReportDataBuilder report) {
