@@ -1,5 +1,12 @@
 package io.orcastrike.cli;
 
+import java.util.TreeSet;
+import java.util.Set;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.nio.file.DirectoryStream;
+import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.option.BaselineOptions;
@@ -101,6 +108,27 @@ class OfferedCommandsTest {
         .contains("mvn orca:run -Dorca.scale=0.5 -Dorca.seed=7");
   }
 
+  @Test
+  void acceptsEveryCommandOfTheGallery() throws IOException {
+    Set<String> commands = new TreeSet<>();
+    try (DirectoryStream<Path> screens =
+        Files.newDirectoryStream(Path.of("../../analysis/orca-report/src/test/resources/gallery"))) {
+      for (Path screen : screens) {
+        commands.addAll(OfferedCommands.in(Files.readString(screen)));
+      }
+    }
+
+    assertThat(commands).map(command -> parse(command).name()).contains("run", "find", "check");
+  }
+
+  @Test
+  void noticesAWrongOptionOnAContinuedLine() {
+    String screen = "  Repeat   orca run Shop.java \\\n             --trials 3\n";
+
+    assertThatThrownBy(() -> OfferedCommands.in(screen).forEach(this::parse))
+        .hasMessageEndingWith("orca run Shop.java --trials 3");
+  }
+
   private static NextSteps steps(Launch launch) {
     return new NextSteps(
         RunInfoData.toBuilder(Examples.INFO).scale(0.5).seed(7).launch(launch).build());
@@ -137,19 +165,7 @@ class OfferedCommandsTest {
         .toList();
   }
 
-  private CommandSpec parse(String command) throws CliException {
-    List<String> words =
-        Pattern.compile("(?:'[^']*'|[^ '])+")
-            .matcher(command)
-            .results()
-            .skip(1)
-            .map(word -> word.group().replace("'", ""))
-            .toList();
-    Console plain = console.console();
-    return new Cli(plain)
-        .commandLine(Configuration.of(plain, words), words)
-        .parseArgs(words.toArray(String[]::new))
-        .subcommand()
-        .commandSpec();
+  private CommandSpec parse(String command) {
+    return OfferedCommands.parse(command, console.console());
   }
 }

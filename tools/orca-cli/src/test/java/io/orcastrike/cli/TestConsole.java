@@ -66,8 +66,14 @@ public final class TestConsole {
         TerminalCapabilities.PLAIN);
   }
 
+  /** Runs a command, and checks that the parser accepts each one that it prints as a next step. */
   public int run(String... arguments) {
-    return new Cli(console()).run(arguments);
+    int printed = out.toString(StandardCharsets.UTF_8).length();
+    Console console = console();
+    int exitCode = new Cli(console).run(arguments);
+    OfferedCommands.in(out.toString(StandardCharsets.UTF_8).substring(printed))
+        .forEach(command -> OfferedCommands.parse(command, console));
+    return exitCode;
   }
 
   /** Returns the output, with each wrapped sentence or command of an answer on one line. */
