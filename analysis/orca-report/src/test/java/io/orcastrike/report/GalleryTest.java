@@ -867,16 +867,16 @@ class GalleryTest {
 
   @Test
   void marksAnUndecidedRequestAboveItsLimit() throws Exception {
-    run.throttle(ofMillis(200), ofMillis(1_050), ofSeconds(30));
+    run.throttle(ofMillis(25), ofMillis(188), ofSeconds(30));
     buyers()
         .scenario(
             "buy",
             it -> {
-              call(it, "catalog", 450);
+              call(it, "catalog", it.number() % 2 == 0 ? 195 : 40);
               call(it, "cart", 10);
               call(it, "pay", 2_000);
             })
-        .threshold(p95().eachRequest().below(ofMillis(500)));
+        .threshold(p95().eachRequest().below(ofMillis(200)));
 
     assertAnswer("failed-beside-undecided", report());
   }
