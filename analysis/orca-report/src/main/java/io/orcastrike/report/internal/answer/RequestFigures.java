@@ -238,6 +238,9 @@ final class RequestFigures {
     if (showsTimes && all.failed() > 0) {
       note.add("the times leave out failures");
     }
+    if (rows().anyMatch(row -> status(row).equals(Optional.of(StatusStyle.DOUBTFUL)))) {
+      note.add("a row with ? is beyond its limit, but undecided");
+    }
     long repeated = report.counters().getOrDefault(Traffic.REPEATED_AFTER_401.counter(), 0L);
     if (repeated > 0) {
       note.add(
