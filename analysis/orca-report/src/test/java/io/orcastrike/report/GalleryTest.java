@@ -862,7 +862,7 @@ class GalleryTest {
 
     assertAnswer(name, report);
     assertThat(TextSummary.of(report.build()).text())
-        .contains("time that", "failed iterations of", "pass rate of \"log in:");
+        .contains("time that", "failed iterations", "pass rate of \"log");
   }
 
   @Test

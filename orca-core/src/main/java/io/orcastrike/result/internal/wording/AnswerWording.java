@@ -91,7 +91,7 @@ public final class AnswerWording {
             deliveries.failures().stream(),
             reasons.stream().map(ToldFault::text),
             breaches.stream().map(Breach::explanation),
-            Breach.replacements(breaches)
+            Breach.replacements(report)
                 .filter(any -> hasOwnLimits() && report.measured().succeeded() > 0)
                 .stream())
         .flatMap(texts -> texts)

@@ -193,7 +193,7 @@ class RunAnswerTest {
   @Test
   void saysOnceThatTheMachineWasBusy() {
     Fault shared = new Fault.SharedMachineBusy(0.98);
-    Fault late = new Fault.LagIgnored(new Fault.UsersDelayed("buyers", 0.4));
+    Fault late = new Fault.LagIgnored(new Fault.UsersDelayed("buyers", 0.4, Optional.empty()));
 
     assertThat(
             List.of(
