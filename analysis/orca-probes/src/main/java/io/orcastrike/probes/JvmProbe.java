@@ -42,10 +42,11 @@ public final class JvmProbe implements Probe {
   /**
    * Returns a probe for a JVM, without connecting to it yet.
    *
-   * @param target the URL of its service on this machine, as in {@code http://localhost:8080} or {@code grpc://localhost:9090},
-   *     which stands for the process that listens on that port; the id of a process; or its JMX
-   *     port, as in {@code shop:9010} or {@code [::1]:9010}. A process must be of the same user,
-   *     and may be this process. A JMX port may be forwarded under any host and number
+   * @param target the URL of its service on this machine, as in {@code http://localhost:8080} or
+   *     {@code grpc://localhost:9090}, which stands for the process that listens on that port; the
+   *     id of a process; or its JMX port, as in {@code shop:9010} or {@code [::1]:9010}. A process
+   *     must be of the same user, and may be this process. A JMX port may be forwarded under any
+   *     host and number
    * @throws IllegalArgumentException if it is none of these
    */
   public static JvmProbe of(String target) {

@@ -1,7 +1,5 @@
 package io.orcastrike.report;
 
-import io.orcastrike.result.ProbeResult;
-import io.orcastrike.api.RequirementException;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.failedTime;
@@ -18,6 +16,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
+import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
@@ -29,6 +28,7 @@ import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Launch;
+import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
@@ -316,7 +316,13 @@ class GalleryTest {
 
     RunReportDataBuilder report = report();
     assertAnswer("failed-hang", report);
-    assertThat(with(new Fault.SharedMachineBusy(0.98), report).build().answer().next().getLast().text())
+    assertThat(
+            with(new Fault.SharedMachineBusy(0.98), report)
+                .build()
+                .answer()
+                .next()
+                .getLast()
+                .text())
         .contains("--jvm");
   }
 
@@ -851,11 +857,12 @@ class GalleryTest {
               it.check("has a title", hasTitle);
               it.step(
                   "log in",
-                  (Iteration.Action) () -> {
-                    run.sleep(900);
-                    it.check("log in: redirected", false); // as an HTTP client does
-                                          throw new RequirementException("redirected, expected /, was status 200");
-                  });
+                  (Iteration.Action)
+                      () -> {
+                        run.sleep(900);
+                        it.check("log in: redirected", false); // as an HTTP client does
+                        throw new RequirementException("redirected, expected /, was status 200");
+                      });
             })
         .threshold(FEW_ERRORS);
     RunReportDataBuilder report = report();

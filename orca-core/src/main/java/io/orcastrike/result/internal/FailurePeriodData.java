@@ -6,5 +6,10 @@ import java.util.Optional;
 
 /** The implementation of {@link FailurePeriod}. */
 public record FailurePeriodData(
-    Duration from, Optional<Duration> until, double arrivalRate, long users, boolean recovered, boolean beganInSteadyLoad)
+    Duration from,
+    Optional<Duration> until,
+    double arrivalRate,
+    long users,
+    boolean recovered,
+    boolean beganInSteadyLoad)
     implements FailurePeriod {}

@@ -1,13 +1,7 @@
 package io.orcastrike.cli;
 
-import java.util.TreeSet;
-import java.util.Set;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.file.DirectoryStream;
-import java.io.IOException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.Configuration;
@@ -18,12 +12,16 @@ import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.wording.NextSteps;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -112,7 +110,8 @@ class OfferedCommandsTest {
   void acceptsEveryCommandOfTheGallery() throws IOException {
     Set<String> commands = new TreeSet<>();
     try (DirectoryStream<Path> screens =
-        Files.newDirectoryStream(Path.of("../../analysis/orca-report/src/test/resources/gallery"))) {
+        Files.newDirectoryStream(
+            Path.of("../../analysis/orca-report/src/test/resources/gallery"))) {
       for (Path screen : screens) {
         commands.addAll(OfferedCommands.in(Files.readString(screen)));
       }

@@ -288,7 +288,8 @@ final class RandomReports {
                         maybe(this::time),
                         random.nextDouble(),
                         whole(),
-                        random.nextBoolean(), false)))
+                        random.nextBoolean(),
+                        false)))
         .remark(maybe(() -> any(Remark.class)))
         .scenario(maybe(this::text))
         .step(depth == 0 ? Optional.of(text()) : maybe(this::text))

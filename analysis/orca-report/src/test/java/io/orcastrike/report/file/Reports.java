@@ -67,7 +67,12 @@ final class Reports {
             OptionalDouble.of(9),
             Optional.of(
                 new FailurePeriodData(
-                    Duration.ofSeconds(3), Optional.of(Duration.ofSeconds(5)), 120, 0, true, false)));
+                    Duration.ofSeconds(3),
+                    Optional.of(Duration.ofSeconds(5)),
+                    120,
+                    0,
+                    true,
+                    false)));
     return RunReportData.toBuilder(SampleReports.failed())
         .faults(
             List.of(

@@ -67,7 +67,12 @@ class LedgerReportTest {
             .period(
                 Optional.of(
                     new FailurePeriodData(
-                        Duration.ofSeconds(2), Optional.of(Duration.ofSeconds(3)), 0, 0, false, false)))
+                        Duration.ofSeconds(2),
+                        Optional.of(Duration.ofSeconds(3)),
+                        0,
+                        0,
+                        false,
+                        false)))
             .build();
     return RunReportData.toBuilder(SampleReports.passed())
         .thresholds(List.of(lost))

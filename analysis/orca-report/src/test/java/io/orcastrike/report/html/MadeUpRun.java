@@ -214,7 +214,8 @@ public final class MadeUpRun {
             .observed(OptionalDouble.of(1_870))
             .period(
                 Optional.of(
-                    new FailurePeriodData(Duration.ofSeconds(30), Optional.empty(), 0, 0, false, false)))
+                    new FailurePeriodData(
+                        Duration.ofSeconds(30), Optional.empty(), 0, 0, false, false)))
             .remark(new Remark.Quoted(any))
             .build(),
         ThresholdResultData.builder(Threshold.parse("errorRate < 5%"), Origin.PLAN, State.PASSED)

@@ -88,7 +88,8 @@ class OverviewSectionTest {
 
   private static ThresholdResult failedFrom(int second) {
     return limit("p99 < 5 ms", State.FAILED)
-        .period(new FailurePeriodData(Duration.ofSeconds(second), Optional.empty(), 0, 0, false, false))
+        .period(
+            new FailurePeriodData(Duration.ofSeconds(second), Optional.empty(), 0, 0, false, false))
         .build();
   }
 

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import java.util.stream.IntStream;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
@@ -8,6 +7,7 @@ import io.orcastrike.result.internal.FailurePeriodData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Places the failures of thresholds in the load of a run.
@@ -42,7 +42,8 @@ record FailurePeriods(LoadPeriods load, boolean endedWell, List<Fault.Stall> sta
             : Optional.empty(),
         planned(middle, true),
         Math.round(planned(middle, false)),
-        endedWell && metAtEnd && failed.until() <= LastSeconds.start(load), isSteadyAt(middle));
+        endedWell && metAtEnd && failed.until() <= LastSeconds.start(load),
+        isSteadyAt(middle));
   }
 
   private boolean isSteadyAt(double time) {

@@ -99,7 +99,8 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   /**
    * Names the thresholds that would replace the defaults that failed. It leaves out a default if a
-   * limit of the plan failed on the same topic or fault, since replacing it would not change the verdict.
+   * limit of the plan failed on the same topic or fault, since replacing it would not change the
+   * verdict.
    */
   static Optional<String> replacements(RunReport report) {
     List<Breach> all = all(report);
@@ -109,7 +110,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
         all.stream()
             .filter(each -> each.hasFailed() && each.limit.origin() == Origin.DEFAULT)
             .filter(each -> own.stream().noneMatch(it -> it.hasFailed(each.topic())))
-.filter(each -> own.stream().noneMatch(it -> repetitions.repeats(each, it)))
+            .filter(each -> own.stream().noneMatch(it -> repetitions.repeats(each, it)))
             .map(Breach::limit)
             .toList());
   }

@@ -1,12 +1,12 @@
 package io.orcastrike.result.internal.wording;
 
-import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Load;
@@ -409,7 +409,8 @@ public final class Cause {
             () ->
                 wasProbed()
                     ? steps.searchLower()
-                    : NextSteps.say("correct the probe, which recorded nothing, and run the test again"));
+                    : NextSteps.say(
+                        "correct the probe, which recorded nothing, and run the test again"));
   }
 
   /** Returns the step that shows why a user left, if one did. */

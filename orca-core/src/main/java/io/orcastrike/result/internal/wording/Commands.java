@@ -1,7 +1,7 @@
 package io.orcastrike.result.internal.wording;
 
-import java.util.regex.Pattern;
 import io.orcastrike.core.internal.bundle.Platform;
+import java.util.regex.Pattern;
 
 /** Command lines that the summary and the report offer. */
 public final class Commands {

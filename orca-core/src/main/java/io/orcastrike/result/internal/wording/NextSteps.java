@@ -179,7 +179,8 @@ public record NextSteps(RunInfo info) {
   }
 
   private Optional<Line> runCommand(String options) {
-    return sameCommand(launch().run(), Launch.isMasked(launch().run()) ? options : scale() + options);
+    return sameCommand(
+        launch().run(), Launch.isMasked(launch().run()) ? options : scale() + options);
   }
 
   private String scale() {

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the failed defaults that say nothing new. One fault, such as a wrong password, can break the
- * defaults on requests, iterations, checks and the users' time all at once.
+ * Finds the failed defaults that say nothing new. One fault, such as a wrong password, can break
+ * the defaults on requests, iterations, checks and the users' time all at once.
  */
 public final class Repetitions {
   private final boolean mostlyTimedOut;
@@ -25,7 +25,9 @@ public final class Repetitions {
     faults = breaches.stream().flatMap(each -> each.limit().faults().stream()).distinct().toList();
   }
 
-  /** Returns the breaches, without a default if worse ones have its main fault and all its others. */
+  /**
+   * Returns the breaches, without a default if worse ones have its main fault and all its others.
+   */
   public List<Breach> distinct() {
     List<Breach> distinct = new ArrayList<>();
     Set<Object> main = new HashSet<>();

@@ -129,8 +129,7 @@ public record Trust(RunReport report) {
     if (suspension().isPresent()) {
       return List.of(FaultWording.suspended(suspension().get()));
     }
-    List<String> clauses =
-        new ArrayList<>(Texts.few(doubts().stream().map(this::text).toList()));
+    List<String> clauses = new ArrayList<>(Texts.few(doubts().stream().map(this::text).toList()));
     if (!bestCase().isEmpty()) {
       clauses.add(bestCase());
     }
@@ -186,7 +185,8 @@ public record Trust(RunReport report) {
         .filter(each -> each.part() == ToldFault.Part.TRUST)
         .filter(each -> hasTimes() || !(each.faults().getFirst() instanceof Fault.Lag))
         .filter(each -> !isShared || !(each.faults().getFirst() instanceof Fault.TargetMachineBusy))
-        .filter(each -> !(each.fault() instanceof Fault.TimesInflated && (isShared || wasTooBusy())))
+        .filter(
+            each -> !(each.fault() instanceof Fault.TimesInflated && (isShared || wasTooBusy())))
         .filter(each -> seen.add(each.advice().orElse(each.text())))
         .toList();
   }

@@ -231,12 +231,12 @@ public final class CapacityAnswer {
 
   private static List<String> doubts(TrialRun run, Predicate<Fault> matters) {
     Trust trust = new Trust(run.report());
-    return Texts.few(trust
-            .doubts().stream()
-                .filter(each -> each.faults().stream().anyMatch(matters))
-                .filter(each -> !run.trial().reasons().contains(each.text()))
-                .map(each -> at(run.trial(), trust.text(each)))
-                .toList());
+    return Texts.few(
+        trust.doubts().stream()
+            .filter(each -> each.faults().stream().anyMatch(matters))
+            .filter(each -> !run.trial().reasons().contains(each.text()))
+            .map(each -> at(run.trial(), trust.text(each)))
+            .toList());
   }
 
   private long count(double load, Outcome outcome) {

@@ -1,6 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import io.orcastrike.result.internal.wording.Repetitions;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -15,6 +14,7 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.result.internal.wording.Limits;
 import io.orcastrike.result.internal.wording.Period;
+import io.orcastrike.result.internal.wording.Repetitions;
 import io.orcastrike.result.internal.wording.ThresholdWords;
 import io.orcastrike.result.internal.wording.Trust;
 import java.util.Comparator;

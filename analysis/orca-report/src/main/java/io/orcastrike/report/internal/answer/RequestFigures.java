@@ -52,7 +52,8 @@ final class RequestFigures {
             .flatMap(Breach::scenariosOutsideRequests)
             .distinct()
             .flatMap(name -> unnamedRows(report.measured().scenario(name)))
-.map(Row::name).toList();
+            .map(Row::name)
+            .toList();
     beyondLimit =
         report.thresholds().stream()
             .flatMap(Limits::byRequest)
@@ -137,7 +138,7 @@ final class RequestFigures {
     return rows.sorted(
             Comparator.comparingInt(
                     (Row row) -> isBlamed(row) ? blamed.indexOf(row.name) : blamed.size())
-.thenComparing(row -> status(row).isEmpty())
+                .thenComparing(row -> status(row).isEmpty())
                 .thenComparingLong(row -> -row.stats.failed())
                 .thenComparing(
                     row -> time.apply(row).orElse(Duration.ZERO), Comparator.reverseOrder()))

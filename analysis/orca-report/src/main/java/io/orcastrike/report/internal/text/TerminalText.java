@@ -13,7 +13,8 @@ public final class TerminalText {
   private static final Pattern TO_COPY = Pattern.compile("^[\\w.:~(-]*[/\\\\]|^\\.");
 
   /** A space, unless it is between a time and its unit, or in a string that Java code passes. */
-  private static final Pattern BETWEEN_WORDS = Pattern.compile("(?:(?<!\\d) | (?!m?s\\b))(?<!\\w\\(\"[^\"]{1,200})");
+  private static final Pattern BETWEEN_WORDS =
+      Pattern.compile("(?:(?<!\\d) | (?!m?s\\b))(?<!\\w\\(\"[^\"]{1,200})");
 
   private TerminalText() {}
 

@@ -1,8 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.orcastrike.result.internal.wording.Trust;
 import static io.orcastrike.report.internal.table.Nodes.request;
 import static io.orcastrike.report.internal.table.Nodes.run;
 import static io.orcastrike.report.internal.table.Nodes.scenario;
@@ -45,6 +42,7 @@ import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Trust;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,6 +64,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the gallery cannot show: that all outputs agree, and the edges of the rules. */
 @Tag("slow")
@@ -197,7 +197,9 @@ class RunAnswerTest {
 
     assertThat(
             List.of(
-                trust(inflatedTo(90)), trust(inflatedTo(90), shared), trust(late, inflatedTo(90), shared)))
+                trust(inflatedTo(90)),
+                trust(inflatedTo(90), shared),
+                trust(late, inflatedTo(90), shared)))
         .map(Trust::details)
         .allSatisfy(text -> assertThat(text).containsOnlyOnce("busy").doesNotContain("p95"));
     assertThat(trust(late, shared).details()).contains("The service ran on Orca's machine too");
@@ -211,7 +213,8 @@ class RunAnswerTest {
     assertThat(trust(inflatedTo(90)).detailsBeside(trust(inflatedTo(70)))).isEqualTo(busy);
     assertThat(trust(inflatedTo(90), dumps).detailsBeside(trust(inflatedTo(70))))
         .isEqualTo(
-            "Later run: Orca's thread dumps paused the target for 20% of the time. Both runs: " + busy);
+            "Later run: Orca's thread dumps paused the target for 20% of the time. Both runs: "
+                + busy);
     assertThat(trust().detailsBeside(trust(inflatedTo(70))))
         .isEqualTo("Earlier run: " + busy + " Later run: Orca generated the whole load on time.");
   }
@@ -229,7 +232,8 @@ class RunAnswerTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "COMMAND_LINE | orca run A --baseline 'Al'\\''s runs' --baseline-read-only --only b | orca run A --only b --scale 2",
+        "COMMAND_LINE | orca run A --baseline 'Al'\\''s runs' --baseline-read-only --only b | orca"
+            + " run A --only b --scale 2",
         "COMMAND_LINE | orca run A --baseline \"a b\" --baseline-ignore c | orca run A --scale 2",
         "COMMAND_LINE | orca run 'A --baseline b' | orca run 'A --baseline b' --scale 2",
         "COMMAND_LINE | orca run *** --baseline b | (your command, with --scale 2 and no baseline)",
@@ -244,7 +248,9 @@ class RunAnswerTest {
   void namesTheJvmOfAGrpcServiceByItsOwnAddress() {
     RunReportDataBuilder slow = failed("p95 < 1 ms");
     slow.info(
-        RunInfoData.toBuilder(slow.build().info()).targets(List.of("grpc://localhost:9090")).build());
+        RunInfoData.toBuilder(slow.build().info())
+            .targets(List.of("grpc://localhost:9090"))
+            .build());
 
     assertThat(next(slow)).endsWith("orca run Shop.java --jvm grpc://localhost:9090");
   }
