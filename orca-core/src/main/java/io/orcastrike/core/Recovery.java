@@ -59,7 +59,8 @@ public final class Recovery {
 
   /**
    * Reads the run's journal, waits for the sinks, and returns a report with the verdict {@link
-   * Verdict#NOT_COMPLETED}.
+   * Verdict#NOT_COMPLETED}. Once a sink has saved {@code result.json} in the run's folder, the
+   * journal is removed.
    *
    * @throws IOException if the journal cannot be read, the leader is still running, or the folder
    *     already has this run's {@code result.json}

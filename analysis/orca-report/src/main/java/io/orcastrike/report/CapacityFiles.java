@@ -43,12 +43,10 @@ final class CapacityFiles {
     this.base = given;
   }
 
-  /** Moves away what an earlier search has left in the folder that was asked for. */
-  void begin() {
+  /** Claims the folder that was asked for, if any. */
+  @Nullable ResultFolder claim() {
     Path folder = base;
-    if (folder != null) {
-      EarlierFiles.moveAway(folder);
-    }
+    return folder == null ? null : ResultFolder.claim(folder);
   }
 
   /** Tells whether files are written at all. */

@@ -144,7 +144,12 @@ public final class CapacityFinder {
     if (used.getAndSet(true)) {
       throw new IllegalStateException("the search has already been started");
     }
-    files.begin();
+    try (ResultFolder claimed = files.claim()) {
+      return search(listener);
+    }
+  }
+
+  private Result search(Listener listener) throws TestNotFoundException, InterruptedException {
     trials.run(listener);
     SearchSettings settings = trials.settings();
     CapacitySearch search = settings.search();
@@ -277,8 +282,8 @@ public final class CapacityFinder {
 
     /**
      * Writes {@code capacity.json}, {@code report.html}, {@code summary.md} and a subfolder per
-     * trial into a folder, after moving an earlier search's files away. By default no files are
-     * written.
+     * trial into a folder, which the search {@linkplain ResultFolder#claim claims}. By default no
+     * files are written.
      */
     public Builder folder(Path path) {
       folder = path;

@@ -30,6 +30,9 @@ import java.util.function.Function;
  * Orca.test(ShopTest::new).sink(ResultFiles.in(Path.of("target/shop"))).start();
  * }</pre>
  *
+ * <p>It replaces an earlier run's files, but not those of other tools. To set the earlier run aside
+ * before the new one starts, {@linkplain ResultFolder#claim claim} the folder.
+ *
  * <p>Serves one run. Safe for use by many threads.
  */
 @Experimental
@@ -67,20 +70,6 @@ public final class ResultFiles implements OutcomeSink {
   /** Returns the folder of a run. */
   public Path folder(String runId) {
     return folders.apply(runId);
-  }
-
-  /**
-   * Returns the folder of a run, after moving an earlier run's files to a sibling folder with the
-   * suffix {@code .1}, or the next free number. If the folder is a volume, or its parent is
-   * read-only, they go to its subfolder {@code earlier.1}. With {@code
-   * builder.folder(files::prepare)}, the leader's journal is kept there too. Without this call,
-   * earlier files are overwritten.
-   *
-   * @throws java.io.UncheckedIOException if a run still writes there, or a file cannot be moved
-   */
-  public Path prepare(String runId) {
-    EarlierFiles.moveAway(folder(runId));
-    return folder(runId);
   }
 
   @Override

@@ -5,6 +5,7 @@ import static io.orcastrike.api.Rate.perSecond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
@@ -107,6 +108,16 @@ class EmbeddingTest {
   }
 
   @Test
+  void refusesToReplaceAForeignJournal() throws Exception {
+    Path diary = Files.writeString(PrivateFolder.makeIn(folder).resolve("journal"), "Dear diary");
+
+    assertThatThrownBy(test(Duration.ofMillis(200)).folder(folder)::start)
+        .hasMessageContaining("in the way");
+
+    assertThat(diary).hasContent("Dear diary");
+  }
+
+  @Test
   void failsAndKeepsJournalWhenResultCannotBeWritten() throws Exception {
     Files.createDirectories(folder.resolve("result.json/occupied"));
     Path other = folder.resolve("other");
@@ -149,6 +160,7 @@ class EmbeddingTest {
 
     recovery.report();
 
+    assertThat(PrivateFolder.in(folder)).doesNotExist();
     assertThat(ResultJson.read(folder.resolve(ResultJson.NAME)).verdict())
         .isEqualTo(Verdict.NOT_COMPLETED);
   }

@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.ResultFolder;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.Conclusion;
@@ -106,13 +107,14 @@ public final class OrcaRunner {
     ResultFiles plain = ResultFiles.in(folder);
     ResultFiles files = baseline.filter(any -> !isSmoke()).map(plain::against).orElse(plain);
     run.sink(files);
-    long before = lastModified(folder);
     Run ended;
     String link;
-    try {
-      ended = LoadTestRunner.runToEnd(run);
-    } finally {
-      link = publish(folder, before);
+    try (ResultFolder claimed = ResultFolder.claim(folder)) {
+      try {
+        ended = LoadTestRunner.runToEnd(run);
+      } finally {
+        link = publish(folder);
+      }
     }
     RunReport report = ended.await();
     Deliveries deliveries = ended.deliveries();
@@ -171,9 +173,9 @@ public final class OrcaRunner {
       return Assumptions.abort("the smoke run worked; a capacity search needs -Dorca.smoke=false");
     }
     Path folder = nextFolder();
+    ResultFolder.clear(folder);
     CapacityFinder.Builder search = CapacityFinder.of(() -> configure(runs.get()));
     options.accept(search);
-    long before = lastModified(folder);
     CapacityFinder.Result result;
     try (ShutdownGuard guard = new ShutdownGuard()) {
       CapacityFinder finder = search.folder(folder).build();
@@ -190,7 +192,7 @@ public final class OrcaRunner {
     } catch (TestNotFoundException e) {
       throw new AssertionError(e.getMessage(), e);
     }
-    String link = publish(folder, before);
+    String link = publish(folder);
     String text = TextSummary.of(result).brief().stripTrailing();
     if (result.verdict() != Verdict.PASSED) {
       throw new AssertionError(text);
@@ -212,15 +214,10 @@ public final class OrcaRunner {
     return run.parameters(settings.parameters()).secrets(environment);
   }
 
-  /** Returns the report's timestamp, used to ignore a report left by an earlier build. */
-  private static long lastModified(Path folder) {
-    return folder.resolve(PAGE).toFile().lastModified();
-  }
-
   /** Publishes the report, and returns the line that points to it; empty if there is none. */
-  private String publish(Path folder, long before) {
+  private String publish(Path folder) {
     Path page = folder.resolve(PAGE).toAbsolutePath();
-    if (Files.exists(page) && lastModified(folder) != before) {
+    if (Files.exists(page)) {
       pages.add(page);
       context.publishReportEntry(
           settings.smoke()

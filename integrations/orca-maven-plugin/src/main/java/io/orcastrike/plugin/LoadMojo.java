@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** A goal that generates load and fails the build unless the run passed. */
 @SuppressWarnings("NullAway.Init") // Maven injects the fields
 abstract class LoadMojo extends OrcaMojo {
-  /** The folder for the result files. Default: {@code target/orca}. */
+  /**
+   * The folder for the result files, which also keeps the previous run, but no older one. Default:
+   * {@code target/orca}.
+   */
   @Parameter(property = "orca.out")
   private @Nullable String out;
 

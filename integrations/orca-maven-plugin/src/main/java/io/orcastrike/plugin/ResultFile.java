@@ -1,10 +1,7 @@
 package io.orcastrike.plugin;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Optional;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -40,14 +37,10 @@ final class ResultFile {
     earlierRun = read(RUN);
   }
 
-  /**
-   * Returns why the build must fail, or empty if the run passed. If the run wrote nothing, an
-   * earlier run's files get the suffix {@code .earlier}, so that a CI server does not publish them.
-   */
-  Optional<String> failure(int exitCode) throws IOException {
+  /** Returns why the build must fail, or empty if the run passed. */
+  Optional<String> failure(int exitCode) {
     String run = read(RUN);
     if (run.isEmpty() || run.equals(earlierRun)) {
-      renameEarlierFiles();
       return Optional.of(
           "Orca exited with code %s and wrote no result. See its output above.%s"
               .formatted(exitCode, exitCode == USAGE ? USAGE_HINT : ""));
@@ -59,23 +52,6 @@ final class ResultFile {
     return exitCode == 0
         ? Optional.empty()
         : Optional.of("Orca exited with code %s. See its output above.".formatted(exitCode));
-  }
-
-  private void renameEarlierFiles() throws IOException {
-    for (String name :
-        List.of(
-            "result.json",
-            "report.html",
-            "junit.xml",
-            "summary.md",
-            "profile-slow.collapsed",
-            "profile-fast.collapsed")) {
-      Path earlier = file.resolveSibling(name);
-      if (Files.exists(earlier)) {
-        Files.move(
-            earlier, file.resolveSibling(name + ".earlier"), StandardCopyOption.REPLACE_EXISTING);
-      }
-    }
   }
 
   /** Returns the text at an XPath; empty if the file is absent or truncated. */

@@ -34,7 +34,7 @@ class ResultFileTest {
   void ignoresTheResultOfAnEarlierRun() throws IOException {
     write("earlier", PASSED);
     assertThat(new ResultFile(folder).failure(0)).get().asString().contains("wrote no result");
-    assertThat(folder.toFile().list()).containsExactly("junit.xml.earlier");
+    assertThat(folder.toFile().list()).containsExactly("junit.xml");
   }
 
   @Test

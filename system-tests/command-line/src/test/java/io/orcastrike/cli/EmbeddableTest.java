@@ -62,8 +62,9 @@ class EmbeddableTest {
    * counter that keeps TLS sessions apart, also in a context that clients share. Buffers that
    * nobody uses, with one bound for all clients. The security providers of open tests, which the
    * JVM registers globally. The time of the tests' clock, since a freeze stops the whole JVM. The
-   * threads that are inside a login, so that every client keeps its answers out of logs. The others
-   * hold nothing: a way to set fields, a sink's nothing, a way to start threads.
+   * threads that are inside a login, so that every client keeps its answers out of logs. The locked
+   * folders, since a file lock belongs to the whole process. The others hold nothing: a way to set
+   * fields, a sink's nothing, a way to start threads.
    */
   private static final List<String> KNOWN =
       List.of(
@@ -80,6 +81,7 @@ class EmbeddableTest {
           "io.orcastrike.core.internal.loader.SecurityProviders.ROUTER",
           "io.orcastrike.core.internal.time.FreezeProofClock.LAST",
           "io.orcastrike.http.internal.token.ClientTokens.IN_ANY_LOGIN",
+          "io.orcastrike.report.FolderLock.HELD",
           "io.orcastrike.api.client.Replies.OWN_THREAD",
           "io.orcastrike.http.internal.socket.Expirable.DUE",
           "io.orcastrike.core.internal.leader.SinkRunner$PeriodicTask.NOTHING");

@@ -90,10 +90,9 @@ class RunTest {
     for (int i = 0; i < 3; i++) {
       run("run", "Small.java", "--out", "out", "--note", "run " + i);
     }
-    assertThat(folder.resolve("out.1/result.json")).content().contains("run 0");
-    assertThat(folder.resolve("out.2/result.json")).content().contains("run 1");
+    assertThat(folder.resolve("out/.orca-previous/result.json.old")).content().contains("run 1");
     assertThat(folder.resolve("out/result.json")).content().contains("run 2");
-    assertThat(folder.resolve("out.2/journal-intervals")).isNotEmptyFile();
+    assertThat(folder.resolve("out/.orca-previous/journal-intervals.old")).isNotEmptyFile();
     assertThat(folder.resolve("out/notes")).exists();
   }
 
@@ -105,7 +104,7 @@ class RunTest {
       assertThat(console.run("run", "Small.java", "--out", "out")).isEqualTo(2);
     }
     assertThat(console.err()).contains("in use by a running leader", out.toString());
-    assertThat(folder.resolve("out.1")).doesNotExist();
+    assertThat(folder.resolve("out/.orca-previous")).doesNotExist();
   }
 
   @Test

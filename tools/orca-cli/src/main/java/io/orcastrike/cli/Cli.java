@@ -25,12 +25,16 @@ import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.DurationConverter;
 import io.orcastrike.cli.option.EmptyOptions;
 import io.orcastrike.cli.option.LossPolicyConverter;
+import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.report.ResultFolder;
 import io.orcastrike.result.Verdict;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -112,13 +116,36 @@ final class Cli {
     return words;
   }
 
-  private static int execute(ParseResult parsed, Configuration configuration) {
+  private int execute(ParseResult parsed, Configuration configuration) {
     Integer afterHelp = CommandLine.executeHelpRequest(parsed);
     if (afterHelp != null) {
       return afterHelp;
     }
     EmptyOptions.check(configuration, parsed);
-    return new CommandLine.RunLast().execute(parsed);
+    return clearFolder(parsed.asCommandLineList().getLast().getCommandSpec())
+        ? new CommandLine.RunLast().execute(parsed)
+        : Verdict.USAGE.exitCode();
+  }
+
+  /**
+   * Sets an earlier run aside, so that a run that does not start leaves no old result behind.
+   *
+   * @return false if the folder was refused, and the reason printed
+   */
+  private boolean clearFolder(CommandSpec command) {
+    for (CommandSpec mixin : command.mixins().values()) {
+      if (mixin.userObject() instanceof OutputOptions output
+          && output.out != null
+          && !output.showConfig) {
+        try {
+          ResultFolder.clear(console.directory().resolve(output.out));
+        } catch (UncheckedIOException e) {
+          error("orca: " + TestErrorExplainer.ofFolder(e).getMessage());
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** Turns success into an error if printing failed. */
@@ -204,6 +231,7 @@ final class Cli {
     CommandSpec command = exception.getCommandLine().getCommandSpec();
     error("orca: " + withoutCredentials(exception, arguments));
     console.screen().line("  try: " + command.qualifiedName() + " --help");
+    clearFolder(command);
     return Verdict.USAGE.exitCode();
   }
 

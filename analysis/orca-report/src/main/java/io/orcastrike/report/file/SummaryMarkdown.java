@@ -14,6 +14,7 @@ import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.file.FileKind;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.TrialTable;
@@ -134,6 +135,7 @@ public final class SummaryMarkdown implements OutcomeSink {
                     MarkdownTables.mark(answer.style()),
                     answer.outcome(),
                     plain(answer.headline())));
+    document.append('\n').append(FileKind.SUMMARY_MARK).append('\n');
     addParts(document, answer.opening());
     answer.figures().forEach(figures -> document.append(MarkdownTables.figures(figures)));
     addParts(document, answer.conclusions());

@@ -1,5 +1,8 @@
 package io.orcastrike.core.internal.leader;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.orcastrike.core.internal.bundle.ForeignFileException;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.metrics.Parallel;
 import io.orcastrike.core.internal.protocol.Codec;
@@ -39,14 +42,15 @@ public class JournalWriter implements AutoCloseable {
    * lie beside the result, and are as readable as it is.
    *
    * @param folder empty: nothing is written
-   * @throws IOException if they cannot be created, or a leader is still writing there
+   * @throws IOException if they cannot be created, a leader is still writing there, or another file
+   *     is in the way
    */
   public static JournalWriter begin(Optional<Path> folder) throws IOException {
     if (folder.isEmpty()) {
       return new JournalWriter(null, null);
     }
+    requireReplaceable(PrivateFolder.in(folder.get()));
     Path privateFolder = PrivateFolder.makeIn(folder.get());
-    JournalFile.requireUnused(privateFolder);
     Files.deleteIfExists(privateFolder.resolve(JournalFile.NAME));
     JournalFile journal = JournalFile.create(privateFolder.resolve(JournalFile.NAME));
     try {
@@ -54,6 +58,21 @@ public class JournalWriter implements AutoCloseable {
     } catch (IOException e) {
       journal.close();
       throw e;
+    }
+  }
+
+  /** Checks everything that the end of the run would delete. */
+  private static void requireReplaceable(Path privateFolder) throws IOException {
+    if (Files.isSymbolicLink(privateFolder)) {
+      throw new ForeignFileException(privateFolder);
+    }
+    Path journal = privateFolder.resolve(JournalFile.NAME);
+    if (!JournalFile.isLeftOver(journal)) {
+      for (Path file : List.of(journal, privateFolder.resolve(PrivateFolder.TEST))) {
+        if (Files.exists(file, NOFOLLOW_LINKS)) {
+          throw new ForeignFileException(file);
+        }
+      }
     }
   }
 

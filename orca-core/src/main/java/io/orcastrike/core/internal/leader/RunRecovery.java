@@ -53,17 +53,21 @@ public final class RunRecovery implements AutoCloseable {
     } else {
       throw new IOException("no run found in the journal: " + folder);
     }
-    requireNoResult(folder.resolve("result.json"), started.run());
+    if (hasResult()) {
+      throw new IOException("nothing to recover: the run already has a result: " + result());
+    }
   }
 
   /**
    * A leader can die after it has saved the result, while it waits for other sinks. A reused folder
    * can also hold the result of an earlier run, which is no obstacle.
    */
-  private static void requireNoResult(Path result, String run) throws IOException {
-    if (Files.isRegularFile(result) && Codec.runIdOf(result).equals(run)) {
-      throw new IOException("nothing to recover: the run already has a result: " + result);
-    }
+  private boolean hasResult() throws IOException {
+    return Files.isRegularFile(result()) && Codec.runIdOf(result()).equals(started.run());
+  }
+
+  private Path result() {
+    return folder.resolve("result.json");
   }
 
   /**
@@ -119,14 +123,24 @@ public final class RunRecovery implements AutoCloseable {
     return reports.build(load);
   }
 
-  /** Hands the recovered {@link #report} to sinks, and waits for them. */
+  /**
+   * Hands the recovered {@link #report} to sinks, and waits for them. If they have saved the result
+   * beside the journal, the journal is removed.
+   */
   public Deliveries deliver(RunReport report, List<ResultSink> resultSinks)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     RunSinks sinks = new RunSinks(resultSinks, Optional.of(folder));
     if (load.isPresent()) {
       sinks.started(report.info());
     }
-    return sinks.end(report, () -> false);
+    Deliveries deliveries = sinks.end(report, () -> false);
+    if (hasResult() && !Files.isSymbolicLink(PrivateFolder.in(folder))) {
+      try (RunFolder run = RunFolder.of(Optional.of(folder), false);
+          journal) {
+        run.removeRecoveryFiles();
+      }
+    }
+    return deliveries;
   }
 
   private void replay(

@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -68,14 +70,18 @@ public final class JournalFile implements AutoCloseable {
   }
 
   /**
-   * Checks that no leader is writing the journal in a folder.
+   * Tells whether a file is a journal that a leader has left: it is no link, and is empty or begins
+   * with an intact entry.
    *
-   * @throws IOException if one is
+   * @throws IOException if a leader is still writing it
    */
-  public static void requireUnused(Path folder) throws IOException {
-    Path file = folder.resolve(NAME);
-    if (Files.exists(file)) {
-      open(file).close();
+  public static boolean isLeftOver(Path file) throws IOException {
+    if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
+      return false;
+    }
+    try (JournalFile journal = open(file)) {
+      byte[] first = journal.next();
+      return first == null ? journal.channel.size() == 0 : first.length > 0;
     }
   }
 

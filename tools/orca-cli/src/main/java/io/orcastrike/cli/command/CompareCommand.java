@@ -133,7 +133,7 @@ public final class CompareCommand implements Callable<Integer> {
       throw CliException.of(
           "cannot write the summary: " + e,
           file,
-          "no write permission, or a full disk",
+          "a file that Orca must not replace, no write permission, or a full disk",
           "--out another.md");
     }
   }

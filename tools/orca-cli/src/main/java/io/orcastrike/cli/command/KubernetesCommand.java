@@ -12,12 +12,13 @@ import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.SignalHandler;
+import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.JavaSource;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.maven.Coordinates;
-import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.ResultFolder;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
@@ -25,6 +26,7 @@ import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Commands;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -177,7 +179,9 @@ public final class KubernetesCommand {
       Path folder = Optional.ofNullable(out).orElse(Path.of("orca-out", name));
       boolean terminal = console.screenCapabilities().terminal();
       Kubectl kubectl = new Kubectl(context, namespace);
-      try (ClusterRun run = new ClusterRun(kubectl, console, name)) {
+      Path place = console.directory().resolve(folder);
+      try (ResultFolder claimed = out == null ? null : claim(place);
+          ClusterRun run = new ClusterRun(kubectl, console, name)) {
         RunObjects objects = objects(name).drones(drones).both(maven.words()).lead(load.words());
         objects
             .lead(LaunchOptions.words(launch(folder)))
@@ -189,8 +193,6 @@ public final class KubernetesCommand {
         }
         run.create(objects);
         console.screen().line("waiting for the pods of " + name);
-        Path place = console.directory().resolve(folder);
-        ResultFiles.in(place).prepare(name);
         String leader = run.awaitPods(drones);
         try (SignalHandler signals = run.forwardSignals(leader)) {
           int exitCode = run.follow(leader, terminal, place);
@@ -199,6 +201,14 @@ public final class KubernetesCommand {
         }
       } catch (IOException e) {
         throw new CliException(Verdict.NOT_COMPLETED, String.valueOf(e.getMessage()), e);
+      }
+    }
+
+    private static ResultFolder claim(Path folder) throws CliException {
+      try {
+        return ResultFolder.claim(folder);
+      } catch (UncheckedIOException e) {
+        throw TestErrorExplainer.ofFolder(e);
       }
     }
 
@@ -310,6 +320,7 @@ public final class KubernetesCommand {
             found
                 .filter(Files::isRegularFile)
                 .map(Path::getFileName)
+                .filter(file -> !file.toString().startsWith("."))
                 .map(folder::resolve)
                 .sorted()
                 .toList();

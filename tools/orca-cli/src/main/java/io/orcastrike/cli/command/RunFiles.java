@@ -44,11 +44,6 @@ final class RunFiles implements OutcomeSink {
     return files.name();
   }
 
-  /** Returns a new run's folder, after moving an earlier run's files away. */
-  Path begin(String runId) {
-    return files.prepare(runId);
-  }
-
   /** Returns the folder of a run, where its journal is kept too. */
   Path folder(String runId) {
     return files.folder(runId);

@@ -17,6 +17,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ProgressLog;
+import io.orcastrike.report.ResultFolder;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Conclusion;
@@ -27,8 +28,10 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.Commands;
 import io.orcastrike.spi.TestNotFoundException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Starts one run, shows its progress and prints its result. */
 final class Runner {
@@ -82,10 +85,29 @@ final class Runner {
    */
   int run(Orca.Builder builder, String test, BiConsumer<RunReport, TextSummary> beforeAnswer)
       throws CliException, InterruptedException {
+    try (ResultFolder claimed = claimFolder()) {
+      return runInFolder(builder, test, beforeAnswer);
+    }
+  }
+
+  /** Claims the folder that was asked for, if any. */
+  private @Nullable ResultFolder claimFolder() throws CliException {
+    try {
+      return output.out == null
+          ? null
+          : ResultFolder.claim(console.directory().resolve(output.out));
+    } catch (UncheckedIOException e) {
+      throw TestErrorExplainer.ofFolder(e);
+    }
+  }
+
+  private int runInFolder(
+      Orca.Builder builder, String test, BiConsumer<RunReport, TextSummary> beforeAnswer)
+      throws CliException, InterruptedException {
     RunFiles files = newFiles();
     builder.secrets(new TestEnvironment(console.environment())).clock(console.clock());
     builder.onParametersAsked(new PropertyHints(console)::print);
-    builder.folder(files::begin).sink(files);
+    builder.folder(files::folder).sink(files);
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
     output.otlp.builder(console).ifPresent(otlp -> builder.sink(otlp.build()));
     Optional<LiveTerminal> live = Optional.empty();

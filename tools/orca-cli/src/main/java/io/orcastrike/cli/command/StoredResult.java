@@ -4,6 +4,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.report.ResultFolder;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunReport;
@@ -62,6 +63,7 @@ record StoredResult(Path file, Conclusion conclusion) {
         runs =
             entries
                 .filter(each -> Files.isDirectory(each) || each.toString().endsWith(".json"))
+                .filter(each -> !each.endsWith(ResultFolder.PREVIOUS))
                 .map(each -> given.resolve(each.getFileName()))
                 .limit(MAX_RUNS + 1)
                 .sorted()
@@ -99,7 +101,7 @@ record StoredResult(Path file, Conclusion conclusion) {
       throw CliException.of(
           "cannot write the report: " + e,
           file,
-          "no write permission, or a full disk",
+          "a file that Orca must not replace, no write permission, or a full disk",
           "--out another.html");
     }
   }

@@ -12,9 +12,9 @@ public final class OutputOptions {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Folder for the run's files; orca-out/<run>/ by default. An earlier run's files in it are"
-              + " moved to DIR.1, or to DIR/earlier.1 if DIR is a volume or its parent is"
-              + " read-only.")
+          "Folder for the run's files; orca-out/<run>/ by default. The previous run is moved to"
+              + " DIR/.orca-previous, and the one before it is deleted. Orca refuses the folder if"
+              + " another file is in its way.")
   @Nullable
   public Path out;
 

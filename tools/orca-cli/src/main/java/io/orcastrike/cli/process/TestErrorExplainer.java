@@ -3,6 +3,7 @@ package io.orcastrike.cli.process;
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.internal.ErrorMessage;
+import io.orcastrike.core.internal.bundle.ForeignFileException;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.result.Verdict;
@@ -67,22 +68,30 @@ public final class TestErrorExplainer {
           "fix it, then orca check " + Commands.quote(test),
           thrown);
     }
-    if (place(thrown).isEmpty() && thrown instanceof UncheckedIOException) {
-      String reason =
-          thrown.getCause() instanceof AccessDeniedException denied
-              ? denied.getFile() + ": permission denied"
-              : message;
-      return problem(
-          "cannot write the run's files: " + reason,
-          "the --out folder (orca-out by default)",
-          "the folder is in use by another run, is a file or is not writable, or the disk is full",
-          "--out or ORCA_OUT with another folder",
-          thrown);
+    if (place(thrown).isEmpty() && thrown instanceof UncheckedIOException unwritable) {
+      return ofFolder(unwritable);
     }
     if (place(thrown).isEmpty()) {
       throw thrown;
     }
     return explainException(thrown);
+  }
+
+  /** Explains why a run cannot use its folder. */
+  public static CliException ofFolder(UncheckedIOException thrown) {
+    String reason =
+        thrown.getCause() instanceof AccessDeniedException denied
+            ? denied.getFile() + ": permission denied"
+            : String.valueOf(thrown.getMessage());
+    return problem(
+        "cannot write the run's files: " + reason,
+        "the --out folder (orca-out by default)",
+        thrown.getCause() instanceof ForeignFileException
+            ? "the file is yours or another tool's, so Orca neither moves nor replaces it"
+            : "the folder is in use by another run, is a file or is not writable, or the disk is"
+                + " full",
+        "--out or ORCA_OUT with another folder",
+        thrown);
   }
 
   /** Explains why a test did not start. Rethrows errors from outside the test. */

@@ -1,5 +1,8 @@
 package io.orcastrike.report.internal.file;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.orcastrike.core.internal.bundle.ForeignFileException;
 import io.orcastrike.core.internal.bundle.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -11,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
@@ -24,12 +28,16 @@ public final class AtomicFile {
   /**
    * Writes a file in UTF-8, creating its folder if needed. Readers never see a partial file, even
    * after a power failure.
+   *
+   * @throws ForeignFileException if a {@linkplain FileKind document} would replace anything but an
+   *     empty file, or a document of its own kind
    */
   public static void write(Path file, String text) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {
       throw new IOException("result path must have a file name, was " + file);
     }
+    requireReplaceable(file, text);
     Files.createDirectories(folder);
     // Avoid createTempFile: only its owner could read it.
     String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
@@ -43,6 +51,17 @@ public final class AtomicFile {
       replace(part, file);
     } finally {
       Files.deleteIfExists(part);
+    }
+  }
+
+  private static void requireReplaceable(Path file, String text) throws IOException {
+    if (!Files.exists(file, NOFOLLOW_LINKS)
+        || (Files.isRegularFile(file, NOFOLLOW_LINKS) && Files.size(file) == 0)) {
+      return;
+    }
+    Optional<FileKind> kind = FileKind.of(text);
+    if (kind.isPresent() && !kind.get().matches(file)) {
+      throw new ForeignFileException(file);
     }
   }
 

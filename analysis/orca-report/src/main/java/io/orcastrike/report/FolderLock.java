@@ -1,0 +1,78 @@
+package io.orcastrike.report;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Keeps other runs out of a folder, with a lock on an empty file. It ends with its process. */
+final class FolderLock implements Closeable {
+  /** On POSIX, closing a second channel to a file would release the whole process's lock. */
+  private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+  private final Path file;
+  private final FileChannel channel;
+
+  private FolderLock(Path file, FileChannel channel) {
+    this.file = file;
+    this.channel = channel;
+  }
+
+  /** Locks a folder that exists, or throws if it is in use. */
+  static FolderLock acquire(Path folder) throws IOException {
+    Path file = folder.toRealPath().resolve(".orca-lock");
+    if (!HELD.add(file)) {
+      throw inUse(file);
+    }
+    try {
+      return new FolderLock(file, lock(file));
+    } catch (IOException | RuntimeException e) {
+      HELD.remove(file);
+      throw e;
+    }
+  }
+
+  private static FileChannel lock(Path file) throws IOException {
+    FileChannel channel = FileChannel.open(file, CREATE, WRITE, NOFOLLOW_LINKS);
+    try {
+      if (channel.tryLock() == null || channel.size() > 0) {
+        throw inUse(file);
+      }
+      return channel;
+    } catch (IOException | RuntimeException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private static IOException inUse(Path file) {
+    return new IOException("the folder is in use by another run, which holds " + file);
+  }
+
+  boolean isHeld() {
+    return channel.isOpen();
+  }
+
+  @Override
+  public void close() throws IOException {
+    boolean interrupted = Thread.interrupted(); // which would fail the write
+    try (channel) {
+      Files.deleteIfExists(file);
+      // Tells a process that has just opened the deleted file that its lock would be worthless.
+      channel.write(ByteBuffer.allocate(1));
+    } finally {
+      HELD.remove(file);
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}

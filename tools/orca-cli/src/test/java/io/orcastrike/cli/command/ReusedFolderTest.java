@@ -1,0 +1,74 @@
+package io.orcastrike.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.cli.TestConsole;
+import io.orcastrike.report.ResultFiles;
+import io.orcastrike.testkit.SampleReports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReusedFolderTest {
+  @TempDir Path folder;
+  private TestConsole console;
+
+  @BeforeEach
+  void leaveAPass() throws Exception {
+    console = new TestConsole().in(folder);
+    ResultFiles.in(folder.resolve("out")).ended(SampleReports.passed());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run Missing.java",
+        "find Missing.java",
+        "lead Missing.java",
+        "demo --pool 0",
+        "run Missing.java --typo"
+      })
+  void leavesNoOldPassIfTheRunDoesNotStart(String command) {
+    assertThat(console.run((command + " --out out").split(" "))).isEqualTo(2);
+
+    assertThat(folder.resolve("out").toFile().list()).containsExactly(".orca-previous");
+    assertThat(console.run("compare", "out", "out")).isEqualTo(2);
+    assertThat(console.err()).contains("result not found").doesNotContain(".orca-previous");
+    assertThat(console.run("report", "out/.orca-previous/result.json.old")).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "--show-config"})
+  void movesNothingIfNoRunIsAskedFor(String option) {
+    assertThat(console.run("run", "Missing.java", "--out", "out", option)).isZero();
+
+    assertThat(folder.resolve("out/result.json")).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"demo --out .", "compare out out --out summary.md", "report out --out summary.md"})
+  void replacesNoFileOfTheUser(String command) throws Exception {
+    Path notes = Files.writeString(folder.resolve("summary.md"), "notes");
+
+    assertThat(console.run(command.split(" "))).isEqualTo(2);
+
+    assertThat(console.err()).contains("another file is in the way: " + notes);
+    assertThat(notes).hasContent("notes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"change.md", "change.html"})
+  void replacesAnEmptyFileAndItsOwn(String name) throws Exception {
+    Files.createFile(folder.resolve(name));
+
+    console.run("compare", "out", "out", "--out", name);
+    console.run("compare", "out", "out", "--out", name);
+
+    assertThat(console.err()).isEmpty();
+    assertThat(folder.resolve(name)).isNotEmptyFile();
+  }
+}
