@@ -11,6 +11,7 @@ import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.file.FileKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +67,14 @@ public final class ResultFolder implements AutoCloseable {
       } catch (IOException | RuntimeException e) {
         claimed.lock.close();
         throw e;
+      }
+    } catch (ClosedByInterruptException e) {
+      // The interrupt is meant for the run, which then ends with a report.
+      Thread.interrupted();
+      try {
+        return claim(folder);
+      } finally {
+        Thread.currentThread().interrupt();
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
