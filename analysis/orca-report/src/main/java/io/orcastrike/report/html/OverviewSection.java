@@ -70,7 +70,7 @@ final class OverviewSection {
       chart(html, title, charts.smallArrivals(drawn.isEmpty(), unit));
     }
     if (!hasArrivals) {
-      chart(html, "load, in users", charts.smallUsers());
+      chart(html, "load, in users", charts.smallUsers(drawn.isEmpty() && !isInvalid));
     }
     html.end();
   }

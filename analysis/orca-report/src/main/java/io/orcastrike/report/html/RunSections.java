@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What follows the answer: the requests, the evidence for the cause and, folded, the rest. */
+/** What follows the answer: the requests, the evidence, the charts and, folded, the rest. */
 final class RunSections {
   private RunSections() {}
 
@@ -49,7 +49,6 @@ final class RunSections {
     FindingsSection.write(body.shownIf(!breaches.isEmpty()), report);
     TargetSection.write(body.shownIf(!breaches.isEmpty()), report);
     LimitsSection.write(folded, report);
-    ChartsSection.write(folded, report, earlier);
     TimeBreakdownSection.write(folded, TimeBreakdown.of(report.measured(), report.warmUp()));
     SlowestSection.write(folded, report);
     TracesSection.write(folded, report);
@@ -62,6 +61,7 @@ final class RunSections {
     boolean dronesMatter =
         RunTables.showsDrones(report) || !deliveries.sinks().stream().allMatch(Delivery::complete);
     DronesSection.write(body.shownIf(dronesMatter), report, deliveries.sinks());
+    ChartsSection.write(body.shownIf(!isInvalid), report, earlier);
     writeWarnings(folded, report, deliveries);
     RerunSection.write(folded, report.info());
     RunDetailsSection.write(folded, report.info());

@@ -61,8 +61,17 @@ class FirstScreenInBrowserTest {
   }
 
   @Test
-  void opensAFoldedSectionByItsLinkAndFitsItsCharts() throws Exception {
+  void showsTheChartsWithoutAClick() throws Exception {
     open(MadeUpRun.of(60));
+
+    assertThat(browser.isShown("#chart-latency canvas")).isTrue();
+    assertThat(edge("#chart-latency canvas", "width"))
+        .isCloseTo(edge("#chart-latency", "width"), within(1.0));
+  }
+
+  @Test
+  void opensAFoldedSectionByItsLinkAndFitsItsCharts() throws Exception {
+    open(RunReportData.toBuilder(MadeUpRun.of(60)).verdict(Verdict.INVALID).build());
     assertThat(browser.isShown("#chart-latency")).isFalse();
 
     browser.unfold("charts");

@@ -48,6 +48,26 @@ class OverviewSectionTest {
   }
 
   @Test
+  void drawsThroughputInTheUnitOfItsLimit() {
+    RunReport report = failed(limit("throughput > 90000/min", State.FAILED).build()).build();
+
+    assertThat(overview(report)).contains("minimum 90,000/min", "successes/min", ">100,000<");
+  }
+
+  @Test
+  void drawsOnlyTheLoadAndThePeriodOfAFailedCheck() {
+    ThresholdResult check =
+        limit("checkRate(paid) > 99%", State.FAILED)
+            .observed(0.5)
+            .period(failedFrom(30).period())
+            .build();
+
+    assertThat(overview(failed(check).build()))
+        .containsOnlyOnce("</h2>")
+        .contains("load, in", "failed from 00:30 to the end");
+  }
+
+  @Test
   void drawsTheLimitThatCameClosestInAPass() {
     assertThat(overview(passed("p50 < 5 s", "p99(iterations) < 100 ms")))
         .contains(">p99<", "iterations", "limit 100 ms overall")

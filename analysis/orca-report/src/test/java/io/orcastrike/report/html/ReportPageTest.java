@@ -125,11 +125,12 @@ class ReportPageTest {
   }
 
   @Test
-  void showsTheRequestsAndTheEvidenceAndFoldsTheRest() throws Exception {
-    assertThat(shownSections(SampleReports.passed())).containsExactly("steps");
+  void showsTheRequestsTheEvidenceAndTheChartsAndFoldsTheRest() throws Exception {
+    assertThat(shownSections(SampleReports.passed())).containsExactly("steps", "charts");
     assertThat(shownSections(wellGenerated(ProfiledRun.of()).build()))
-        .containsExactly("steps", "findings", "target");
-    assertThat(shownSections(failing("errorRate < 1%"))).containsExactly("steps", "errors");
+        .containsExactly("steps", "findings", "target", "charts");
+    assertThat(shownSections(failing("errorRate < 1%")))
+        .containsExactly("steps", "errors", "charts");
   }
 
   @Test
@@ -200,7 +201,7 @@ class ReportPageTest {
             .toList();
 
     assertThat(ids)
-        .containsSubsequence("top", "steps", "errors", "limits", "charts", "warnings", "again");
+        .containsSubsequence("top", "steps", "charts", "errors", "limits", "warnings", "again");
     assertThat(ids.subList(1, ids.size()))
         .allSatisfy(id -> assertThat(first(body, id).getTagName()).isEqualTo("section"));
   }

@@ -131,11 +131,13 @@ public record ThresholdWords(ThresholdResult result) {
     };
   }
 
-  private double inRateUnit(double perSecond) {
+  /** Converts a rate to the unit of the limit. A value of any other limit stays as it is. */
+  public double inRateUnit(double perSecond) {
     return perSecond * rateUnit().toSeconds(1);
   }
 
-  private TimeUnit rateUnit() {
+  /** Returns the unit of time in which a limit on a rate was written; otherwise seconds. */
+  public TimeUnit rateUnit() {
     return result.boundRate().map(Rate::unit).orElse(TimeUnit.SECONDS);
   }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
@@ -64,7 +65,8 @@ public record FigureOverTime(
           case ERROR_RATE ->
               Optional.of(failures(report, part))
                   .filter(any -> limit.faults().stream().noneMatch(Fault.Hang.class::isInstance));
-          case THROUGHPUT -> Optional.of(successes(report, part));
+          case THROUGHPUT ->
+              Optional.of(successes(report, part, new ThresholdWords(limit).rateUnit()));
           case TARGET -> ofTarget(report, limit);
           default -> Optional.empty();
         };
@@ -73,19 +75,22 @@ public record FigureOverTime(
 
   /**
    * Returns a figure of all requests that shows what a limit of some kind is about, for a limit
-   * whose own figure cannot be drawn.
+   * whose own figure cannot be drawn. No such figure shows a check or a custom metric.
    */
   public static Optional<FigureOverTime> related(RunReport report, Threshold.Kind kind) {
     FigureOverTime times = times(report, run -> run, new Statistic.Percentile(95));
-    FigureOverTime successes = successes(report, run -> run);
+    FigureOverTime successes =
+        successes(report, run -> run, report.info().peak().arrivals().unit());
     FigureOverTime failures = failures(report, run -> run);
-    FigureOverTime first =
+    Stream<FigureOverTime> candidates =
         switch (kind) {
-          case LATENCY, SLOWDOWN, DROPPED, INTERRUPTED, COST -> times;
-          case FAILED_TIME, LOST_CONNECTIONS -> failures;
-          default -> successes;
+          case LATENCY, SLOWDOWN, DROPPED, INTERRUPTED, COST ->
+              Stream.of(times, successes, failures);
+          case FAILED_TIME, LOST_CONNECTIONS -> Stream.of(failures, successes);
+          case CHECK_RATE, FINAL_CHECK, COUNTER, DISTRIBUTION, SHARE -> Stream.empty();
+          default -> Stream.of(successes, failures);
         };
-    return Stream.of(first, successes, failures).filter(FigureOverTime::isVisible).findFirst();
+    return candidates.filter(FigureOverTime::isVisible).findFirst();
   }
 
   private static FigureOverTime times(
@@ -115,14 +120,18 @@ public record FigureOverTime(
         point -> (double) point.failed() / (point.failed() + point.succeeded()));
   }
 
-  private static FigureOverTime successes(RunReport report, UnaryOperator<Stats> part) {
+  private static FigureOverTime successes(
+      RunReport report, UnaryOperator<Stats> part, TimeUnit unit) {
     return of(
         report,
         part,
         "throughput",
-        "successes per second",
-        rate -> Formats.number(rate) + "/s",
-        point -> (double) point.succeeded() / (point.toSecond() - point.fromSecond()));
+        "successes" + Formats.per(unit),
+        Formats::number,
+        point ->
+            (double) unit.toSeconds(1)
+                * point.succeeded()
+                / (point.toSecond() - point.fromSecond()));
   }
 
   private static Optional<FigureOverTime> ofTarget(RunReport report, ThresholdResult limit) {
@@ -179,7 +188,7 @@ public record FigureOverTime(
     ThresholdWords words = new ThresholdWords(result);
     String span = words.span().map(" for any "::concat).orElse(" overall");
     Optional<Limit> line =
-        Optional.of(new Limit(result.bound(), words.limit() + span))
+        Optional.of(new Limit(words.inRateUnit(result.bound()), words.limit() + span))
             .filter(any -> !words.mustSucceedOnce());
     return new FigureOverTime(result.description(), name, label, measured, warmUp, line);
   }

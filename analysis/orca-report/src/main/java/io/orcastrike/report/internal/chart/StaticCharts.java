@@ -76,13 +76,14 @@ public final class StaticCharts {
     return isFirst ? marked(plot) : markedWithoutLegend(plot);
   }
 
-  /** Returns a small chart of the users, to stand below another. */
-  public HtmlWriter smallUsers() {
+  /** Returns a small chart of the users; {@code isFirst} is as for {@link #smallArrivals}. */
+  public HtmlWriter smallUsers(boolean isFirst) {
     double[] users = timeline.each(Interval::users);
     Axis y = Axis.upTo(Math.max(1, 1.05 * max(users)));
-    return markedWithoutLegend(
-        new SvgChart("Users over the run", time, y, SvgChart.NARROW, LOW)
-            .line("", ChartColor.GREEN, false, timeline.middles(), users));
+    SvgChart plot =
+        new SvgChart("Users over the run", time, y, SvgChart.NARROW, isFirst ? TALL : LOW)
+            .line("", ChartColor.GREEN, false, timeline.middles(), users);
+    return isFirst ? marked(plot) : markedWithoutLegend(plot);
   }
 
   public HtmlWriter users() {
