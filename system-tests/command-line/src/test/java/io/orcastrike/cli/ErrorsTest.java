@@ -107,6 +107,7 @@ class ErrorsTest {
         .contains("pay / POST /pay, Pay.java:11\n", "http 401 from POST /pay\n", "why p=***")
         .containsPattern("step POST /pay .* failed  401 http://127.0.0.1:\\d+/pay\n")
         .doesNotContain("User-Agent", "first byte");
+    assertThat(console.err()).containsOnlyOnce("check how the test logs in");
 
     console = console.again();
     run("check", "--once", "-v", "Pay.java");

@@ -358,8 +358,7 @@ public final class Cause {
             .orElse(Duration.ZERO);
     return switch (status) {
       case 429 -> NextSteps.say("the service limits the rate of requests. Allow more for the test");
-      case 401, 403 ->
-          NextSteps.say("check how the test logs in and out, and why the service rejects it");
+      case 401, 403 -> NextSteps.say(NextSteps.CHECK_LOGIN);
       // Unless the server or the network failed, one iteration shows what is wrong.
       default ->
           commonest

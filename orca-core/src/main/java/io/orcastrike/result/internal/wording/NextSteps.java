@@ -28,6 +28,10 @@ public record NextSteps(RunInfo info) {
           Line.text("Add a limit of your own to the plan, such as:"),
           Line.quote(".threshold(p95().eachRequest().below(ofMillis(500)))"));
 
+  /** The advice for the statuses 401 and 403. */
+  public static final String CHECK_LOGIN =
+      "check how the test logs in and out, and why the service rejects it";
+
   /** The port that the guide to diagnosis opens for JMX. */
   private static final int JMX_PORT = 9010;
 

@@ -38,6 +38,10 @@ class RepeatIterationTest {
               .load("eu: buyers", LoadProfile.iterations(6).users(2))
               .scenario("buy", it -> {
                 String name = it.row(rows).text("name");
+                for (String page : new String[] {"home", "cart", "help"}) {
+                  it.step(page, () -> ClientIteration.of(it).exchange(() -> "> GET /" + page));
+                  it.check(page, !page.equals("cart") || !name.equals("dee"));
+                }
                 for (int i = 0; i < 101; i++) ClientIteration.of(it).exchange(() -> "> GET /" + shop + "/" + name);
                 if (name.equals("dee")) throw new IllegalStateException("drew " + it.random().nextLong());
               })
@@ -80,10 +84,22 @@ class RepeatIterationTest {
   }
 
   @Test
-  void repeatsFailureAndPrintsEveryExchange() {
+  void printsOnlyTheExchangesBeforeAFailure() {
+    assertThat(console.run("check", "Shop.java", "--from", run, "--iteration", ID)).isEqualTo(99);
+
+    assertThat(console.out())
+        .contains("step home", "GET /cart")
+        .doesNotContain("GET /home", "GET /help");
+    assertThat(console.out().lines()).filteredOn(line -> line.contains("/north/dee")).hasSize(3);
+    assertThat(console.err()).contains("add -v");
+  }
+
+  @Test
+  void repeatsFailureAndPrintsEveryExchangeIfVerbose() {
     console.with("ORCA_FROM", "100"); // meant for orca find
 
-    assertThat(console.run("check", "Shop.java", "--from", run, "--iteration", ID)).isEqualTo(99);
+    assertThat(console.run("check", "Shop.java", "--from", run, "--iteration", ID, "-v"))
+        .isEqualTo(99);
 
     assertThat(console.out()).contains("eu: buyers / buy", report.errors().getFirst().message());
     assertThat(console.out().lines()).filteredOn(line -> line.contains("/north/dee")).hasSize(101);

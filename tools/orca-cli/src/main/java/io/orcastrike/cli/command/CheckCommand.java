@@ -112,7 +112,7 @@ public final class CheckCommand implements Callable<Integer> {
       paramLabel = "WORKLOAD:NUMBER",
       description =
           "Run this iteration again with the run's seed, scale and parameters, and print every"
-              + " request and response.")
+              + " step. Requests and responses are printed in full if they failed, or with -v.")
   private @Nullable String iteration;
 
   @Mixin private MavenOptions maven = new MavenOptions();
@@ -166,7 +166,7 @@ public final class CheckCommand implements Callable<Integer> {
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
       if (earlier != null && iteration != null) {
         Orca.Builder asked = Orca.test(loader, packed == null ? test : packed.name());
-        return DebugRunPrinter.ofEveryExchange(console, common.verbose)
+        return DebugRunPrinter.ofRepeat(console, common.verbose)
             .repeat(
                 asked.parameters(parameters).onParametersAsked(hints::print).secrets(secrets),
                 earlier,

@@ -21,12 +21,16 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Runs each scenario once, or one iteration again, and prints every step. */
 final class DebugRunPrinter {
@@ -35,12 +39,15 @@ final class DebugRunPrinter {
 
   private static final int MAX_VERBOSE_REPEATS = 100;
 
+  /** Enough for a request with its redirects, but not for all events of a stream. */
+  private static final int MAX_EXCHANGES_OF_FAILURE = 3;
+
   private static final int MAX_WIDTH = 50;
 
   private final Console console;
   private final TerminalCapabilities capabilities;
   private final boolean verbose;
-  private final boolean everyExchange;
+  private final boolean isRepeat;
 
   /**
    * Creates a printer.
@@ -51,15 +58,15 @@ final class DebugRunPrinter {
     this(console, verbose, false);
   }
 
-  private DebugRunPrinter(Console console, boolean verbose, boolean everyExchange) {
+  private DebugRunPrinter(Console console, boolean verbose, boolean isRepeat) {
     this.console = console;
     this.capabilities = console.outCapabilities().whole();
     this.verbose = verbose;
-    this.everyExchange = everyExchange;
+    this.isRepeat = isRepeat;
   }
 
-  /** Returns a printer that shows all that was sent and received, however often it repeats. */
-  static DebugRunPrinter ofEveryExchange(Console console, boolean verbose) {
+  /** Returns a printer that shows every step, and what was sent and received before a failure. */
+  static DebugRunPrinter ofRepeat(Console console, boolean verbose) {
     return new DebugRunPrinter(console, verbose, true);
   }
 
@@ -81,6 +88,9 @@ final class DebugRunPrinter {
         .line(
             "note: this repeats the iteration's inputs, not its outcome; user state and"
                 + " sameOnEveryDrone rows are not reproduced");
+    if (!verbose) {
+      console.screen().line("note: add -v to see every request and response");
+    }
     return exitCode;
   }
 
@@ -89,10 +99,21 @@ final class DebugRunPrinter {
         .anyMatch(error -> MistakeFinder.isMistake(error.key(), result.failure().isEmpty()));
   }
 
+  /** A scenario that succeeded despite a rejection may have expected it. */
+  private static boolean wasRejected(ScenarioResult result) {
+    return result.failure().isPresent()
+        && result.errors().stream()
+            .mapToInt(error -> error.key().status())
+            .anyMatch(status -> status == 401 || status == 403);
+  }
+
   private int print(DebugRun debugRun) throws CliException {
     debugRun.results().forEach(this::print);
     debugRun.verified().forEach(this::print);
     debugRun.warnings().forEach(warning -> console.screen().line("warning: " + warning));
+    if (debugRun.results().stream().anyMatch(DebugRunPrinter::wasRejected)) {
+      console.screen().line("note: " + NextSteps.CHECK_LOGIN);
+    }
     if (debugRun.failure().isPresent()) {
       throw new CliException(Verdict.NOT_PREPARED, debugRun.failure().get(), null);
     }
@@ -122,7 +143,7 @@ final class DebugRunPrinter {
 
   private void print(ScenarioResult result) {
     TextTable table = new TextTable(capabilities, "", "", "").left(0, 2).maxWidth(MAX_WIDTH);
-    add(result.events(), table);
+    add(result, table);
     StringBuilder text = new StringBuilder();
     text.append(mark(result.failure().isEmpty()))
         .append("  ")
@@ -148,14 +169,12 @@ final class DebugRunPrinter {
     text.more().forEach(line -> to.append("     %s%n".formatted(line)));
   }
 
-  private void add(List<IterationEvent> events, TextTable table) {
-    int max = everyExchange ? Integer.MAX_VALUE : verbose ? MAX_VERBOSE_REPEATS : MAX_REPEATS;
+  private void add(ScenarioResult result, TextTable table) {
+    Set<IterationEvent> failed = isRepeat ? failedExchanges(result) : Set.of();
+    int max = isRepeat ? Integer.MAX_VALUE : verbose ? MAX_VERBOSE_REPEATS : MAX_REPEATS;
     Map<String, Integer> seen = new LinkedHashMap<>();
-    for (IterationEvent event : events) {
-      boolean isShown =
-          verbose
-              || !isDetail(event)
-              || (everyExchange && event instanceof IterationEvent.Exchange);
+    for (IterationEvent event : result.events()) {
+      boolean isShown = verbose || !isDetail(event) || failed.contains(event);
       if (isShown && seen.merge(kind(event), 1, Integer::sum) <= max) {
         add(event, table);
       }
@@ -167,6 +186,34 @@ final class DebugRunPrinter {
                 TextStyle.DIM, "%s more not shown: %s".formatted(Formats.count(times - max), kind));
           }
         });
+  }
+
+  /**
+   * Returns the exchanges of the last request before each failure. That request may have succeeded,
+   * as when the test cannot find a value in its response.
+   */
+  private static Set<IterationEvent> failedExchanges(ScenarioResult result) {
+    Set<IterationEvent> failed = new HashSet<>();
+    Deque<IterationEvent> latest = new ArrayDeque<>();
+    boolean hasStepEnded = false;
+    for (IterationEvent event : result.events()) {
+      if (event instanceof IterationEvent.Exchange) {
+        if (hasStepEnded) {
+          latest.clear();
+        } else if (latest.size() == MAX_EXCHANGES_OF_FAILURE) {
+          latest.removeFirst();
+        }
+        latest.add(event);
+        hasStepEnded = false;
+      } else if (event instanceof IterationEvent.Step step && !step.phase()) {
+        hasStepEnded = true;
+        step.failure().ifPresent(any -> failed.addAll(latest));
+      } else if (event instanceof IterationEvent.Check check && !check.passed()) {
+        failed.addAll(latest);
+      }
+    }
+    result.failure().ifPresent(any -> failed.addAll(latest));
+    return failed;
   }
 
   private static boolean isDetail(IterationEvent event) {
