@@ -191,7 +191,7 @@ class LedgerRunTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons().getFirst())
-        .contains("lost writes of \"orders\" was 60")
+        .startsWith("the number of lost writes of \"orders\" was 60, limit 59")
         .endsWith("check that it reads where they are stored");
   }
 

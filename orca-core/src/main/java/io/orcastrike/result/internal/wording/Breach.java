@@ -263,7 +263,10 @@ public record Breach(RunReport report, ThresholdResult limit) {
     }
     return switch (worst.kind()) {
       case FINAL_CHECK -> "the " + worst.description() + " failed";
-      case LEDGER -> "the number of %s was %s".formatted(worst.description(), worst.observedText());
+      case LEDGER ->
+          worst.bound() == 0
+              ? "the number of %s was %s".formatted(worst.description(), worst.observedText())
+              : "the number of " + new ThresholdWords(worst).breach();
       case ERROR_RATE, LOST_CONNECTIONS, DROPPED ->
           "the share of " + new ThresholdWords(worst).breach();
       default -> new ThresholdWords(worst).breach();
