@@ -88,6 +88,6 @@ class SampleReportBuilderTest {
     assertThat(second.counters()).containsEntry("orders", 2L);
     assertThat(second.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(second.faults()).containsExactly(late);
-    assertThat(second.faults(Fault.Decisive.class)).map(Fault.class::cast).containsExactly(late);
+    assertThat(second.reasons()).singleElement().asString().contains("lost up to 50%");
   }
 }

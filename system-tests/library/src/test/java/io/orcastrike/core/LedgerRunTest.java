@@ -156,8 +156,8 @@ class LedgerRunTest {
         .extracting(ToldFault::part)
         .containsExactly(Part.LIMIT, Part.LIMIT, Part.LIMIT, Part.DEFAULT_WARNING);
     assertThat(report.reasons().getFirst())
-        .startsWith("the number of lost writes of \"orders\" was 6")
-        .contains(": 6 acknowledged writes are" + " missing, all written between 00:0");
+        .containsPattern("^the number of lost writes of \"orders\" was 6[,:] ")
+        .contains(": 6 acknowledged writes are missing, all written between 00:0");
   }
 
   @Test

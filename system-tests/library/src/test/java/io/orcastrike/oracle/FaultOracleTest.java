@@ -165,7 +165,7 @@ class FaultOracleTest {
     for (ToldFault notice : notices) {
       if (notice.fault().equals(new Fault.ThresholdNotPassed(result))
           && result.observed().isPresent()) {
-        assertThat(notice.toString()).contains(result.description(), shown);
+        assertThat(notice.toString()).contains(result.description() + shown);
       }
     }
     for (Fault fault : result.faults()) {

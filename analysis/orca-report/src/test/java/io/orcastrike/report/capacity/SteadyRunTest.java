@@ -99,6 +99,7 @@ class SteadyRunTest {
     Trial trial = READING.of(100, report).orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.faults()).isNotEmpty().containsAll(report.thresholds().getFirst().faults());
+    assertThat(trial.reasons()).as("apart from its thresholds").isEmpty();
     assertThat(ProgressLog.line(1, trial)).endsWith(" was 50%, limit 10%");
     assertThat(trial.errorRate().orElseThrow()).isEqualTo(0.5);
     assertThat(trial.achieved().orElseThrow()).isEqualTo(100);
