@@ -9,7 +9,7 @@ import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.Answer.Line;
 import java.util.List;
 
-/** Lays out an {@link StyledAnswer}. */
+/** Lays out a {@link StyledAnswer}. */
 final class AnswerSection {
   private AnswerSection() {}
 

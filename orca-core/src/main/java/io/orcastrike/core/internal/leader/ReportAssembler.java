@@ -140,8 +140,8 @@ final class ReportAssembler {
     return ending != null;
   }
 
-  void warn(Fault.Topic kind, String text) {
-    warnings.add(new Fault.Message(kind, text));
+  void warn(Fault.Topic topic, String text) {
+    warnings.add(new Fault.Message(topic, text));
   }
 
   void verified(Verified outcome) {

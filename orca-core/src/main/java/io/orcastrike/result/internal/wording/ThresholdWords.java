@@ -45,11 +45,6 @@ public record ThresholdWords(ThresholdResult result) {
     return side() + bound();
   }
 
-  /** Returns the limit with any window and period, such as {@code default limit 5%}. */
-  public String fullLimit() {
-    return (isDefault() ? "default " : "") + side() + result.limit();
-  }
-
   /** Tells whether it is the one kind of default that does not pass at its bound. */
   public boolean mustSucceedOnce() {
     return isDefault() && !result.comparison().passes(result.bound(), result.bound());

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A table of an {@link StyledAnswer}. Its first column names the rows.
+ * A table of a {@link StyledAnswer}. Its first column names the rows.
  *
  * @param title what it shows, in a word or two
  * @param status whether a row is good or bad; empty if it was not judged

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Lays out an {@link StyledAnswer} as text, in 80 columns. */
+/** Lays out a {@link StyledAnswer} as text, in 80 columns. */
 public record AnswerText(TerminalCapabilities capabilities) {
   private static final int COLUMNS = 80;
   private static final int MAX_WRAPPED = 8;

@@ -29,7 +29,7 @@ public record RunText(RunReport report, Deliveries deliveries) {
   private static final int MAX_STATEMENT = 70;
 
   private static final int MAX_THRESHOLDS = 30;
-  private static final int MAX_NOTICES = 20;
+  private static final int MAX_WARNINGS = 20;
 
   public void addDetails(TextPage page) {
     TerminalCapabilities capabilities = page.capabilities();
@@ -72,7 +72,7 @@ public record RunText(RunReport report, Deliveries deliveries) {
     page.texts(
         "all findings",
         report.findings().stream().map(each -> each.text().replace("\n", "; ")).toList());
-    page.texts("all warnings", Texts.ofResult(report.warnings(), MAX_NOTICES));
+    page.texts("all warnings", Texts.ofResult(report.warnings(), MAX_WARNINGS));
   }
 
   /** Returns the commands that repeat the run, and an iteration that failed or else the slowest. */
