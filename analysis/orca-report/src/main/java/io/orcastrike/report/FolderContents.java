@@ -11,6 +11,7 @@ import io.orcastrike.report.file.ComparisonJson;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.HistoryPage;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.file.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ final class FolderContents {
       }
     }
     addRun(folder);
-    add(file(folder, CapacityJson.NAME), isSearch);
+    add(file(folder, CapacityJson.NAME), FileKind.JSON);
     hasRun |= isSearch;
   }
 
@@ -78,14 +79,15 @@ final class FolderContents {
     add(file(folder, ReportPage.NAME), FileKind.PAGE);
     add(file(folder, HistoryPage.NAME), FileKind.PAGE);
     add(file(folder, ComparisonJson.NAME), FileKind.JSON);
+    Path intervals = file(folder, IntervalReader.NAME);
     // These formats bear no mark. Those that were set aside may have outlived their journal.
-    boolean isOwnFolder = hasResult || hasJournal || !suffix.isEmpty();
+    boolean isOwnFolder =
+        hasResult || hasJournal || !suffix.isEmpty() || JournalFile.isLeftOver(intervals);
     for (String name :
         List.of(CollapsedStacks.SLOW, CollapsedStacks.FAST, "elasticsearch-refused.ndjson")) {
       add(file(folder, name), isOwnFolder);
     }
-    Path intervals = file(folder, IntervalReader.NAME);
-    add(intervals, isOwnFolder || JournalFile.isLeftOver(intervals));
+    add(intervals, isOwnFolder);
     if (hasPrivate) {
       add(hidden.resolve(PrivateFolder.TEST), hasJournal);
       add(journal, hasJournal);
@@ -96,7 +98,7 @@ final class FolderContents {
     } else {
       add(hidden, false);
     }
-    add(file(folder, ResultJson.NAME), hasResult);
+    add(file(folder, ResultJson.NAME), FileKind.JSON);
   }
 
   private Path file(Path folder, String name) {
@@ -104,7 +106,9 @@ final class FolderContents {
   }
 
   private void add(Path file, FileKind kind) throws IOException {
-    add(file, kind.matches(file));
+    if (!AtomicFile.isVacant(file)) {
+      add(file, kind.matches(file));
+    }
   }
 
   private void add(Path file, boolean isRecognized) {

@@ -43,13 +43,21 @@ final class FolderLock implements Closeable {
   private static FileChannel lock(Path file) throws IOException {
     FileChannel channel = FileChannel.open(file, CREATE, WRITE, NOFOLLOW_LINKS);
     try {
-      if (channel.tryLock() == null || channel.size() > 0) {
+      if (!tryLock(channel) || channel.size() > 0) {
         throw inUse(file);
       }
       return channel;
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw e;
+    }
+  }
+
+  private static boolean tryLock(FileChannel channel) {
+    try {
+      return channel.tryLock() != null;
+    } catch (IOException e) {
+      return true; // Some network file systems have no locks, but can still take a report.
     }
   }
 

@@ -76,6 +76,28 @@ class ResultFolderTest {
     assertRefused("in the way");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{\"schema\": \"orca.result/1\", \"in"})
+  void acceptsAResultThatIsEmptyOrCutOff(String text) throws IOException {
+    write("result.json", text);
+
+    run(SampleReports.passed());
+
+    assertThat(out.resolve("result.json")).content().contains("PASSED");
+  }
+
+  @Test
+  void recognizesAProfileWhoseResultWasMovedAway() throws IOException {
+    write("profile-slow.collapsed", "main 1\n");
+    try (JournalFile intervals = JournalFile.create(out.resolve("journal-intervals"))) {
+      intervals.append(new byte[] {1});
+    }
+
+    ResultFolder.clear(out);
+
+    assertThat(out.toFile().list()).containsExactly(".orca-previous");
+  }
+
   @Test
   void takesNoSeparateRunForATrial() throws IOException {
     ResultFiles.in(out.resolve("trial-01")).ended(SampleReports.passed());

@@ -87,7 +87,7 @@ public final class TestErrorExplainer {
         "cannot write the run's files: " + reason,
         "the --out folder (orca-out by default)",
         thrown.getCause() instanceof ForeignFileException
-            ? "the file is yours or another tool's, so Orca neither moves nor replaces it"
+            ? "the file is yours, another tool's or damaged, so Orca neither moves nor replaces it"
             : "the folder is in use by another run, is a file or is not writable, or the disk is"
                 + " full",
         "--out or ORCA_OUT with another folder",

@@ -54,9 +54,14 @@ public final class AtomicFile {
     }
   }
 
+  /** Tells whether a file is missing or empty, so that nothing is lost by writing it. */
+  public static boolean isVacant(Path file) throws IOException {
+    return !Files.exists(file, NOFOLLOW_LINKS)
+        || (Files.isRegularFile(file, NOFOLLOW_LINKS) && Files.size(file) == 0);
+  }
+
   private static void requireReplaceable(Path file, String text) throws IOException {
-    if (!Files.exists(file, NOFOLLOW_LINKS)
-        || (Files.isRegularFile(file, NOFOLLOW_LINKS) && Files.size(file) == 0)) {
+    if (isVacant(file)) {
       return;
     }
     Optional<FileKind> kind = FileKind.of(text);
