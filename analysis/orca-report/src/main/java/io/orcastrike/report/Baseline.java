@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -102,9 +103,14 @@ public final class Baseline {
    * does not pass if it cannot be stored, or if the stored runs of its plan are all unreadable.
    */
   public Conclusion check(RunReport report, Deliveries deliveries) {
+    return check(report, deliveries, any -> true);
+  }
+
+  /** Like {@link #check(RunReport, Deliveries)}, but stores a run only if {@code save} succeeds. */
+  Conclusion check(RunReport report, Deliveries deliveries, Predicate<Conclusion> save) {
     BaselineFolder runs = new BaselineFolder(folder, ignored, report);
     Conclusion compared = compare(report, deliveries, runs);
-    return stores ? addToHistory(store(compared, runs)) : compared;
+    return stores ? addToHistory(store(compared, runs, save)) : compared;
   }
 
   /** Like {@link #check(RunReport, Deliveries)}, but writes nothing. */
@@ -147,10 +153,14 @@ public final class Baseline {
     return new Conclusion(report, deliveries, Optional.of(result));
   }
 
-  private Conclusion store(Conclusion compared, BaselineFolder runs) {
+  private Conclusion store(Conclusion compared, BaselineFolder runs, Predicate<Conclusion> save) {
     BaselineResult result = compared.baseline().orElseThrow();
     if (result.storage() != Storage.PENDING) {
       return compared;
+    }
+    if (!save.test(compared)) {
+      return Conclusion.of(compared.report(), compared.deliveries().withResultUnsaved())
+          .withBaseline(result.withStorage(Storage.WRITE_FAILED));
     }
     try {
       runs.keep(accepts);

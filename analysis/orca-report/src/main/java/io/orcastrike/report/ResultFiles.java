@@ -91,9 +91,23 @@ public final class ResultFiles implements OutcomeSink {
   @Override
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
     Path folder = folder(report.info().runId());
+    written.clear(); // an early save is no result: it may lack the comparison
     compared =
-        baseline.flatMap(it -> it.writeHistory(it.check(report, deliveries), folder).baseline());
+        baseline.flatMap(
+            it ->
+                it.writeHistory(it.check(report, deliveries, this::saveDraft), folder).baseline());
     writeAll(report, deliveries);
+  }
+
+  /** Tries {@code result.json}, since a run that fails for lack of it must not be stored. */
+  private boolean saveDraft(Conclusion run) {
+    try {
+      AtomicFile.write(
+          folder(run.report().info().runId()).resolve(ResultJson.NAME), ResultJson.text(run));
+      return true;
+    } catch (IOException e) {
+      return false; // writeAll tries again, and warns
+    }
   }
 
   /** Writes the files, but stores nothing in the baseline, since a sink may yet fail. */

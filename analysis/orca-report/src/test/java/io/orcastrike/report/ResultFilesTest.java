@@ -31,6 +31,32 @@ class ResultFilesTest {
   }
 
   @Test
+  void storesNoRunWhoseResultCannotBeSaved(@TempDir Path parent) throws IOException {
+    Path kept = parent.resolve("kept");
+    Files.createDirectories(parent.resolve("result.json/occupied"));
+    ResultFiles files = ResultFiles.in(parent).against(Baseline.in(kept));
+
+    assertThatIOException().isThrownBy(() -> files.ended(SampleReports.passed()));
+
+    assertThat(kept).isDirectoryNotContaining("glob:**.json");
+    assertThat(Files.readString(parent.resolve("summary.md")))
+        .containsIgnoringWhitespaces("NOT COMPLETED", "This run was not stored");
+  }
+
+  @Test
+  void doesNotPassOnAnEarlySaveAlone(@TempDir Path folder) throws IOException {
+    ResultFiles files = ResultFiles.in(folder);
+    RunReport report = SampleReports.passed();
+    files.ending(report, Deliveries.NONE);
+    Files.delete(folder.resolve("result.json"));
+    Files.createDirectories(folder.resolve("result.json/occupied"));
+
+    assertThatIOException().isThrownBy(() -> files.ended(report));
+
+    assertThat(files.conclusion(report, Deliveries.NONE).exitCode()).isEqualTo(5);
+  }
+
+  @Test
   void forgetsFailuresAfterASuccessfulRetry(@TempDir Path parent) throws IOException {
     Path blocked = Files.createFile(parent.resolve("results"));
     ResultFiles files = ResultFiles.in(blocked);
