@@ -86,6 +86,11 @@ final class SinkBeans implements SmartInitializingSingleton {
     }
 
     @Override
+    public void ending(RunReport report, Deliveries soFar) throws IOException {
+      sink.ending(report, soFar);
+    }
+
+    @Override
     public void ended(RunReport report, Deliveries deliveries) throws IOException {
       sink.ended(report, deliveries);
     }
