@@ -41,7 +41,7 @@ class ChangeOrderTest {
     assertThat(Comparisons.changed(Comparisons.of(changes)))
         .startsWith(
             "p95 of \"pay\" fell from 9 s to 2 s",
-            "p50 of \"cart\" fell from 900 ms to 100 ms",
+            "median of \"cart\" fell from 900 ms to 100 ms",
             "p95 of \"search\" fell from 500 ms to 100 ms");
     assertThat(ChangeOrder.largest(changes)).hasSize(6);
   }

@@ -32,7 +32,8 @@ public record ComparedFigure(
     String subject = Subjects.words(change.key(), among);
     String name =
         switch (change.kind()) {
-          case LATENCY, THROUGHPUT -> change.figure() + " of " + subject;
+          case LATENCY, THROUGHPUT ->
+              (change.figure().equals("p50") ? "median" : change.figure()) + " of " + subject;
           case ERRORS -> "error rate of " + subject;
           case CHECK -> "failures of %s in %s".formatted(change.figure(), subject);
           case GROWTH -> "slowdown of %s during the run".formatted(subject);

@@ -34,7 +34,7 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
     Axis y = Axis.upTo(allowed > 0 ? Math.clamp(peak, allowed, 2 * allowed) : Math.max(peak, 1));
     SvgChart chart = begin(title, y);
     draw(chart, "p95", ChartColor.PURPLE, Kind.P95, subject);
-    draw(chart, "p50", ChartColor.BLUE, Kind.P50, subject);
+    draw(chart, "median", ChartColor.BLUE, Kind.P50, subject);
     if (peak > y.max()) {
       chart.legend("cut off; highest: " + Formats.threeDigits(peak), ChartColor.PURPLE);
     }

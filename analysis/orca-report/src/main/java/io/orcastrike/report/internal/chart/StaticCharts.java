@@ -118,7 +118,7 @@ public final class StaticCharts {
     double[] at = timeline.middles();
     return marked(
         new SvgChart(
-                "Latency of requests over time in milliseconds, logarithmic: p50, p95, p99 and max",
+                "Latency of requests over time in milliseconds, logarithmic: median, p95, p99 and max",
                 time,
                 Axis.latency(min(p50), max(max)))
             .line("max", ChartColor.GREY, true, at, max)
@@ -165,7 +165,7 @@ public final class StaticCharts {
     Axis rate = Axis.upTo(max(rates));
     SvgChart plot =
         new SvgChart(
-                "Throughput vs. latency: one dot per interval; p50 and p99 in"
+                "Throughput vs. latency: one dot per interval; median and p99 in"
                     + " milliseconds, logarithmic, by successful requests per second",
                 rate,
                 Axis.latency(min(p50), max(p99)))

@@ -168,6 +168,9 @@ public final class Table<R> {
   }
 
   static String title(double percent) {
+    if (percent == 50) {
+      return "median";
+    }
     return percent == 100 ? "max" : "p" + Formats.exact(percent);
   }
 }

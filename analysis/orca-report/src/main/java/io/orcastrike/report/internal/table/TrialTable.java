@@ -21,7 +21,7 @@ public final class TrialTable {
             trial -> scale.inUnit(trial.achieved().orElse(Double.NaN)),
             Formats::threeDigits)
         .errorRate("errors", trial -> trial.errorRate().orElse(Double.NaN))
-        .duration("p50 ms", Trial::p50)
+        .duration("median ms", Trial::p50)
         .duration("p95 ms", Trial::p95)
         .duration("p99 ms", Trial::p99)
         .text("run", Trial::runId)
