@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line each when
- * it begins to wait for the last iterations and when verification begins. Failures and times are of
- * all requests so far, and arrivals have the unit of the plan. Failed limits and trouble of the
+ * it begins to wait for the last iterations and when verification begins. Requests, failures and times are of
+ * the last ten seconds, and arrivals have the unit of the plan. Failed limits and trouble of the
  * drones appear only if there are any.
  *
  * <pre>{@code
@@ -112,24 +112,15 @@ public final class ProgressLog implements ResultSink {
 
   private String line(Progress progress) {
     ProgressSummary now = new ProgressSummary(progress);
-    ProgressSummary.Requests requests = now.requests();
-    Distribution times = requests.times();
     StringJoiner line =
         new StringJoiner(" ").add("t=%ss".formatted(progress.elapsed().toSeconds()));
     line.add((progress.isWarmingUp() ? "state=warm-up " : "") + load(now));
-    line.add(
-        "requests="
-            + (progress.hasCurrentData() ? rate(now.requestRate(), TimeUnit.SECONDS) : "-"));
-    line.add("failed=" + Formats.percent(requests.errorRate()));
-    if (!times.isEmpty()) {
-      line.add(
-          "median=%s p95=%s p99=%s"
-              .formatted(
-                  millis(Durations.ofMicros(times.percentile(50))),
-                  millis(Durations.ofMicros(times.percentile(95))),
-                  millis(Durations.ofMicros(times.percentile(99)))));
+    if (progress.hasCurrentData() && !progress.recent().isEmpty()) {
+      addRequests(line, now.requests());
+      addIfAny(line, "failed_iterations", now.recentFailedIterations());
+    } else {
+      line.add("requests=- failed=-");
     }
-    addIfAny(line, "failed_iterations", now.failedIterations());
     addIfAny(line, "failed_limits", now.failedThresholds().size());
     addIfAny(line, "late_drones", now.late());
     addIfAny(line, "lost_drones", now.lost());
@@ -141,6 +132,21 @@ public final class ProgressLog implements ResultSink {
         .reduce((first, second) -> first + "; " + second)
         .ifPresent(text -> line.add("note=" + quoted(text)));
     return line.toString();
+  }
+
+  private static void addRequests(StringJoiner line, ProgressSummary.Requests requests) {
+    line.add("last=%ss".formatted(requests.seconds()));
+    line.add("requests=" + rate(requests.perSecond(), TimeUnit.SECONDS));
+    line.add("failed=" + Formats.percent(requests.errorRate()));
+    Distribution times = requests.times();
+    if (!times.isEmpty()) {
+      line.add(
+          "median=%s p95=%s p99=%s"
+              .formatted(
+                  millis(Durations.ofMicros(times.percentile(50))),
+                  millis(Durations.ofMicros(times.percentile(95))),
+                  millis(Durations.ofMicros(times.percentile(99)))));
+    }
   }
 
   private static Optional<String> nearDeadline(ProgressSummary now) {

@@ -264,6 +264,23 @@ public final class Examples {
     return ProgressData.toBuilder(progress()).recent(recent).build();
   }
 
+  /** A run that went well until some seconds ago. */
+  public static Progress withoutSuccesses(int seconds, int failuresPerSecond) {
+    List<Interval> recent = new ArrayList<>(progress().recent());
+    for (int i = 0; i < seconds; i++) {
+      recent.add(
+          IntervalDataBuilder.builder()
+              .fromSecond(recent.size())
+              .toSecond(recent.size() + 1)
+              .iterationTimesMicros(Distribution.EMPTY)
+              .requestTimesMicros(Distribution.EMPTY)
+              .failedIterations(failuresPerSecond)
+              .failedRequests(failuresPerSecond)
+              .build());
+    }
+    return ProgressData.toBuilder(progress()).recent(recent).build();
+  }
+
   /** Six seconds after the load, with journeys still running. */
   public static Progress finishing() {
     return ProgressData.toBuilder(progress())

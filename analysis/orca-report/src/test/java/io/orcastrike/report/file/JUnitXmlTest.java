@@ -37,7 +37,7 @@ class JUnitXmlTest {
     Element failure = (Element) document().getElementsByTagName("failure").item(0);
     assertThat(failure.getAttribute("message"))
         .isEqualTo(
-            "p95 of scenario \"pay\" was 9 ms, limit 5 ms, from 00:03 (120 arrivals a second) to"
+            "overall, p95 of scenario \"pay\" was 9 ms, limit 5 ms; it failed from 00:03 (120 arrivals a second) to"
                 + " 00:05, and then recovered");
   }
 

@@ -5,6 +5,7 @@ import static io.orcastrike.result.internal.wording.FaultWording.quote;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -68,6 +69,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
   static String headline(List<Breach> all) {
     Breach first = all.getFirst();
     Repetitions repetitions = new Repetitions(first.report);
+    boolean namesTime = first.failedInPart();
     Optional<String> second =
         all.stream()
             .filter(
@@ -77,12 +79,30 @@ public record Breach(RunReport report, ThresholdResult limit) {
                         && each.topic() != Topic.OTHER)
             .filter(each -> !repetitions.repeats(each, first))
             .findFirst()
-            .map(each -> ", and " + each.clause());
+            .map(each -> ", and " + each.overallIf(namesTime && !first.isOverall()) + each.clause());
     boolean isBetween = first.blamesNeither() && new Failures(first.report).wereBetweenRequests();
     return first.lead()
         + ": "
+        + first.overallIf(namesTime)
         + first.clause()
         + second.orElse(isBetween ? ", but no request failed" : "");
+  }
+
+  /** Tells whether it has a period that is shorter than the run. */
+  public boolean failedInPart() {
+    return period().filter(it -> !it.isWholeRun()).isPresent();
+  }
+
+  private String overallIf(boolean isBesidePeriod) {
+    return isBesidePeriod && isOverall() ? "overall, " : "";
+  }
+
+  /** Tells whether its {@link #clause()} has a figure that names no time of its own. */
+  private boolean isOverall() {
+    return fault()
+        .filter(it -> !(it instanceof Fault.TooSlow))
+        .map(it -> !(it instanceof Fault.Hang || it instanceof Fault.Slowdown))
+        .orElseGet(new ThresholdWords(worst())::isOverall);
   }
 
   /** Tells whether it is about errors that the test could have caused as well as the service. */
@@ -166,8 +186,17 @@ public record Breach(RunReport report, ThresholdResult limit) {
     return period
         .flatMap(Period::stall)
         .map(stall -> silence(report, stall))
+        .or(() -> period.flatMap(this::outage).map(sometimes::concat))
         .or(() -> period.map(it -> sometimes + " " + it.textWithLoad(report.info().peak())))
         .orElse(plan + " " + always + " " + report.info().peak());
+  }
+
+  private Optional<String> outage(Period period) {
+    String load = period.load().equals(Load.NONE) ? "" : " at " + period.load();
+    return period
+        .outage(report)
+        .filter(any -> topic() == Topic.ERRORS && !blamesNeither())
+        .map(since -> load + ", and no request succeeded after " + Period.clock(since));
   }
 
   /** Says what a stalled service did. Its other workloads may have got answers. */
@@ -282,9 +311,11 @@ public record Breach(RunReport report, ThresholdResult limit) {
     boolean isAtBound =
         worst().observed().equals(OptionalDouble.of(limit.bound()))
             && !new ThresholdWords(limit).mustSucceedOnce();
-    return (worst().observed().isPresent() ? figure(worst()) : clause())
+    boolean namesTime = failedInPart();
+    return (namesTime && new ThresholdWords(worst()).isOverall() ? "overall, " : "")
+        + (worst().observed().isPresent() ? figure(worst()) : clause())
         + (isAtBound ? " (equal to the limit)" : "")
-        + period().map(it -> ", " + it.textWithLoad(report.info().peak())).orElse("")
+        + period().map(it -> (namesTime ? "; it failed " : ", ") + it.textWithLoad(report.info().peak())).orElse("")
         + (explanation.isEmpty() ? "" : ": " + explanation);
   }
 

@@ -3,6 +3,7 @@ package io.orcastrike.result.internal.wording;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Interval;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -84,14 +85,26 @@ public record Period(
     return from.isEmpty() && until.isEmpty();
   }
 
-  /** Returns it for a table, such as {@code from 00:14 to the end}. */
-  public String text() {
-    return text("the end");
+  /** Returns the second after which every request failed, if that is what this period was. */
+  Optional<Duration> outage(RunReport report) {
+    if (from.isEmpty() || until.isPresent() || isNear(from.get(), loadEnd(report))) {
+      return Optional.empty();
+    }
+    long failed = 0;
+    for (Interval each : report.timeline().reversed()) {
+      if (each.succeededRequests() > 0 || !each.requestTimesMicros().isEmpty()) {
+        return failed > 0 && each.fromSecond() <= from.get().plus(SLACK).toSeconds()
+            ? Optional.of(Duration.ofSeconds(Math.max(from.get().toSeconds(), each.toSecond() - 1)))
+            : Optional.empty();
+      }
+      failed += each.failedRequests();
+    }
+    return Optional.empty();
   }
 
-  /** Like {@link #text()}, with other words for an end that has not come. */
-  public String text(String openEnd) {
-    return text("", openEnd);
+  /** Returns it for a table, such as {@code from 00:14 to the end}. */
+  public String text() {
+    return text("", "the end");
   }
 
   /**

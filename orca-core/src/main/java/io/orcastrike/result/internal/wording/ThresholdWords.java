@@ -3,6 +3,7 @@ package io.orcastrike.result.internal.wording;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
@@ -95,6 +96,20 @@ public record ThresholdWords(ThresholdResult result) {
       return value(result.observed().getAsDouble());
     }
     return result.state() == State.NO_DATA ? "no data" : "unknown";
+  }
+
+  /** Returns the observed value for a place where it could be taken for that of a shorter time. */
+  public String observedBesidePeriod() {
+    return observed() + (isOverall() ? " overall" : "");
+  }
+
+  /** Tells whether the value sums up all the time that the limit judges, and not its worst part. */
+  public boolean isOverall() {
+    return result.observed().isPresent()
+        && span().isEmpty()
+        && result.kind() != Threshold.Kind.TARGET
+        && result.kind() != Threshold.Kind.SLOWDOWN
+        && result.faults().stream().noneMatch(Fault.Hang.class::isInstance);
   }
 
   /**

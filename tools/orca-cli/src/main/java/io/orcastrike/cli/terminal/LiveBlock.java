@@ -14,6 +14,7 @@ import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
@@ -139,7 +140,8 @@ public final class LiveBlock {
     if (!progress.hasOnlyUsers()) {
       line.add("   " + arrivals());
     }
-    line.add("   %s requests/s".formatted(Formats.number(now.requestRate()))).add("  ");
+    line.add("   %s requests/s".formatted(Formats.number(now.requestRate())));
+    line.add(progress.hasOnlyUsers() && isRecent() ? " in the " + requests.span() : "").add("  ");
     int seconds = Math.clamp(line.left(), 0, MAX_SECONDS);
     return line.add(Bar.sparkline(now.requestRates(seconds), capabilities), TextStyle.BAR)
         .toString();
@@ -156,13 +158,24 @@ public final class LiveBlock {
         : started;
   }
 
+  /** Tells whether the last seconds that were measured are those that have just passed. */
+  private boolean isRecent() {
+    return progress.hasCurrentData()
+        && progress.state() != Progress.State.VERIFYING
+        && requests.seconds() > 0;
+  }
+
   private String times() {
-    Distribution times = requests.times();
-    if (times.isEmpty()) {
-      return line("times").add("no successful requests yet").toString();
+    Distribution times = isRecent() ? requests.times() : progress.measured().timesMicros();
+    if (times.isEmpty() && !isRecent()) {
+      return line("times").add(Formats.NONE).toString();
     }
-    return line("times")
-        .add("of all requests: median %s ms".formatted(millis(times, 50)))
+    TerminalLine line = line("times").add(isRecent() ? requests.span() + ": " : "overall: ");
+    if (times.isEmpty()) {
+      return line.add(requests.ended() == 0 ? "no request ended" : "no request succeeded")
+          .toString();
+    }
+    return line.add("median %s ms".formatted(millis(times, 50)))
         .add("   p95 %s ms".formatted(millis(times, 95)))
         .add("   max %s ms".formatted(Formats.millis(times.max())))
         .toString();
@@ -171,12 +184,13 @@ public final class LiveBlock {
   /** The counts, and the most frequent error. */
   private String failed() {
     List<String> counts = new ArrayList<>();
-    if (requests.failed() > 0) {
-      counts.add(
-          "%s (%s)"
-              .formatted(
-                  Formats.plural(requests.failed(), "request"),
-                  Formats.percent(requests.errorRate())));
+    Stats all = progress.measured();
+    boolean isMeasured = all.count() > 0 || !isRecent();
+    long failed = isMeasured ? all.failed() : requests.failed();
+    String when = isMeasured ? "overall: " : requests.span() + ": ";
+    if (failed > 0) {
+      double share = isMeasured ? all.errorRate().orElseThrow() : requests.errorRate();
+      counts.add("%s (%s)".formatted(Formats.plural(failed, "request"), Formats.percent(share)));
     } else if (now.failedIterations() > 0) {
       counts.add(Formats.plural(now.failedIterations(), "iteration"));
     }
@@ -185,10 +199,10 @@ public final class LiveBlock {
       counts.add(Formats.plural(dropped, "iteration") + " never started");
     }
     if (counts.isEmpty()) {
-      return line("failed").add("none").toString();
+      return line("failed").add(isMeasured ? "" : when).add("none").toString();
     }
-    TerminalLine line = line("failed").add(String.join(", ", counts), TextStyle.BAD);
-    if (requests.failed() + now.failedIterations() > 0 && !progress.errors().isEmpty()) {
+    TerminalLine line = line("failed").add(when).add(String.join(", ", counts), TextStyle.BAD);
+    if (failed + now.failedIterations() > 0 && !progress.errors().isEmpty()) {
       String message = progress.errors().getFirst().message();
       line.add("   " + TerminalText.brief(message, Math.max(16, line.left() - 3)));
     }
@@ -223,7 +237,7 @@ public final class LiveBlock {
     String figures =
         "  %s  %s"
             .formatted(
-                words.observed(),
+                words.observedBesidePeriod(),
                 limit.origin() == Origin.PLAN ? words.limit() : "limit: " + words.limitCell());
     String more = others == 0 ? "" : "  +%s more".formatted(others);
     line.add(AnswerText.mark(status, capabilities), TextStyle.of(status)).add(" ");
@@ -231,9 +245,14 @@ public final class LiveBlock {
     line.add(TerminalText.brief(words.figure(), room)).add(figures);
     String when =
         limit.state() == State.FAILED
-            ? limit.period().map(it -> "  " + Period.soFar(it).text("now")).orElse("")
+            ? limit.period().map(it -> "  " + sinceWhen(Period.soFar(it))).orElse("")
             : "";
     return line.add(line.fits(when + more) ? when : "").add(more, TextStyle.DIM).toString();
+  }
+
+  /** Has a shorter form than the tables, so that it fits into 80 columns. */
+  private static String sinceWhen(Period period) {
+    return period.until().isEmpty() ? "since " + clock(period.from().orElseThrow()) : period.text();
   }
 
   private String slowest() {
@@ -243,7 +262,7 @@ public final class LiveBlock {
     }
 
     TerminalLine line = line("slowest");
-    String separator = "p99 of ";
+    String separator = "overall: p99 of ";
     List<String> names = slowest.stream().map(row -> row.stats().name()).toList();
     for (StepRow row : slowest) {
       String name = TerminalText.brief(row.stats().name(), names, 24);

@@ -62,7 +62,15 @@ class LiveBlockTest {
             .build();
 
     assertThat(LiveBlock.lines(Examples.INFO, early, UNICODE, 80))
-        .anyMatch(line -> line.matches("times +of all requests: median .* max 96.1 ms"));
+        .anyMatch(line -> line.matches("times +last 10 s: median .* max 5.00 ms"));
+  }
+
+  @Test
+  void showsNoEarlierTimesWhileRequestsHangOrFail() {
+    assertThat(LiveBlock.lines(Examples.INFO, Examples.withoutSuccesses(10, 0), UNICODE, 80))
+        .contains("times     last 10 s: no request ended");
+    assertThat(LiveBlock.lines(Examples.INFO, Examples.withoutSuccesses(10, 7), UNICODE, 80))
+        .contains("times     last 10 s: no request succeeded");
   }
 
   @Test
@@ -71,6 +79,7 @@ class LiveBlockTest {
         ProgressData.toBuilder(Examples.progress()).state(Progress.State.VERIFYING).build();
     List<String> lines = LiveBlock.lines(Examples.INFO, verifying, UNICODE, 80);
     assertThat(lines.get(0)).endsWith("  verifying");
+    assertThat(lines.get(3)).matches("times +overall: median .* max 96.1 ms");
     assertThat(lines.get(2))
         .isEqualTo("now       load ended; verifying what the target has stored");
   }
@@ -94,9 +103,9 @@ class LiveBlockTest {
     assertThat(lines.subList(1, lines.size()))
         .containsExactly(
             "load      2,000 arrivals a second for 4 minutes, after a warm-up of 1 minute",
-            "now       412 users   1,000 requests/s  ██████████",
-            "times     of all requests: median 2.50 ms   p95 4.75 ms   max 5.00 ms",
-            "failed    none",
+            "now       412 users   1,000 requests/s in the last 10 s  ██████████",
+            "times     last 10 s: median 2.50 ms   p95 4.75 ms   max 5.00 ms",
+            "failed    last 10 s: none",
             "limits    judged after the warm-up",
             "drones    2 working, using up to 61% CPU");
   }
@@ -108,10 +117,10 @@ class LiveBlockTest {
         ProgressData.toBuilder(failing).thresholds(failing.thresholds().subList(0, 1)).build();
 
     assertThat(LiveBlock.lines(Examples.INFO, failing, UNICODE, 80))
-        .contains("limits    ✗ p99.9 of all requests  212 ms  limit 200 ms  from 00:41 to now")
+        .contains("limits    ✗ p99.9 of all requests  212 ms overall  limit 200 ms  since 00:41")
         .noneMatch(line -> line.contains("✓"));
     assertThat(LiveBlock.lines(Examples.INFO, passing, UNICODE, 80))
-        .contains("limits    ✓ p99 of all requests  96 ms  limit 250 ms");
+        .contains("limits    ✓ p99 of all requests  96 ms overall  limit 250 ms");
   }
 
   @Test
@@ -124,8 +133,8 @@ class LiveBlockTest {
 
   @Test
   void shortensTheNameOfALimitRatherThanItsFigures() {
-    assertThat(LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 50))
-        .anyMatch(line -> line.matches("limits +✗ p99.9 of .*\\.\\.\\.  212 ms  limit 200 ms"));
+    assertThat(LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 58))
+        .anyMatch(line -> line.matches("limits +✗ p99.9 of .*\\.\\.\\.  212 ms overall  limit 200 ms"));
   }
 
   @Test

@@ -24,8 +24,22 @@ class ProgressLogTest {
   void formatsKeyValueLine() {
     assertThat(line(Examples.progress()))
         .isEqualTo(
-            "t=72s planned=2000/s started=1998/s requests=1000/s failed=25% median=20.8ms"
-                + " p95=81.7ms p99=93.2ms failed_iterations=1000 failed_limits=1");
+            "t=72s planned=2000/s started=1998/s last=10s requests=1000/s failed=0% median=2.50ms"
+                + " p95=4.75ms p99=4.95ms failed_limits=1");
+  }
+
+  @Test
+  void leavesOutWhatIsOlderThanTenSeconds() {
+    assertThat(line(Examples.withoutSuccesses(5, 1_000)))
+        .contains(" last=10s requests=1000/s failed=50% median=", " failed_iterations=5000 ");
+    assertThat(line(Examples.withoutSuccesses(10, 7)))
+        .endsWith(" last=10s requests=7/s failed=100% failed_iterations=70 failed_limits=1");
+  }
+
+  @Test
+  void showsNoEarlierTimesWhileRequestsHang() {
+    assertThat(line(Examples.withoutSuccesses(10, 0)))
+        .endsWith(" last=10s requests=0/s failed=- failed_limits=1");
   }
 
   @Test
@@ -42,7 +56,7 @@ class ProgressLogTest {
   @Test
   void showsThatTheTestWorksDuringTheWarmUp() {
     assertThat(line(Examples.warmingUp()))
-        .startsWith("t=10s state=warm-up users=412 requests=1000/s failed=0% median=2.50ms ")
+        .startsWith("t=10s state=warm-up users=412 last=10s requests=1000/s failed=0% median=2.50ms ")
         .doesNotContain("limits", "drones");
   }
 
@@ -65,7 +79,7 @@ class ProgressLogTest {
   @Test
   void showsUsersInsteadOfATargetRate() {
     assertThat(line(ProgressData.toBuilder(Examples.progress()).hasOnlyUsers(true).build()))
-        .startsWith("t=72s users=412 requests=");
+        .startsWith("t=72s users=412 last=10s requests=");
   }
 
   @Test
@@ -90,7 +104,7 @@ class ProgressLogTest {
     assertThat(lines)
         .singleElement()
         .asString()
-        .startsWith("t=306s state=finishing running=412 requests=")
+        .startsWith("t=306s state=finishing running=412 last=10s requests=")
         .doesNotContain("interrupt");
   }
 
@@ -180,7 +194,7 @@ class ProgressLogTest {
                 new DroneStatusData("d2", true, true, 0, first.health(), OptionalLong.of(0))));
 
     assertThat(line(progress))
-        .startsWith("t=10s planned=- started=- ")
+        .startsWith("t=10s planned=- started=- requests=- failed=- failed_limits=")
         .endsWith(" late_drones=1 note=\"no current data\"");
     assertThat(
             LiveBlock.lines(

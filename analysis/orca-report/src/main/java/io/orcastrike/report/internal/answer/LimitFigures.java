@@ -52,7 +52,7 @@ public record LimitFigures(RunReport report) {
 
   /** Returns some limits as they are, even of a run that is still in progress. */
   public static Figures<?> plain(List<ThresholdResult> limits, int max) {
-    return figures(limits.stream(), max, any -> true, LimitFigures::soFar);
+    return figures(limits.stream(), max, any -> true, each -> each.period().isPresent(), LimitFigures::soFar);
   }
 
   private static String soFar(ThresholdResult limit) {
@@ -73,6 +73,7 @@ public record LimitFigures(RunReport report) {
         limits,
         max,
         isJudged,
+        each -> new Breach(report, each).failedInPart(),
         each ->
             Period.of(report, each)
                 .filter(any -> isJudged.test(each))
@@ -84,7 +85,10 @@ public record LimitFigures(RunReport report) {
       Stream<ThresholdResult> limits,
       int max,
       Predicate<ThresholdResult> isJudged,
+      Predicate<ThresholdResult> failedInPart,
       Function<ThresholdResult, String> when) {
+    Function<ThresholdResult, String> measured =
+        each -> failedInPart.test(each) ? new ThresholdWords(each).observedBesidePeriod() : measured(each);
     List<ThresholdResult> all =
         limits
             .sorted(
@@ -98,7 +102,7 @@ public record LimitFigures(RunReport report) {
             .column(
                 "measured",
                 Column.Kind.NUMBER,
-                each -> new Cell.Figure(isJudged.test(each) ? measured(each) : "not judged", 0))
+                each -> new Cell.Figure(isJudged.test(each) ? measured.apply(each) : "not judged", 0))
             .column(
                 "limit",
                 Column.Kind.NUMBER,

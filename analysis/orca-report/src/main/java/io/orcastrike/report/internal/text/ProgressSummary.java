@@ -21,6 +21,8 @@ public record ProgressSummary(Progress progress) {
 
   private static final int ENOUGH_FOR_RATE = 20;
 
+  private static final int RECENT_SECONDS = 10;
+
   /** Returns how many iterations were due per second lately. */
   public double target() {
     return lately(Interval::dueIterations);
@@ -68,8 +70,7 @@ public record ProgressSummary(Progress progress) {
 
   /** Returns the requests that ended per second; for users, who may be slow, the mean of ten. */
   public double requestRate() {
-    int intervals = progress.hasOnlyUsers() ? 10 : 1;
-    return requestRates(intervals).stream().mapToDouble(rate -> rate).average().orElse(0);
+    return progress.hasOnlyUsers() ? requests().perSecond() : requests(1).perSecond();
   }
 
   /** Returns how many measured iterations failed; 0 without steps, where they count as requests. */
@@ -78,31 +79,55 @@ public record ProgressSummary(Progress progress) {
     return run.requests().isEmpty() ? 0 : run.iterations().failed();
   }
 
+  /** Like {@link #failedIterations}, in the time of the {@link #requests()}. */
+  public long recentFailedIterations() {
+    return progress.measured().requests().isEmpty()
+        ? 0
+        : recent(RECENT_SECONDS).stream().mapToLong(Interval::failedIterations).sum();
+  }
+
   private List<Interval> recent(int max) {
     List<Interval> recent = progress.recent();
     return recent.subList(Math.max(0, recent.size() - max), recent.size());
   }
 
   /**
-   * The requests so far.
+   * The requests that ended in the last few seconds.
    *
    * @param times of those that succeeded
-   * @param errorRate NaN if none has ended
    */
-  public record Requests(Distribution times, long failed, double errorRate) {}
-
-  /** Returns all requests so far; during the warm-up, those of the last minute. */
-  public Requests requests() {
-    Stats all = progress.measured();
-    if (all.count() > 0 || progress.recent().isEmpty()) {
-      return new Requests(all.timesMicros(), all.failed(), all.errorRate().orElse(Double.NaN));
+  public record Requests(int seconds, Distribution times, long ended, long failed) {
+    /** Returns NaN if none has ended. */
+    public double errorRate() {
+      return (double) failed / ended;
     }
-    Interval recent = progress.recent().stream().reduce(Interval::join).orElseThrow();
-    long failed = recent.failedRequests();
-    return new Requests(
-        recent.requestTimesMicros(),
-        failed,
-        (double) failed / (failed + recent.succeededRequests()));
+
+    public double perSecond() {
+      return (double) ended / Math.max(1, seconds);
+    }
+
+    /** Names the time that they cover, such as {@code last 10 s}. */
+    public String span() {
+      return "last %s s".formatted(seconds);
+    }
+  }
+
+  /** Returns the requests of the last ten seconds, including those of a warm-up. */
+  public Requests requests() {
+    return requests(RECENT_SECONDS);
+  }
+
+  private Requests requests(int seconds) {
+    return recent(seconds).stream()
+        .reduce(Interval::join)
+        .map(
+            all ->
+                new Requests(
+                    all.seconds(),
+                    all.requestTimesMicros(),
+                    all.succeededRequests() + all.failedRequests(),
+                    all.failedRequests()))
+        .orElse(new Requests(0, Distribution.EMPTY, 0, 0));
   }
 
   /** Says what the run is waiting for after its load; empty unless iterations are running then. */
