@@ -233,6 +233,12 @@ final class RequestFigures {
           all.failed() == 0 ? "" : ", of which %s failed".formatted(Formats.count(all.failed()));
       note.add(total() + " in all" + failed);
     }
+    double throughput = all.throughput().orElse(0);
+    if (throughput > 0) {
+      note.add(
+          "%s %srequests/s during the load"
+              .formatted(Formats.number(throughput), all.failed() > 0 ? "successful " : ""));
+    }
     if (all.interrupted() > 0) {
       note.add(Formats.count(all.interrupted()) + " could not be sent");
     }
