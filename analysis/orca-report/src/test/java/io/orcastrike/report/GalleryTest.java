@@ -899,6 +899,34 @@ class GalleryTest {
     assertThat(report.answer().next().getLast().text()).contains(next);
   }
 
+  @Test
+  void sumsTheOpenConnectionsOfEachProtocol() throws Exception {
+    plan.load("readers", LoadProfile.users(10).hold(ofSeconds(30)))
+        .scenario("read", this::listen)
+        .load("guests", LoadProfile.users(6).hold(ofSeconds(15)))
+        .scenario("visit", this::listen);
+    assertAnswer("passed-with-connections-of-two-scenarios", report());
+  }
+
+  private void listen(Iteration it) throws Exception {
+    ConnectionRecorder socket = ClientIteration.of(it).opened("websocket");
+    ConnectionRecorder news = ClientIteration.of(it).opened("sse");
+    call(it, "join", 100);
+    it.pause(ofMillis(900));
+    news.closed();
+    socket.closed();
+  }
+
+  @Test
+  void claimsNoOutageWhileSomeRequestsSucceed() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> call(it, "pay", 40, it.number() < 120 || it.number() % 50 == 0 ? 200 : 502))
+        .threshold(FEW_ERRORS);
+    assertAnswer("failed-mostly-to-the-end", report());
+  }
+
   private Plan.Builder buyers() {
     return plan.load("buyers", ARRIVALS);
   }

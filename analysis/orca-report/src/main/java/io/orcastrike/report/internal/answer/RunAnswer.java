@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -9,6 +10,7 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.AnswerWording;
@@ -19,6 +21,8 @@ import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Adds a style, the load and the figures to the answer of a run. */
 public final class RunAnswer {
@@ -119,19 +123,25 @@ public final class RunAnswer {
   }
 
   private List<String> openConnections() {
-    return report.connections().stream()
-        .filter(each -> each.meanOpen().isPresent())
-        .sorted(Comparator.comparingDouble(each -> -each.meanOpen().orElseThrow()))
-        .map(this::openConnections)
+    Map<String, Double> byProtocol = new TreeMap<>();
+    for (ConnectionResult each : report.connections()) {
+      each.meanOpen()
+          .ifPresent(
+              mean ->
+                  byProtocol.merge(
+                      each.protocol(), mean * shareOfLoadTime(each.scenario()), Double::sum));
+    }
+    return byProtocol.entrySet().stream()
+        .map(
+            each ->
+                "open %s connections: %s on average, including any ramps"
+                    .formatted(each.getKey(), Formats.number(each.getValue(), 2)))
         .toList();
   }
 
-  private String openConnections(ConnectionResult of) {
-    boolean isOnlyScenario = report.measured().children().size() == 1;
-    return "open %s connections%s: %s on average, including any ramps"
-        .formatted(
-            of.protocol(),
-            isOnlyScenario ? "" : " of \"%s\"".formatted(of.scenario()),
-            Formats.number(of.meanOpen().orElseThrow(), 2));
+  /** Scenarios that run one after another do not have their connections open at once. */
+  private double shareOfLoadTime(String scenario) {
+    Stats all = report.measured();
+    return Durations.seconds(all.scenario(scenario).loadTime()) / Durations.seconds(all.loadTime());
   }
 }
