@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 
 /**
  * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line each when
- * it begins to wait for the last iterations and when verification begins. Requests, failures and times are of
- * the last ten seconds, and arrivals have the unit of the plan. Failed limits and trouble of the
- * drones appear only if there are any.
+ * it begins to wait for the last iterations and when verification begins. Requests, failures and
+ * times are of the last ten seconds, and arrivals have the unit of the plan. Failed limits and
+ * trouble of the drones appear only if there are any.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(new ProgressLog(log::info)).start();

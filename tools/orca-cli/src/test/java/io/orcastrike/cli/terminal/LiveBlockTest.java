@@ -134,7 +134,8 @@ class LiveBlockTest {
   @Test
   void shortensTheNameOfALimitRatherThanItsFigures() {
     assertThat(LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 58))
-        .anyMatch(line -> line.matches("limits +✗ p99.9 of .*\\.\\.\\.  212 ms overall  limit 200 ms"));
+        .anyMatch(
+            line -> line.matches("limits +✗ p99.9 of .*\\.\\.\\.  212 ms overall  limit 200 ms"));
   }
 
   @Test

@@ -56,7 +56,8 @@ class ProgressLogTest {
   @Test
   void showsThatTheTestWorksDuringTheWarmUp() {
     assertThat(line(Examples.warmingUp()))
-        .startsWith("t=10s state=warm-up users=412 last=10s requests=1000/s failed=0% median=2.50ms ")
+        .startsWith(
+            "t=10s state=warm-up users=412 last=10s requests=1000/s failed=0% median=2.50ms ")
         .doesNotContain("limits", "drones");
   }
 

@@ -84,7 +84,8 @@ class SummaryTest {
                 Map.of("price", values(false, 0.125), "cached", values(true, 1, 0, 0, 0)))
             .build();
 
-    assertThat(text(report, UNICODE)).contains("cached  25% of 4", "price   median 0.125  p95 0.125");
+    assertThat(text(report, UNICODE))
+        .contains("cached  25% of 4", "price   median 0.125  p95 0.125");
   }
 
   @Test

@@ -52,7 +52,8 @@ public record LimitFigures(RunReport report) {
 
   /** Returns some limits as they are, even of a run that is still in progress. */
   public static Figures<?> plain(List<ThresholdResult> limits, int max) {
-    return figures(limits.stream(), max, any -> true, each -> each.period().isPresent(), LimitFigures::soFar);
+    return figures(
+        limits.stream(), max, any -> true, each -> each.period().isPresent(), LimitFigures::soFar);
   }
 
   private static String soFar(ThresholdResult limit) {
@@ -88,7 +89,10 @@ public record LimitFigures(RunReport report) {
       Predicate<ThresholdResult> failedInPart,
       Function<ThresholdResult, String> when) {
     Function<ThresholdResult, String> measured =
-        each -> failedInPart.test(each) ? new ThresholdWords(each).observedBesidePeriod() : measured(each);
+        each ->
+            failedInPart.test(each)
+                ? new ThresholdWords(each).observedBesidePeriod()
+                : measured(each);
     List<ThresholdResult> all =
         limits
             .sorted(
@@ -102,7 +106,8 @@ public record LimitFigures(RunReport report) {
             .column(
                 "measured",
                 Column.Kind.NUMBER,
-                each -> new Cell.Figure(isJudged.test(each) ? measured.apply(each) : "not judged", 0))
+                each ->
+                    new Cell.Figure(isJudged.test(each) ? measured.apply(each) : "not judged", 0))
             .column(
                 "limit",
                 Column.Kind.NUMBER,

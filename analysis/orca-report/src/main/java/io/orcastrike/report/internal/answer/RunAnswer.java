@@ -19,7 +19,6 @@ import io.orcastrike.result.internal.wording.Period;
 import io.orcastrike.result.internal.wording.Texts;
 import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -118,7 +118,8 @@ public final class StaticCharts {
     double[] at = timeline.middles();
     return marked(
         new SvgChart(
-                "Latency of requests over time in milliseconds, logarithmic: median, p95, p99 and max",
+                "Latency of requests over time in milliseconds, logarithmic: median, p95, p99 and"
+                    + " max",
                 time,
                 Axis.latency(min(p50), max(max)))
             .line("max", ChartColor.GREY, true, at, max)
