@@ -297,10 +297,9 @@ class OracleTest {
     PERCENTS.forEach(percent -> figures.put(title(percent), log.percentile(percent)));
     boolean isPage = output.equals("HTML");
     String failed = isPage ? "failed" : "errors";
-    String median = isPage ? "median" : "p50";
     figures.put(failed, log.errorRate().map(rate -> rate.dividedBy(0.01)));
-    figures.put(median, log.percentile(50));
-    assertThat(line.cells()).containsKeys("count", "ok/s", failed, median, "p95", "p99", "max");
+    figures.put("median", log.percentile(50));
+    assertThat(line.cells()).containsKeys("count", "ok/s", failed, "median", "p95", "p99", "max");
     figures.keySet().retainAll(line.cells().keySet()); // only the report has all columns
     figures.forEach(
         (column, expected) -> {
