@@ -79,7 +79,8 @@ public record Breach(RunReport report, ThresholdResult limit) {
                         && each.topic() != Topic.OTHER)
             .filter(each -> !repetitions.repeats(each, first))
             .findFirst()
-            .map(each -> ", and " + each.overallIf(namesTime && !first.isOverall()) + each.clause());
+            .map(
+                each -> ", and " + each.overallIf(namesTime && !first.isOverall()) + each.clause());
     boolean isBetween = first.blamesNeither() && new Failures(first.report).wereBetweenRequests();
     return first.lead()
         + ": "
@@ -315,7 +316,9 @@ public record Breach(RunReport report, ThresholdResult limit) {
     return (namesTime && new ThresholdWords(worst()).isOverall() ? "overall, " : "")
         + (worst().observed().isPresent() ? figure(worst()) : clause())
         + (isAtBound ? " (equal to the limit)" : "")
-        + period().map(it -> (namesTime ? "; it failed " : ", ") + it.textWithLoad(report.info().peak())).orElse("")
+        + period()
+            .map(it -> (namesTime ? "; it failed " : ", ") + it.textWithLoad(report.info().peak()))
+            .orElse("")
         + (explanation.isEmpty() ? "" : ": " + explanation);
   }
 

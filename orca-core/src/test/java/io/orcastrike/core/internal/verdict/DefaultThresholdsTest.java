@@ -221,8 +221,9 @@ class DefaultThresholdsTest {
     payments(0, 3).fails();
     assertThat(payments(0, 3).fails(ON_ERRORS))
         .isEqualTo(
-            "overall, failed requests of \"pay\" in \"a\" was 100%, but it must succeed once; it failed from 00:59 (20"
-                + " arrivals a second) to the end: \"pay\" failed 3 of 3 times: broken");
+            "overall, failed requests of \"pay\" in \"a\" was 100%, but it must succeed once; it"
+                + " failed from 00:59 (20 arrivals a second) to the end: \"pay\" failed 3 of 3"
+                + " times: broken");
     payments(1, 99).warns(ON_ERRORS);
     payments(0, 3).fails(errorRate().scenario("a").atMost(1));
     payments(0, 3).fails(errorRate().eachRequest().atMost(1));
@@ -239,8 +240,8 @@ class DefaultThresholdsTest {
     journeys(0, 3).fails();
     assertThat(journeys(0, 3).fails(ON_ERRORS, ON_OTHER_ERRORS))
         .isEqualTo(
-            "overall, failed iterations of \"a\" was 100%, but it must succeed once; it failed from 00:59 (20 arrivals"
-                + " a second) to the end: scenario \"a\" failed 3 of 3 times");
+            "overall, failed iterations of \"a\" was 100%, but it must succeed once; it failed from"
+                + " 00:59 (20 arrivals a second) to the end: scenario \"a\" failed 3 of 3 times");
     journeys(1, 99).warns(ON_ERRORS);
     journeys(0, 3).warns(errorRate().scenario("a").below(0.01));
     journeys(0, 3).warns(errorRate().scenario("a").iterations().atMost(1));
@@ -277,8 +278,8 @@ class DefaultThresholdsTest {
     checks(1, 99).warns(ON_ERRORS);
     assertThat(checks(0, 3).fails(ON_ERRORS))
         .isEqualTo(
-            "overall, pass rate of \"ok\" was 0%, but it must succeed once; it failed from 00:59 (20 arrivals a"
-                + " second) to the end: check \"ok\" of \"a\" failed 3 of 3 times");
+            "overall, pass rate of \"ok\" was 0%, but it must succeed once; it failed from 00:59"
+                + " (20 arrivals a second) to the end: check \"ok\" of \"a\" failed 3 of 3 times");
     checks(0, 3).fails();
     checks(0, 3).fails(errorRate().atMost(1));
     checks(0, 3).passes(checkRate("ok").atLeast(0));
@@ -319,10 +320,10 @@ class DefaultThresholdsTest {
     drops(10, 1_000).passes();
     assertThat(drops(11, 1_000).fails())
         .isEqualTo(
-            "overall, the share of dropped arrivals of \"load\" was 1.1%, limit 1%; it failed from 00:59 (20 arrivals"
-                + " a second) to the end: 11 of 1,000 arrivals of workload \"load\" were not"
-                + " started, because too many earlier ones were still running; if the response"
-                + " times are acceptable, raise maxInFlight(...)");
+            "overall, the share of dropped arrivals of \"load\" was 1.1%, limit 1%; it failed from"
+                + " 00:59 (20 arrivals a second) to the end: 11 of 1,000 arrivals of workload"
+                + " \"load\" were not started, because too many earlier ones were still running; if"
+                + " the response times are acceptable, raise maxInFlight(...)");
     drops(2, 10).passes();
     drops(3, 10).fails();
     drops(3, 10).fails(dropped("other").atMost(1), ON_ERRORS, ON_TIME);
@@ -335,8 +336,9 @@ class DefaultThresholdsTest {
     timeLost(3, 300).warns(ON_ERRORS);
     assertThat(timeLost(3, 306).fails(ON_ERRORS))
         .isEqualTo(
-            "overall, time that \"load\" lost to errors was 51%, limit 50%; it failed from 00:59 (10 arrivals a second"
-                + " and 10 users) to the end: scenario \"a\" failed 3 of 1,003 times: broken");
+            "overall, time that \"load\" lost to errors was 51%, limit 50%; it failed from 00:59"
+                + " (10 arrivals a second and 10 users) to the end: scenario \"a\" failed 3 of"
+                + " 1,003 times: broken");
     timeLost(2, 306).passes();
     timeLost(3, 306).warns(failedTime("load").atMost(0.6));
   }
@@ -348,8 +350,9 @@ class DefaultThresholdsTest {
     requests(12, 3).fails();
     assertThat(requests(94, 6).fails())
         .isEqualTo(
-            "overall, the share of failed requests of scenario \"a\" was 6%, limit 5%; it failed from 00:59 (20"
-                + " arrivals a second) to the end: 6 of 100 requests of scenario \"a\" failed");
+            "overall, the share of failed requests of scenario \"a\" was 6%, limit 5%; it failed"
+                + " from 00:59 (20 arrivals a second) to the end: 6 of 100 requests of scenario"
+                + " \"a\" failed");
     assertThat(requests(94, 6).warns(ON_ERRORS))
         .isEqualTo(
             "6 of 100 requests of scenario \"a\" failed; the share of failed requests of scenario"

@@ -1,6 +1,5 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Finding;
