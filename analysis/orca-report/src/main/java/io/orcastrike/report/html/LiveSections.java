@@ -73,6 +73,8 @@ final class LiveSections {
         "%s of %s".formatted(Formats.clock(progress.elapsedOfPlan().toSeconds()), clockOfPlan());
     html.text(" ").element("span", at, "id", "elapsed").end();
     ProgressSummary now = new ProgressSummary(progress);
+    writeBar();
+    writeCurrent(now);
     String hint = now.stopEndsSooner() ? " Press Stop to end sooner." : "";
     now.waiting()
         .map(waiting -> "The load has ended. Orca is %s to finish.%s".formatted(waiting, hint))
@@ -96,11 +98,37 @@ final class LiveSections {
     html.end();
   }
 
+  private void writeBar() {
+    html.begin("progress", "aria-labelledby", "elapsed")
+        .with("max", Long.toString(Math.max(1, progress.planned().toMillis())))
+        .with("value", Long.toString(progress.elapsedOfPlan().toMillis()))
+        .end();
+  }
+
+  private void writeCurrent(ProgressSummary now) {
+    ProgressSummary.Requests requests = now.requests();
+    if (!progress.hasCurrentData() || isVerifying() || requests.seconds() == 0) {
+      return;
+    }
+    String span = ", " + requests.span();
+    double p95 = Formats.toMillis(requests.times().percentile(95));
+    html.begin("dl", "id", "now");
+    writeFigure("users now", Formats.count(now.users()));
+    writeFigure("requests" + span, Formats.number(requests.perSecond()) + "/s");
+    writeFigure("p95" + span, Double.isNaN(p95) ? Formats.NONE : Formats.timeOfMillis(p95));
+    writeFigure("failed" + span, Formats.percent(requests.errorRate()));
+    html.end();
+  }
+
+  private void writeFigure(String name, String value) {
+    html.begin("div").element("dt", name).element("dd", value).end();
+  }
+
   private void writeCounts() {
     Stats all = progress.measured();
     html.element(
         "p",
-        "%s, %s failed"
+        "Overall: %s, %s failed"
             .formatted(Formats.plural(all.count(), "request"), Formats.count(all.failed())));
     RunTables.unfinished(progress.iterationTotals())
         .forEach(count -> html.element("p", "Iterations " + count));

@@ -7,6 +7,7 @@ import io.orcastrike.fixtures.FakeRun;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ProgressDataBuilder;
+import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +61,23 @@ class LivePageInBrowserTest {
     assertThat((long) browser.run("return document.querySelectorAll('figure canvas').length"))
         .isEqualTo(8);
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void beginsWithAProgressBarAndTheCurrentFigures() {
+    tell(5);
+    tell(15);
+
+    assertThat(browser.run("return document.querySelector('#verdict progress').position"))
+        .isEqualTo(0.25);
+    assertThat(browser.text("#now")).containsPattern("p95, last 10 s\\s*[0-9.]+ m?s");
+    browser.atSize(
+        390,
+        800,
+        () ->
+            browser.await(
+                "document.documentElement.scrollWidth <= innerWidth"
+                    + " && document.getElementById('now').getBoundingClientRect().bottom < 400"));
   }
 
   @Test
@@ -161,6 +179,7 @@ class LivePageInBrowserTest {
         .oldestRunning(Duration.ofMillis(7))
         .thresholds(REPORT.thresholds())
         .errors(REPORT.errors())
+        .drones(SampleReports.progress(REPORT, second).drones())
         .build();
   }
 }

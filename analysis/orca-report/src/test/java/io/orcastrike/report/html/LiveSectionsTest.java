@@ -3,8 +3,11 @@ package io.orcastrike.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.StatsData;
@@ -15,6 +18,31 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LiveSectionsTest {
+  @Test
+  void showsTheFiguresOfTheLastSecondsWhileTheyAreCurrent() {
+    RunReport report = SampleReports.passed();
+    Interval outage =
+        IntervalDataBuilder.builder()
+            .fromSecond(15)
+            .toSecond(20)
+            .users(7)
+            .failedRequests(200)
+            .iterationTimesMicros(Distribution.EMPTY)
+            .requestTimesMicros(Distribution.EMPTY)
+            .build();
+    var progress =
+        ProgressData.toBuilder(SampleReports.progress(report, 20)).recent(List.of(outage));
+    HtmlWriter current = new HtmlWriter();
+    HtmlWriter stale = new HtmlWriter();
+
+    LiveSections.write(current, report.info(), progress.build(), List.of());
+    LiveSections.write(stale, report.info(), progress.isLeaderBehind(true).build(), List.of());
+
+    assertThat(current.toString().replaceAll("(<[^>]*>|\\s)+", " "))
+        .contains("users now 7 requests, last 5 s 40/s p95, last 5 s - failed, last 5 s 100%");
+    assertThat(stale.toString()).contains("<progress", "not current").doesNotContain("users now");
+  }
+
   @Test
   void showsTheWarmUpAsSuchWithoutEmptyThresholdsOrTables() {
     RunReport report = SampleReports.passed();
