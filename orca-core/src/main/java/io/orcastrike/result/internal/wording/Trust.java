@@ -74,14 +74,15 @@ public record Trust(RunReport report) {
 
   /** Returns the sentences that follow the first word. */
   public String details() {
-    return sentences(clauses());
+    return sentences(
+        clauses(bestCase(), report.verdict() == Verdict.PASSED ? HELD_ANYWAY : TOO_HIGH));
   }
 
   /** Like {@link #details}, for a comparison. What is true of both runs is said once. */
   public String detailsBeside(Trust earlier) {
-    List<String> before =
-        earlier.comparedClauses().filter(each -> !each.equals(earlier.bestCase())).toList();
-    List<String> after = comparedClauses().toList();
+    // That the limits held is no reason to trust a comparison.
+    List<String> before = earlier.clauses("", TOO_HIGH);
+    List<String> after = clauses(bestCase(), TOO_HIGH);
     if (before.equals(after)) {
       return sentences(after);
     }
@@ -90,11 +91,6 @@ public record Trust(RunReport report) {
             labelled("Earlier run", before.stream().filter(each -> !after.contains(each))),
             labelled("Later run", after.stream().filter(each -> !before.contains(each))),
             labelled("Both runs", after.stream().filter(before::contains))));
-  }
-
-  /** That the limits held is no reason to trust a comparison. */
-  private Stream<String> comparedClauses() {
-    return clauses().stream().map(each -> each.equals(HELD_ANYWAY) ? TOO_HIGH : each);
   }
 
   private static String labelled(String label, Stream<String> clauses) {
@@ -125,13 +121,13 @@ public record Trust(RunReport report) {
         .orElse("");
   }
 
-  private List<String> clauses() {
+  private List<String> clauses(String bestCase, String ifSlowedDown) {
     if (suspension().isPresent()) {
       return List.of(FaultWording.suspended(suspension().get()));
     }
     List<String> clauses = new ArrayList<>(Texts.few(doubts().stream().map(this::text).toList()));
-    if (!bestCase().isEmpty()) {
-      clauses.add(bestCase());
+    if (!bestCase.isEmpty()) {
+      clauses.add(bestCase);
     }
     if (waitedForPool()) {
       clauses.add("the times are mostly the wait for the test's own connections");
@@ -146,7 +142,7 @@ public record Trust(RunReport report) {
         && isUsable()
         && report.measured().succeeded() > 0
         && report.faults().stream().anyMatch(Trust::addsTime)) {
-      clauses.add(report.verdict() == Verdict.PASSED ? HELD_ANYWAY : TOO_HIGH);
+      clauses.add(ifSlowedDown);
     }
     return clauses;
   }
