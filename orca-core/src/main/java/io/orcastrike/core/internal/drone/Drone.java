@@ -288,7 +288,7 @@ public final class Drone implements Runnable, AutoCloseable {
         case Effect.Prepare prepare -> prepare(prepare.run(), prepare.invitation());
         case Effect.Downloaded downloaded -> deliver(downloaded);
         case Effect.Begin begin -> begin(begin);
-        case Effect.Stop stop -> onRun(DroneRun::stop);
+        case Effect.Stop stop -> onRun(stop.isNormalEnd() ? DroneRun::endLoad : DroneRun::stop);
         case Effect.Abort abort -> onRun(current -> current.abort(abort.failure()));
         case Effect.Lease lease -> onRun(current -> current.renewLease(lease.until()));
         case Effect.Release release -> release(release.reason());

@@ -90,6 +90,11 @@ final class DroneRun {
     return made;
   }
 
+  /** Ends the load as if its time were over. */
+  void endLoad() {
+    load.stop();
+  }
+
   void stop() {
     load.stop();
     stopped = true;

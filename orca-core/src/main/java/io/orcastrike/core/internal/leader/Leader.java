@@ -371,7 +371,7 @@ public final class Leader {
       control.endLoad(StopReason.thresholdFailed(failed.get()));
     } else if (!reports.isEnding() && running.results().cutShortIfIdle()) {
       // No StopReason, since no iteration is lost: the rules for a complete run still apply.
-      pending.addAll(running.machine().order(Message.Order.STOP, "all users have left", now()));
+      pending.addAll(running.machine().order(Message.Order.FINISH, "all users have left", now()));
     }
     if (running.isOverdue(now())) {
       // Also applies if an earlier stop had no effect.

@@ -474,7 +474,10 @@ final class DroneSession {
       follow(heartbeat);
       if (heartbeat.order().compareTo(order) > 0) {
         order = heartbeat.order();
-        effects.add(order == Order.STOP ? new Effect.Stop() : new Effect.Abort(""));
+        effects.add(
+            order == Order.FINISH || order == Order.STOP
+                ? new Effect.Stop(order == Order.FINISH)
+                : new Effect.Abort(""));
       }
     }
   }

@@ -51,8 +51,8 @@ public sealed interface Effect {
    */
   record Begin(int number, int of, long t0, long leaderT0, long leaseUntil) implements OfDrone {}
 
-  /** Drone: start nothing more. */
-  record Stop() implements OfDrone {}
+  /** Drone: start nothing more. Unless the end is normal, the cleanup gets less time. */
+  record Stop(boolean isNormalEnd) implements OfDrone {}
 
   /**
    * Drone: stop starting iterations and interrupt running ones.

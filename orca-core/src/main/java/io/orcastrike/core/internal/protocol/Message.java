@@ -211,6 +211,8 @@ public sealed interface Message {
   enum Order {
     /** Carry on. */
     RUN,
+    /** End the load as if its time were over, so that the cleanup keeps its full time. */
+    FINISH,
     /** Stop starting iterations and let running ones finish. */
     STOP,
     /** Stop starting iterations and interrupt running ones. */

@@ -169,6 +169,14 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
+  void finishesNormallyAndCanStillBeStopped() {
+    long t0 = running();
+    assertThat(order(Order.FINISH, t0)).containsExactly(new Effect.Stop(true));
+    assertThat(order(Order.STOP, t0)).containsExactly(new Effect.Stop(false));
+    assertThat(order(Order.FINISH, t0)).isEmpty();
+  }
+
+  @Test
   void startsAndStopsWhenBothArriveTogether() {
     long t0 = armed();
     List<Effect> effects = order(Order.STOP, t0);

@@ -37,7 +37,8 @@ class ProtocolVersionTest {
           entry(22, "4db6b27efd8fd207"),
           entry(23, "665fc7476ff4de5a"),
           entry(24, "beeb592e44381671"),
-          entry(25, "302c1bc62625eb17"));
+          entry(25, "302c1bc62625eb17"),
+          entry(26, "a63b3c2c3e07ce21"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
