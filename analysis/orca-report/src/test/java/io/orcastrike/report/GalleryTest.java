@@ -172,7 +172,7 @@ class GalleryTest {
             "work",
             it -> {
               try {
-                call(it, "log in", 90, it.user() < refused ? 401 : 200);
+                call(it, "log in", 90, it.number() < refused ? 401 : 200);
               } catch (Refusal e) {
                 it.leave("the login failed");
               }
@@ -191,7 +191,7 @@ class GalleryTest {
             "buy",
             it -> {
               call(it, "search", 200);
-              if (it.user() < 4) {
+              if (it.number() < 4) {
                 it.leave("no stock");
               }
             });
