@@ -91,7 +91,7 @@ class RepeatIterationTest {
         .contains("step home", "GET /cart")
         .doesNotContain("GET /home", "GET /help");
     assertThat(console.out().lines()).filteredOn(line -> line.contains("/north/dee")).hasSize(3);
-    assertThat(console.err()).contains("add -v");
+    assertThat(console.err()).contains("add -v", "-Dorca.args=-v");
   }
 
   @Test

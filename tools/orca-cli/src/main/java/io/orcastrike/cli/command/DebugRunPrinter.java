@@ -89,7 +89,9 @@ final class DebugRunPrinter {
             "note: this repeats the iteration's inputs, not its outcome; user state and"
                 + " sameOnEveryDrone rows are not reproduced");
     if (!verbose) {
-      console.screen().line("note: add -v to see every request and response");
+      console
+          .screen()
+          .line("note: add -v to see every request and response (Maven or Gradle: -Dorca.args=-v)");
     }
     return exitCode;
   }
