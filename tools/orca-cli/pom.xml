@@ -278,6 +278,7 @@
             <configuration>
               <includes>
                 <include>**/Golden.class</include>
+                <include>**/OfferedCommands.class</include>
                 <include>**/Sources*</include>
                 <include>**/TestConsole*</include>
               </includes>
