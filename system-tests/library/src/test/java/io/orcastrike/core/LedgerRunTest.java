@@ -248,7 +248,7 @@ class LedgerRunTest {
         .containsExactly(
             "lost writes of \"orders\" has no data: no write was acknowledged",
             "scenario \"buy\" failed 60 of 60 times: IOException: refused; the share of failures"
-                + " between requests of \"buy\" was 50%, limit 5%");
+                + " between requests of \"buy\" was 50%, limit 5% by default");
   }
 
   @Test

@@ -313,13 +313,23 @@ public record Breach(RunReport report, ThresholdResult limit) {
         worst().observed().equals(OptionalDouble.of(limit.bound()))
             && !new ThresholdWords(limit).mustSucceedOnce();
     boolean namesTime = failedInPart();
-    return (namesTime && new ThresholdWords(worst()).isOverall() ? "overall, " : "")
+    return (worst().observed().isPresent() ? doubt() : "")
+        + (namesTime && new ThresholdWords(worst()).isOverall() ? "overall, " : "")
         + (worst().observed().isPresent() ? figure(worst()) : clause())
         + (isAtBound ? " (equal to the limit)" : "")
         + period()
             .map(it -> (namesTime ? "; it failed " : ", ") + it.textWithLoad(report.info().peak()))
             .orElse("")
         + (explanation.isEmpty() ? "" : ": " + explanation);
+  }
+
+  /** Keeps the figure of a limit that could not be judged from reading as a failure. */
+  private String doubt() {
+    return switch (limit.state()) {
+      case UNDECIDED -> "undecided: ";
+      case INCONCLUSIVE -> "inconclusive: ";
+      default -> "";
+    };
   }
 
   /** Returns what neither its figure nor the cause of the run says; may be empty. */

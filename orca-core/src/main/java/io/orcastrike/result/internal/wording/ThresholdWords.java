@@ -38,7 +38,7 @@ public record ThresholdWords(ThresholdResult result) {
 
   /** Returns the measured figure with its limit. */
   public String breach() {
-    return "%s was %s, %s".formatted(figure(), observed(), limit());
+    return "%s was %s, %s".formatted(figure(), observed(), limit() + byDefault());
   }
 
   /** Returns the limit, such as {@code limit 1 s}. */
@@ -66,7 +66,7 @@ public record ThresholdWords(ThresholdResult result) {
           case BELOW -> result.observed().equals(OptionalDouble.of(result.bound())) ? "below " : "";
           case AT_MOST -> "";
         };
-    return side + bound() + (isDefault() ? " by default" : "");
+    return side + bound() + byDefault();
   }
 
   /**
@@ -153,6 +153,10 @@ public record ThresholdWords(ThresholdResult result) {
 
   private boolean isDefault() {
     return result.origin() == ThresholdResult.Origin.DEFAULT;
+  }
+
+  private String byDefault() {
+    return isDefault() ? " by default" : "";
   }
 
   private String side() {

@@ -290,9 +290,9 @@ class DefaultThresholdsTest {
     arrivalsCutOff(ARRIVALS, 5, 100).passes();
     assertThat(arrivalsCutOff(ARRIVALS, 6, 100).fails())
         .isEqualTo(
-            "cut-off share of scenario \"a\" was 6%, limit 5%: 6 of 100 arrivals of scenario \"a\""
-                + " were cut off, so any later steps were not tested; raise grace(...) to let the"
-                + " iterations finish");
+            "cut-off share of scenario \"a\" was 6%, limit 5% by default: 6 of 100 arrivals of"
+                + " scenario \"a\" were cut off, so any later steps were not tested; raise"
+                + " grace(...) to let the iterations finish");
     arrivalsCutOff(ARRIVALS, 2, 4).passes();
     arrivalsCutOff(ARRIVALS, 3, 4).fails();
     arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 50, 100).passes();
@@ -320,10 +320,10 @@ class DefaultThresholdsTest {
     drops(10, 1_000).passes();
     assertThat(drops(11, 1_000).fails())
         .isEqualTo(
-            "overall, the share of dropped arrivals of \"load\" was 1.1%, limit 1%; it failed from"
-                + " 00:59 (20 arrivals a second) to the end: 11 of 1,000 arrivals of workload"
-                + " \"load\" were not started, because too many earlier ones were still running; if"
-                + " the response times are acceptable, raise maxInFlight(...)");
+            "overall, the share of dropped arrivals of \"load\" was 1.1%, limit 1% by default; it"
+                + " failed from 00:59 (20 arrivals a second) to the end: 11 of 1,000 arrivals of"
+                + " workload \"load\" were not started, because too many earlier ones were still"
+                + " running; if the response times are acceptable, raise maxInFlight(...)");
     drops(2, 10).passes();
     drops(3, 10).fails();
     drops(3, 10).fails(dropped("other").atMost(1), ON_ERRORS, ON_TIME);
@@ -336,9 +336,9 @@ class DefaultThresholdsTest {
     timeLost(3, 300).warns(ON_ERRORS);
     assertThat(timeLost(3, 306).fails(ON_ERRORS))
         .isEqualTo(
-            "overall, time that \"load\" lost to errors was 51%, limit 50%; it failed from 00:59"
-                + " (10 arrivals a second and 10 users) to the end: scenario \"a\" failed 3 of"
-                + " 1,003 times: broken");
+            "overall, time that \"load\" lost to errors was 51%, limit 50% by default; it failed"
+                + " from 00:59 (10 arrivals a second and 10 users) to the end: scenario \"a\""
+                + " failed 3 of 1,003 times: broken");
     timeLost(2, 306).passes();
     timeLost(3, 306).warns(failedTime("load").atMost(0.6));
   }
@@ -350,13 +350,13 @@ class DefaultThresholdsTest {
     requests(12, 3).fails();
     assertThat(requests(94, 6).fails())
         .isEqualTo(
-            "overall, the share of failed requests of scenario \"a\" was 6%, limit 5%; it failed"
-                + " from 00:59 (20 arrivals a second) to the end: 6 of 100 requests of scenario"
-                + " \"a\" failed");
+            "overall, the share of failed requests of scenario \"a\" was 6%, limit 5% by default;"
+                + " it failed from 00:59 (20 arrivals a second) to the end: 6 of 100 requests of"
+                + " scenario \"a\" failed");
     assertThat(requests(94, 6).warns(ON_ERRORS))
         .isEqualTo(
             "6 of 100 requests of scenario \"a\" failed; the share of failed requests of scenario"
-                + " \"a\" was 6%, limit 5%; to fail such a run, add"
+                + " \"a\" was 6%, limit 5% by default; to fail such a run, add"
                 + " .threshold(errorRate().scenario(\"a\").atMost(0.05))");
     requests(94, 6)
         .offers(
@@ -481,7 +481,8 @@ class DefaultThresholdsTest {
         .matches(
             "\"pay\" became slower from 00:30 on: its mean time rose from 10 ms to 3 s; slowdown"
                 + " factor of scenario \"a\" \\(times under 500 ms count as 500 ms\\) was"
-                + " [56][.0-9]*, limit 2; to fail such a run, add .threshold\\(slowdown.*");
+                + " [56][.0-9]*, limit 2 by default; to fail such a run, add"
+                + " .threshold\\(slowdown.*");
   }
 
   @Test
@@ -554,7 +555,7 @@ class DefaultThresholdsTest {
         .singleElement()
         .returns(Part.DEFAULT_WARNING, ToldFault::part)
         .asString()
-        .endsWith("failed requests of \"pay\" in \"a\" was 50%, limit 30%");
+        .endsWith("failed requests of \"pay\" in \"a\" was 50%, limit 30% by default");
   }
 
   @Test

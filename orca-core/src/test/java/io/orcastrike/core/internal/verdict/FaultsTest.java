@@ -77,11 +77,11 @@ class FaultsTest {
     assertThat(notices(run.report()))
         .extracting(ToldFault::text)
         .containsExactly(
-            "the share of failed requests of scenario \"a\" was 74%, limit 5%, all through the run:"
-                + " \"home\" failed 90 of 100 times with status 503; so did \"cart\" (50 of 100)"
-                + " and 1 more",
-            "the share of failed requests of \"pay\" in \"a\" was 100%, limit 30%, all through the"
-                + " run: \"pay\" failed 15 of 15 times: broken");
+            "the share of failed requests of scenario \"a\" was 74%, limit 5% by default, all"
+                + " through the run: \"home\" failed 90 of 100 times with status 503; so did"
+                + " \"cart\" (50 of 100) and 1 more",
+            "the share of failed requests of \"pay\" in \"a\" was 100%, limit 30% by default, all"
+                + " through the run: \"pay\" failed 15 of 15 times: broken");
   }
 
   @Test
@@ -93,8 +93,8 @@ class FaultsTest {
     assertThat(notices(run.report()))
         .extracting(ToldFault::text)
         .containsExactly(
-            "the share of failed requests of scenario \"a\" was 100%, limit 5%, all through the"
-                + " run: \"say\" failed 15 of 15 times: broken");
+            "the share of failed requests of scenario \"a\" was 100%, limit 5% by default, all"
+                + " through the run: \"say\" failed 15 of 15 times: broken");
   }
 
   @Test
@@ -111,8 +111,8 @@ class FaultsTest {
     assertThat(notices(run.report()))
         .extracting(ToldFault::text)
         .containsExactly(
-            "the share of failed requests of scenario \"a\" was 100%, limit 5%, all through the"
-                + " run: \"pay\" failed 15 of 15 times, 10 of them with status 500");
+            "the share of failed requests of scenario \"a\" was 100%, limit 5% by default, all"
+                + " through the run: \"pay\" failed 15 of 15 times, 10 of them with status 500");
   }
 
   @Test

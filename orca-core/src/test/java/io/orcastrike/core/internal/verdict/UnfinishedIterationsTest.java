@@ -129,8 +129,9 @@ class UnfinishedIterationsTest {
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(run.notices())
         .containsExactly(
-            "cut-off share of scenario \"a\" was 100%, limit 75%: 5 of 5 iterations of scenario"
-                + " \"a\" were cut off, so any later steps were not tested; raise grace(...) to let"
-                + " the iterations finish, or let a loop end with while (it.isActive())");
+            "cut-off share of scenario \"a\" was 100%, limit 75% by default: 5 of 5 iterations of"
+                + " scenario \"a\" were cut off, so any later steps were not tested; raise"
+                + " grace(...) to let the iterations finish, or let a loop end with while"
+                + " (it.isActive())");
   }
 }

@@ -19,6 +19,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.result.internal.wording.ThresholdWords;
 import io.orcastrike.result.internal.wording.ToldFault.Part;
 import java.util.List;
@@ -44,6 +45,12 @@ class ReasonsTest extends Cases {
     assertThat(near.explanation())
         .contains(new ThresholdWords(near).value(near.bestCase().orElseThrow()));
     assertThat(report.validity()).isEqualTo(Validity.UNDECIDED);
+    assertThat(new Breach(report, near).inFull())
+        .startsWith("undecided: ")
+        .contains("limit 220 ms");
+    assertThat(report.reasons().getFirst())
+        .contains("limit 150 ms")
+        .doesNotContain("undecided", "by default");
   }
 
   @Case
