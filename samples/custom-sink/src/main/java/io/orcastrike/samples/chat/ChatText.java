@@ -1,9 +1,9 @@
 package io.orcastrike.samples.chat;
 
+import io.orcastrike.result.Answer;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.util.Comparator;
 import java.util.List;
@@ -20,11 +20,11 @@ final class ChatText {
   private ChatText() {}
 
   static String of(RunReport report) {
+    Answer answer = report.answer();
     StringJoiner lines = new StringJoiner("\n");
-    lines.add(mark(report.verdict()) + " " + plain(report.answer().firstLine()));
-    add(lines, "", report.reasons());
-    add(lines, "failed: ", failedThresholds(report));
-    add(lines, "warning: ", report.warnings());
+    lines.add(mark(report.verdict()) + " " + plain(answer.firstLine()));
+    add(lines, "", answer.reasons());
+    add(lines, "warning: ", answer.warnings());
     lines.add(facts(report.measured(), report.iterationTotals()));
     report.measured().requests().stream()
         .filter(request -> request.p99().isPresent())
@@ -41,13 +41,6 @@ final class ChatText {
       case FAILED, NOT_COMPLETED, NO_QUORUM, NOT_PREPARED, USAGE, INTERNAL_ERROR -> "❌";
       case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> "⚠️";
     };
-  }
-
-  private static List<String> failedThresholds(RunReport report) {
-    return report.thresholds().stream()
-        .filter(each -> each.state() == ThresholdResult.State.FAILED)
-        .map(ThresholdResult::expression)
-        .toList();
   }
 
   private static void add(StringJoiner lines, String before, List<String> texts) {

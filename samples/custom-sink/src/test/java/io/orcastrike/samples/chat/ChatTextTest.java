@@ -19,12 +19,14 @@ class ChatTextTest {
         .asString()
         .startsWith("❌ FAILED ")
         .contains("p95", "limit 5 ms");
-    assertThat(ChatText.of(SampleReports.failed())).contains("\nfailed: p95(", "slowest: ", "p99 ");
-    assertThat(ChatText.of(SampleReports.passed())).startsWith("✅ ").doesNotContain("failed: ");
+    assertThat(ChatText.of(SampleReports.failed()))
+        .containsOnlyOnce("p95")
+        .contains("slowest: ", "p99 ");
+    assertThat(ChatText.of(SampleReports.passed())).startsWith("✅ ");
   }
 
   @Test
-  void namesFailedThresholdsAndSlowestStep() {
+  void namesFailedThresholdAndSlowestStep() {
     RunReport report =
         SampleReports.builder("shop")
             .succeeded("buy", 99, Duration.ofMillis(900))
@@ -38,10 +40,10 @@ class ChatTextTest {
 
     assertThat(ChatText.of(report))
         .contains(
-            "failed: p95(scenario buy)",
+            "was 900 ms, limit 800 ms",
             "200 requests, 1 failed; 100 iterations, 1 failed",
             "slowest: pay, p99 2.0 ms")
-        .doesNotContain("errorRate");
+        .doesNotContain("5%");
   }
 
   @Test
