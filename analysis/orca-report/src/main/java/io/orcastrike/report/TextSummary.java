@@ -14,6 +14,7 @@ import io.orcastrike.report.internal.text.ComparisonText;
 import io.orcastrike.report.internal.text.RunText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextPage;
+import io.orcastrike.result.Answer;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
@@ -130,10 +131,21 @@ public final class TextSummary {
 
   /** Returns only the answer and the report's path, ending with a line break. */
   public String brief() {
-    StyledAnswer warned = answer.withWarnings(warnings);
     AnswerText text = new AnswerText(capabilities());
-    return joined(text.lines(next.isEmpty() ? warned : warned.withNext(next)))
-        + joined(text.lines(List.of(files())));
+    return joined(text.lines(styled())) + joined(text.lines(List.of(files())));
+  }
+
+  /**
+   * Returns the answer in parts, for an output of your own. Unlike {@link RunReport#answer}, that
+   * of a {@link Conclusion} covers its sinks and its baseline, so it may begin with {@code WORSE}.
+   */
+  public Answer answer() {
+    return styled().plain();
+  }
+
+  private StyledAnswer styled() {
+    StyledAnswer warned = answer.withWarnings(warnings);
+    return next.isEmpty() ? warned : warned.withNext(next);
   }
 
   /** Names the page, which the other files lie beside, or else all files. */

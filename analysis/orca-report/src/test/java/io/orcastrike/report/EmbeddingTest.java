@@ -301,6 +301,7 @@ class EmbeddingTest {
         .isEqualTo(BaselineResult.Storage.REJECTED);
     assertThat(baseline.readOnly().accepting().check(slower).passed()).isTrue();
     assertThat(baseline.check(slower).passed()).isFalse();
+    assertThat(TextSummary.of(baseline.check(slower)).answer().firstLine()).startsWith("WORSE ");
     assertThat(baseline.accepting().check(slower).comparison().orElseThrow().accepted()).isTrue();
 
     assertThat(baseline.check(new SimulatedRun(5).day(5).slower(9).report()).passed()).isFalse();
