@@ -100,7 +100,7 @@ public final class Baseline {
   /**
    * Compares a run with the baseline, and stores it if it passed and is no worse or accepted. A run
    * whose deliveries {@linkplain Deliveries#failed failed} is neither compared nor stored. A run
-   * does not pass if it cannot be stored, or if the stored runs of its plan are all unreadable.
+   * does not pass if it cannot be stored, or if the stored runs of its load are all unreadable.
    */
   public Conclusion check(RunReport report, Deliveries deliveries) {
     return check(report, deliveries, any -> true);
@@ -126,14 +126,16 @@ public final class Baseline {
     Optional<Comparison> comparison =
         reference.map(
             any -> RunComparer.history(stored, runs.accepted(), ignored, report, settings));
-    Optional<RunReport> other = stored.isEmpty() && isGood ? runs.closest() : Optional.empty();
+    boolean isUnreadable = runs.isUnreadable();
+    Optional<RunReport> other =
+        stored.isEmpty() && isGood && !isUnreadable ? runs.closest() : Optional.empty();
     List<String> changes = other.map(runs::changesFrom).orElse(List.of());
     if (!stores && other.isPresent()) {
       reference = other;
       comparison = Optional.of(RunComparer.notComparable(other.get(), report, changes));
     }
     Optional<Outcome> outcome =
-        runs.isUnreadable() && !deliveries.failed()
+        isUnreadable && !deliveries.failed()
             ? Optional.of(Outcome.NOT_COMPARABLE)
             : comparison.map(Comparison::outcome);
     boolean accepted = accepts && isGood;

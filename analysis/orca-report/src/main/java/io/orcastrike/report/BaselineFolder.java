@@ -40,6 +40,7 @@ final class BaselineFolder {
   private final Path folder;
   private final Set<String> ignored;
   private final List<String> warnings = new ArrayList<>();
+  private final List<String> unreadableIds = new ArrayList<>();
   private final RunReport report;
 
   /** The other runs of the same plan and load, the latest first. */
@@ -109,9 +110,18 @@ final class BaselineFolder {
     }
   }
 
-  /** Tells whether the plan may have stored runs, of which none could be read. */
+  /** Tells whether this plan and load may have stored runs, of which none could be read. */
   boolean isUnreadable() {
-    return !warnings.isEmpty() && kept.isEmpty() && closest.isEmpty();
+    return !warnings.isEmpty() && kept.isEmpty() && (closest.isEmpty() || skippedThisLoad());
+  }
+
+  /** Asks the history, since an unreadable file does not tell its load. */
+  private boolean skippedThisLoad() {
+    try {
+      return HistoryFolder.of(folder, report, ignored).hasAny(unreadableIds);
+    } catch (IOException e) {
+      return true; // it cannot be ruled out
+    }
   }
 
   /** Returns what could not be read, in plain words. */
@@ -151,6 +161,8 @@ final class BaselineFolder {
       return Optional.empty(); // another job has removed it
     } catch (IOException e) {
       warnings.add("skipping a baseline run: " + e.getMessage());
+      String name = name(file);
+      unreadableIds.add(name.substring(prefix(report.info()).length(), name.indexOf('.')));
       return Optional.empty();
     }
   }

@@ -190,6 +190,26 @@ class HistoryTest {
   }
 
   @Test
+  void rejectsOnlyTheLoadWhoseRunsAreUnreadable() throws IOException {
+    baseline().accepting().check(run(1).report());
+    Path stored = onlyFileIn(folder.resolve("kept"));
+    baseline().check(run(2).parameter("rate", "2").report());
+    Files.writeString(stored, "{");
+
+    for (Baseline each : List.of(baseline(), baseline().readOnly())) {
+      Conclusion result = each.check(run(3).report());
+      assertThat(result.exitCode()).isEqualTo(98);
+      assertThat(TextSummary.of(result).brief()).contains("its baseline cannot be read");
+    }
+    baseline().check(run(4).parameter("rate", "3").verdict(Verdict.FAILED).report());
+    assertThat(baseline().check(run(5).parameter("rate", "3").report()).passed())
+        .as("the first good run of a new load")
+        .isTrue();
+    assertThat(baseline().accepting().check(run(6).report()).passed()).isTrue();
+    assertThat(baseline().check(run(7).report()).comparison()).isPresent();
+  }
+
+  @Test
   void survivesANullAnywhereInAStoredFile() throws IOException {
     int stride = Math.ceilDiv(6, RandomCases.times(1)); // -Pmachine tries every place
     baseline().check(run(1).report());

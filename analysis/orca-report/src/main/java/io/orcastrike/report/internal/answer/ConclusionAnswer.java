@@ -114,7 +114,7 @@ public record ConclusionAnswer(Conclusion run) {
       return "";
     }
     if (result.isUnreadable()) {
-      return "No stored run could be read.";
+      return "No stored run of this load could be read.";
     }
     if (result.comparison().isEmpty()) {
       return result.loadChanges().isEmpty()

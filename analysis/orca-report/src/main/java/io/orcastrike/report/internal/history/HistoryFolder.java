@@ -99,6 +99,14 @@ public record HistoryFolder(Path path, String suffix) {
     return runs;
   }
 
+  /** Tells whether one of some runs has a record, even an unreadable one. */
+  public boolean hasAny(List<String> runIds) throws IOException {
+    List<Path> records = files(suffix);
+    return runIds.stream()
+        .map(id -> "-" + safe(id) + suffix)
+        .anyMatch(ending -> records.stream().anyMatch(file -> file.toString().endsWith(ending)));
+  }
+
   private List<Path> files(String ending) throws IOException {
     try (Stream<Path> files = Files.list(path)) {
       return files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
