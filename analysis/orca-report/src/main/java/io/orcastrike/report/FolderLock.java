@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.orcastrike.core.internal.bundle.FolderInUseException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,7 +31,7 @@ final class FolderLock implements Closeable {
   static FolderLock acquire(Path folder) throws IOException {
     Path file = folder.toRealPath().resolve(".orca-lock");
     if (!HELD.add(file)) {
-      throw inUse(file);
+      throw new FolderInUseException(file);
     }
     try {
       return new FolderLock(file, lock(file));
@@ -44,7 +45,7 @@ final class FolderLock implements Closeable {
     FileChannel channel = FileChannel.open(file, CREATE, WRITE, NOFOLLOW_LINKS);
     try {
       if (!tryLock(channel) || channel.size() > 0) {
-        throw inUse(file);
+        throw new FolderInUseException(file);
       }
       return channel;
     } catch (IOException | RuntimeException e) {
@@ -59,10 +60,6 @@ final class FolderLock implements Closeable {
     } catch (IOException e) {
       return true; // Some network file systems have no locks, but can still take a report.
     }
-  }
-
-  private static IOException inUse(Path file) {
-    return new IOException("the folder is in use by another run, which holds " + file);
   }
 
   boolean isHeld() {

@@ -8,6 +8,7 @@ import io.orcastrike.report.internal.answer.TrialFigures;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -22,8 +23,8 @@ import java.util.stream.Stream;
 /**
  * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line each when
  * it begins to wait for the last iterations and when verification begins. Requests, failures and
- * times are of the last ten seconds, and arrivals have the unit of the plan. Failed limits and
- * trouble of the drones appear only if there are any.
+ * times are of the last ten seconds. So are arrivals, in the unit of the plan, unless they are too
+ * rare for that. Failed limits and trouble of the drones appear only if there are any.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(new ProgressLog(log::info)).start();
@@ -181,8 +182,8 @@ public final class ProgressLog implements ResultSink {
     }
     return "planned=%s started=%s"
         .formatted(
-            isCurrent ? rate(now.target(), unit) : "-",
-            isCurrent ? rate(now.started(), unit) : "-");
+            isCurrent ? rate(now.recentRate(Interval::dueIterations), unit) : "-",
+            isCurrent ? rate(now.recentRate(Interval::startedIterations), unit) : "-");
   }
 
   private static String quoted(String text) {

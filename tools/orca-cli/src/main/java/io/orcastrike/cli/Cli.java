@@ -47,6 +47,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -136,7 +137,8 @@ final class Cli {
     for (CommandSpec mixin : command.mixins().values()) {
       if (mixin.userObject() instanceof OutputOptions output
           && output.out != null
-          && !output.showConfig) {
+          && !output.showConfig
+          && !command.commandLine().isUsageHelpRequested()) {
         try {
           ResultFolder.clear(console.directory().resolve(output.out));
         } catch (UncheckedIOException e) {
@@ -184,7 +186,15 @@ final class Cli {
             console.outCapabilities().color() ? Ansi.ON : Ansi.OFF));
     HelpGroups.install(line);
     line.setUsageHelpAutoWidth(false).setUsageHelpWidth(100);
-    line.setParameterExceptionHandler((exception, args) -> handleUsageError(exception, args));
+    line.setParameterExceptionHandler(
+        (exception, args) -> {
+          // The parser stopped at the error, and --out may come after it.
+          exception.getCommandLine().getCommandSpec().parser().collectErrors(true);
+          line.getCommandSpec().parser().collectErrors(true);
+          // After an error in the very last argument, it would not read ORCA_OUT.
+          line.parseArgs(Stream.concat(Stream.of(args), Stream.of("--")).toArray(String[]::new));
+          return handleUsageError(exception, args);
+        });
     return line;
   }
 

@@ -112,7 +112,7 @@ public final class CheckCommand implements Callable<Integer> {
       paramLabel = "WORKLOAD:NUMBER",
       description =
           "Run this iteration again with the run's seed, scale and parameters, and print every"
-              + " step. Requests and responses are printed in full if they failed, or with -v.")
+              + " step. The last request before a failure is printed too, or all with -v.")
   private @Nullable String iteration;
 
   @Mixin private MavenOptions maven = new MavenOptions();

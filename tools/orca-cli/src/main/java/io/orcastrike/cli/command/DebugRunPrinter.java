@@ -26,8 +26,8 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +41,9 @@ final class DebugRunPrinter {
 
   /** Enough for a request with its redirects, but not for all events of a stream. */
   private static final int MAX_EXCHANGES_OF_FAILURE = 3;
+
+  private static final int MAX_PART_LINES = 25;
+  private static final int MAX_PART_CHARACTERS = 2_000;
 
   private static final int MAX_WIDTH = 50;
 
@@ -146,6 +149,9 @@ final class DebugRunPrinter {
   private void print(ScenarioResult result) {
     TextTable table = new TextTable(capabilities, "", "", "").left(0, 2).maxWidth(MAX_WIDTH);
     add(result, table);
+    if (isRepeat && !verbose) {
+      failedExchanges(result).forEach(exchange -> addShortened(exchange, table));
+    }
     StringBuilder text = new StringBuilder();
     text.append(mark(result.failure().isEmpty()))
         .append("  ")
@@ -172,11 +178,10 @@ final class DebugRunPrinter {
   }
 
   private void add(ScenarioResult result, TextTable table) {
-    Set<IterationEvent> failed = isRepeat ? failedExchanges(result) : Set.of();
     int max = isRepeat ? Integer.MAX_VALUE : verbose ? MAX_VERBOSE_REPEATS : MAX_REPEATS;
     Map<String, Integer> seen = new LinkedHashMap<>();
     for (IterationEvent event : result.events()) {
-      boolean isShown = verbose || !isDetail(event) || failed.contains(event);
+      boolean isShown = verbose || !isDetail(event);
       if (isShown && seen.merge(kind(event), 1, Integer::sum) <= max) {
         add(event, table);
       }
@@ -190,22 +195,36 @@ final class DebugRunPrinter {
         });
   }
 
+  /** Cuts headers and bodies separately, so that a long request leaves room for its response. */
+  private static void addShortened(IterationEvent.Exchange exchange, TextTable table) {
+    table.row(TextStyle.PLAIN, "");
+    table.row(TextStyle.PLAIN, "last sent or received before a failure:");
+    for (String part : exchange.text().get().split("(?<=\n\r?\n)", 4)) {
+      String start = part.substring(0, Math.min(part.length(), MAX_PART_CHARACTERS));
+      start.lines().limit(MAX_PART_LINES).forEach(line -> table.row(TextStyle.DIM, "  " + line));
+      if (start.length() < part.length()
+          || start.stripTrailing().lines().count() > MAX_PART_LINES) {
+        table.row(TextStyle.DIM, "  (shortened; -v shows more)");
+      }
+    }
+  }
+
   /**
    * Returns the exchanges of the last request before each failure. That request may have succeeded,
    * as when the test cannot find a value in its response.
    */
-  private static Set<IterationEvent> failedExchanges(ScenarioResult result) {
-    Set<IterationEvent> failed = new HashSet<>();
-    Deque<IterationEvent> latest = new ArrayDeque<>();
+  private static Set<IterationEvent.Exchange> failedExchanges(ScenarioResult result) {
+    Set<IterationEvent.Exchange> failed = new LinkedHashSet<>();
+    Deque<IterationEvent.Exchange> latest = new ArrayDeque<>();
     boolean hasStepEnded = false;
     for (IterationEvent event : result.events()) {
-      if (event instanceof IterationEvent.Exchange) {
+      if (event instanceof IterationEvent.Exchange exchange) {
         if (hasStepEnded) {
           latest.clear();
         } else if (latest.size() == MAX_EXCHANGES_OF_FAILURE) {
           latest.removeFirst();
         }
-        latest.add(event);
+        latest.add(exchange);
         hasStepEnded = false;
       } else if (event instanceof IterationEvent.Step step && !step.phase()) {
         hasStepEnded = true;

@@ -44,6 +44,14 @@ record StoredResult(Path file, Conclusion conclusion) {
             "it is still running, or its leader died",
             "orca report " + Commands.quote(given.toString()));
       }
+      Path previous = given.resolve(ResultFolder.PREVIOUS);
+      if (isPending(console.directory().resolve(previous))) {
+        throw CliException.of(
+            "result not found",
+            file,
+            "the last run did not start; the unfinished run before it was set aside",
+            "orca report " + Commands.quote(previous.toString()));
+      }
       throw CliException.of(
           "result not found", file, "a wrong path, or the run wrote no result", "ls orca-out");
     } catch (IOException e) {

@@ -21,9 +21,10 @@ public final class HttpLog extends AppenderBase<ILoggingEvent> implements AutoCl
     this.writer = writer;
   }
 
-  /** Starts the log, overwriting the file. */
+  /** Starts the log, creating its folder and overwriting the file. */
   public static HttpLog open(Path file) throws CliException {
     try {
+      Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
       HttpLog log = new HttpLog(new PrintWriter(Files.newBufferedWriter(file)));
       log.setContext(log.exchanges.getLoggerContext());
       log.start();
@@ -35,7 +36,7 @@ public final class HttpLog extends AppenderBase<ILoggingEvent> implements AutoCl
       throw CliException.of(
           "cannot write the --http-log file: " + e,
           file.toAbsolutePath(),
-          "the folder does not exist or is not writable",
+          "the folder is not writable",
           "--http-log http.log");
     }
   }

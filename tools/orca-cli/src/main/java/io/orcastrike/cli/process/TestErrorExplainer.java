@@ -3,6 +3,7 @@ package io.orcastrike.cli.process;
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.internal.ErrorMessage;
+import io.orcastrike.core.internal.bundle.FolderInUseException;
 import io.orcastrike.core.internal.bundle.ForeignFileException;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.PlanPart;
@@ -86,10 +87,13 @@ public final class TestErrorExplainer {
     return problem(
         "cannot write the run's files: " + reason,
         "the --out folder (orca-out by default)",
-        thrown.getCause() instanceof ForeignFileException
-            ? "the file is yours, another tool's or damaged, so Orca neither moves nor replaces it"
-            : "the folder is in use by another run, is a file or is not writable, or the disk is"
-                + " full",
+        switch (thrown.getCause()) {
+          case FolderInUseException inUse -> "two runs were given the same folder";
+          case ForeignFileException foreign ->
+              "the file is yours, another tool's or damaged, so Orca neither moves nor replaces it";
+          case null, default ->
+              "the folder is in use, is a file or is not writable, or the disk is full";
+        },
         "--out or ORCA_OUT with another folder",
         thrown);
   }

@@ -3,11 +3,14 @@ package io.orcastrike.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.cli.process.HttpLog;
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.ResultFolder;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +32,8 @@ class ReusedFolderTest {
         "find Missing.java",
         "lead Missing.java",
         "demo --pool 0",
-        "run Missing.java --typo"
+        "run Missing.java --typo",
+        "run Missing.java --max-duration soon"
       })
   void leavesNoOldPassIfTheRunDoesNotStart(String command) {
     assertThat(console.run((command + " --out out").split(" "))).isEqualTo(2);
@@ -38,6 +42,47 @@ class ReusedFolderTest {
     assertThat(console.run("compare", "out", "out")).isEqualTo(2);
     assertThat(console.err()).contains("result not found").doesNotContain(".orca-previous");
     assertThat(console.run("report", "out/.orca-previous/result.json.old")).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run Missing.java --scale big", "run --scale big Missing.java", "run"})
+  void clearsTheFolderFromTheEnvironmentAfterAUsageError(String command) {
+    assertThat(console.with("ORCA_OUT", "out").run(command.split(" "))).isEqualTo(2);
+
+    assertThat(folder.resolve("out/result.json")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "--show-config"})
+  void movesNothingAfterAUsageErrorIfNoRunIsAskedFor(String option) {
+    console.run("run", "Missing.java", "--scale", "big", "--out", "out", option);
+
+    assertThat(folder.resolve("out/result.json")).exists();
+  }
+
+  @Test
+  void offersToRecoverARunThatWasSetAside() throws Exception {
+    Files.createDirectories(folder.resolve("crashed/.orca-previous/private"));
+
+    assertThat(console.run("report", "crashed")).isEqualTo(2);
+
+    assertThat(console.err()).containsPattern("try: orca report .?crashed.\\.orca-previous");
+  }
+
+  @Test
+  void blamesOnlyTheOtherRunForAFolderInUse() {
+    try (ResultFolder other = ResultFolder.claim(folder.resolve("out"))) {
+      assertThat(console.run("demo", "--out", "out")).isEqualTo(2);
+    }
+
+    assertThat(console.err()).contains("in use by another run").doesNotContain("disk");
+  }
+
+  @Test
+  void createsTheFolderOfTheHttpLog() throws Exception {
+    HttpLog.open(folder.resolve("new/http.log")).close();
+
+    assertThat(folder.resolve("new/http.log")).exists();
   }
 
   @ParameterizedTest

@@ -24,7 +24,7 @@ class ProgressLogTest {
   void formatsKeyValueLine() {
     assertThat(line(Examples.progress()))
         .isEqualTo(
-            "t=72s planned=2000/s started=1998/s last=10s requests=1000/s failed=0% median=2.50ms"
+            "t=72s planned=2000/s started=920/s last=10s requests=1000/s failed=0% median=2.50ms"
                 + " p95=4.75ms p99=4.95ms failed_limits=1");
   }
 

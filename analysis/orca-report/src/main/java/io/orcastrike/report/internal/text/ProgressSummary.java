@@ -25,16 +25,23 @@ public record ProgressSummary(Progress progress) {
 
   /** Returns how many iterations were due per second lately. */
   public double target() {
-    return lately(Interval::dueIterations);
+    return lately(Interval::dueIterations, 1);
   }
 
   /** Returns how many iterations started per second in the same time. */
   public double started() {
-    return lately(Interval::startedIterations);
+    return lately(Interval::startedIterations, 1);
   }
 
-  /** At a low rate, a single second has too few iterations to show it. */
-  private double lately(ToLongFunction<Interval> count) {
+  /**
+   * Returns a count of iterations per second, over at least the time of the {@link #requests()}.
+   */
+  public double recentRate(ToLongFunction<Interval> count) {
+    return lately(count, RECENT_SECONDS);
+  }
+
+  /** At a low rate, a few seconds have too few iterations to show it. */
+  private double lately(ToLongFunction<Interval> count, int minSeconds) {
     long due = 0;
     long counted = 0;
     long seconds = 0;
@@ -42,7 +49,7 @@ public record ProgressSummary(Progress progress) {
       due += each.dueIterations();
       counted += count.applyAsLong(each);
       seconds += each.seconds();
-      if (due >= ENOUGH_FOR_RATE) {
+      if (due >= ENOUGH_FOR_RATE && seconds >= minSeconds) {
         break;
       }
     }
