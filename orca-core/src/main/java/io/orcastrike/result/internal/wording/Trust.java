@@ -144,7 +144,7 @@ public record Trust(RunReport report) {
         && report.faults().stream().anyMatch(Trust::addsTime)) {
       clauses.add(ifSlowedDown);
     }
-    return clauses;
+    return List.copyOf(clauses);
   }
 
   public static String sentences(List<String> clauses) {
