@@ -278,6 +278,55 @@ class GalleryTest {
   }
 
   @Test
+  void pointsToTheLogAfterASuddenChangeOnABusyMachine() throws Exception {
+    buyers()
+        .scenario("buy", it -> call(it, "pay", run.millis() < 15_000 ? 50 : 2_000))
+        .threshold(p95().below(ofMillis(500)));
+
+    assertAnswer(
+        "failed-suddenly-on-busy-machine", with(new Fault.SharedMachineBusy(0.98), report()));
+  }
+
+  @Test
+  void plansTooFewArrivalsForItsMinimum() throws Exception {
+    plan.load("readers", LoadProfile.arrivalRate(Rate.perHour(1_200)).hold(ofSeconds(12)))
+        .scenario("read", it -> call(it, "article", 80))
+        .threshold(throughput().above(Rate.perHour(3_000)));
+
+    assertAnswer("failed-too-few-arrivals", with(new Fault.SharedMachineBusy(0.98), report()));
+  }
+
+  @Test
+  void blamesNoPlanIfTheServiceFellBehindItsArrivals() throws Exception {
+    buyers()
+        .scenario("buy", it -> call(it, "pay", 2_500))
+        .threshold(throughput().above(perSecond(9.5)));
+
+    assertThat(report().build().answer().next().getLast().text()).contains("--jvm");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"failed-two-requests, false", "failed-two-requests-with-limit, true"})
+  void leavesOutDefaultsThatRepeatAWorseLimit(String name, boolean hasLimit) throws Exception {
+    plan.load("clerks", users(5).hold(ofSeconds(30)))
+        .scenario(
+            "work",
+            it -> {
+              call(it, "home", 50);
+              try {
+                call(it, "logo", 50, 404);
+              } catch (Refusal e) {
+                call(it, "admin", 50, 401);
+              }
+            });
+    if (hasLimit) {
+      plan.threshold(FEW_ERRORS);
+    }
+
+    assertAnswer(name, report());
+  }
+
+  @Test
   void waitsForItsOwnConnections() throws Exception {
     buyers().scenario("buy", it -> call(it, "catalog", 17_000)).threshold(QUICK);
 

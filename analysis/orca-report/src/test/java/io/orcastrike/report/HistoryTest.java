@@ -205,7 +205,11 @@ class HistoryTest {
     assertThat(baseline().check(run(5).parameter("rate", "3").report()).passed())
         .as("the first good run of a new load")
         .isTrue();
-    assertThat(baseline().accepting().check(run(6).report()).passed()).isTrue();
+    Conclusion accepted = baseline().accepting().check(run(6).report());
+    assertThat(accepted.passed()).isTrue();
+    assertThat(TextSummary.of(accepted).brief())
+        .startsWith("ACCEPTED, with")
+        .doesNotContain("NOT COMPARABLE", "its baseline cannot be read");
     assertThat(baseline().check(run(7).report()).comparison()).isPresent();
   }
 

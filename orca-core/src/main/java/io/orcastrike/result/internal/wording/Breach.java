@@ -332,6 +332,17 @@ public record Breach(RunReport report, ThresholdResult limit) {
     };
   }
 
+  /** Explains its figure if its {@link #clause()} counts iterations instead; may be empty. */
+  public String note() {
+    boolean countsRequests =
+        limit.kind() == Threshold.Kind.ERROR_RATE
+            && !limit.ofIterations()
+            && !Limits.requests(limit, report.measured()).requests().isEmpty();
+    return hasFailed() && countsRequests && fault().orElse(null) instanceof Fault.IterationsFailed
+        ? limit.observedText() + " is of all requests and failures between them, not of iterations"
+        : "";
+  }
+
   /** Returns what neither its figure nor the cause of the run says; may be empty. */
   public String explanation() {
     boolean isTold =

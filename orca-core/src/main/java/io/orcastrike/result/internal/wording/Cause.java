@@ -1,6 +1,7 @@
 package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.ConnectionResult;
@@ -14,6 +15,8 @@ import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class Cause {
   private static final int MAX_ERRORS = 2;
   private static final int MAX_QUOTE = 400;
+
+  /** A throughput within this share of the rate that was sent has kept up with it. */
+  private static final double RATE_TOLERANCE = 0.1;
 
   /** The gRPC statuses that no restart, timeout or limit explains. */
   private static final Set<String> REJECTIONS =
@@ -119,7 +125,9 @@ public final class Cause {
     return failed.stream().anyMatch(each -> each.topic() == Breach.Topic.ERRORS);
   }
 
-  /** Timeouts are slow responses. A low throughput is one too, unless errors explain it. */
+  /**
+   * Timeouts are slow responses. A low throughput is one too, unless errors or the plan explain it.
+   */
   private boolean isSlow() {
 
     if (fellBehind || (hasErrors() && failures.mostlyTimedOut() && !failures.neverSucceeded())) {
@@ -129,7 +137,24 @@ public final class Cause {
         .anyMatch(
             each ->
                 each.topic() == Breach.Topic.SPEED
-                    || (each.limit().kind() == Threshold.Kind.THROUGHPUT && !hasErrors()));
+                    || (each.limit().kind() == Threshold.Kind.THROUGHPUT
+                        && !hasErrors()
+                        && !needsMoreArrivals(each.worst())));
+  }
+
+  /**
+   * Tells whether the service kept up with all arrivals, but they were too few for a throughput.
+   */
+  private boolean needsMoreArrivals(ThresholdResult limit) {
+    if (limit.kind() != Threshold.Kind.THROUGHPUT
+        || report.iterationTotals().succeeded() < report.iterationTotals().planned()
+        || report.workloads().values().stream().anyMatch(it -> it.plannedUsers().isPresent())) {
+      return false;
+    }
+    Stats judged = Limits.select(limit, report.measured());
+    double sent = judged.count() / Durations.seconds(judged.loadTime());
+    return sent <= limit.bound()
+        && Math.abs(limit.observed().orElse(0) - sent) < RATE_TOLERANCE * sent;
   }
 
   /** The errors come last, since a line that follows a response reads like a part of it. */
@@ -296,6 +321,10 @@ public final class Cause {
   }
 
   private @Nullable List<Line> against(Breach worst) {
+    if (needsMoreArrivals(worst.worst())) {
+      return NextSteps.say(
+          "the planned load cannot reach this minimum. Raise the load, or lower the minimum");
+    }
     return switch (worst.limit().kind()) {
       case LEDGER -> NextSteps.say("look for those ids in the service's log");
       case CHECK_RATE ->
@@ -380,7 +409,7 @@ public final class Cause {
         period.filter(it -> it.from().isEmpty() && it.recovered()).flatMap(Period::until);
     return coldUntil
         .map(NextSteps::warmUp)
-        .or(this::againstDisturbance)
+        .or(() -> againstDisturbance().map(step -> againstSuddenChange(worst).orElse(step)))
         .or(
             () ->
                 period
@@ -398,12 +427,16 @@ public final class Cause {
   }
 
   /** If the service had coped with the same load until then, something else must have changed. */
-  private List<Line> afterProbes(Breach worst) {
+  private Optional<List<Line>> againstSuddenChange(Breach worst) {
     return worst
         .period()
         .flatMap(Period::from)
         .filter(any -> worst.limit().period().filter(FailurePeriod::beganInSteadyLoad).isPresent())
-        .map(steps::readLog)
+        .map(steps::readLog);
+  }
+
+  private List<Line> afterProbes(Breach worst) {
+    return againstSuddenChange(worst)
         .orElseGet(
             () ->
                 wasProbed()

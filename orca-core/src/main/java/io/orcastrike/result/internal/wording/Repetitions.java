@@ -25,18 +25,14 @@ public final class Repetitions {
     faults = breaches.stream().flatMap(each -> each.limit().faults().stream()).distinct().toList();
   }
 
-  /**
-   * Returns the breaches, without a default if worse ones have its main fault and all its others.
-   */
+  /** Returns the breaches, without a default if worse ones have all its faults. */
   public List<Breach> distinct() {
     List<Breach> distinct = new ArrayList<>();
-    Set<Object> main = new HashSet<>();
-    Set<Object> all = new HashSet<>();
+    Set<Object> shown = new HashSet<>();
     for (Breach breach : breaches) {
-      List<Object> roots = isFailedDefault(breach) ? roots(breach) : List.of();
-      if (roots.isEmpty() || main.add(roots.getFirst()) || !all.containsAll(roots)) {
+      List<Object> roots = roots(breach);
+      if (shown.addAll(roots) || roots.isEmpty() || !isFailedDefault(breach)) {
         distinct.add(breach);
-        all.addAll(roots);
       }
     }
     return distinct;

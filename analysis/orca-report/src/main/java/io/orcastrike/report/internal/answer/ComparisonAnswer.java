@@ -52,7 +52,7 @@ public final class ComparisonAnswer {
 
   public StyledAnswer answer() {
     StyledAnswer run = RunAnswer.of(after, deliveries);
-
+    String rate = RequestFigures.rate(after.measured()).map("now "::concat).orElse("");
     boolean isComparable = outcome != Outcome.NOT_COMPARABLE;
     return StyledAnswerBuilder.builder(run)
         .baseStyle(style())
@@ -63,8 +63,9 @@ public final class ComparisonAnswer {
         .tested(tested(run))
         .figures(
             isComparable
-                ? List.of(figures.brief(isDecidedByAllowance()), LimitFigures.of(after))
-                : List.of(LimitFigures.of(after)))
+                ? List.of(
+                    figures.brief(isDecidedByAllowance()).noting(rate), LimitFigures.of(after))
+                : run.figures())
         .allReasons(isComparable ? why(run) : comparison.doubts())
         .cause(outcome == Outcome.WORSE ? new Regression(after, comparison).cause() : run.cause())
         .allWarnings(warnings())

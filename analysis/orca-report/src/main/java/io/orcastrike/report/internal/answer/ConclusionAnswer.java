@@ -97,13 +97,15 @@ public record ConclusionAnswer(Conclusion run) {
               List.of(
                   Line.text(
                       "Make the baseline's folder writable, or use it as a read-only baseline.")));
-    } else if (result.isUnreadable()) {
+    } else if (result.isUnreadable() && !result.accepted()) {
       answer
-          .baseOutcome(ComparisonAnswer.words(Outcome.NOT_COMPARABLE, result.accepted()))
+          .baseOutcome(Formats.words(Outcome.NOT_COMPARABLE))
           .told(Optional.empty())
           .headline(lead + "its baseline cannot be read");
     } else {
-      answer.headline(own.headline() + "; nothing was compared");
+      answer
+          .baseOutcome(result.isUnreadable() ? "ACCEPTED" : own.baseOutcome())
+          .headline(own.headline() + "; nothing was compared");
     }
     return answer.build();
   }

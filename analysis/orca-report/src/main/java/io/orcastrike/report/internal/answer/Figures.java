@@ -20,6 +20,12 @@ public record Figures<R>(
     String note,
     boolean shortens) {
 
+  /** Returns a copy whose note ends with a clause, which may be empty. */
+  Figures<R> noting(String clause) {
+    String separator = note.isEmpty() || clause.isEmpty() ? "" : "; ";
+    return new Figures<>(title, table, status, note + separator + clause, shortens);
+  }
+
   /** Returns the table with an output's mark for each status in front. */
   public Table<R> marked(Function<StatusStyle, String> mark) {
     return Table.of(table.rows())

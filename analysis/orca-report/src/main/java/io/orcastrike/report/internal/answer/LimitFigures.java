@@ -38,7 +38,9 @@ public record LimitFigures(RunReport report) {
         report.thresholds().stream()
             .filter(each -> each.origin() == Origin.PLAN || distinct.contains(each.expression()))
             .filter(any -> report.measured().count() > 0 || Limits.isBreach(report, any));
-    return limits.figures(shown, MAX_ROWS, limits::wasJudged);
+    return limits
+        .figures(shown, MAX_ROWS, limits::wasJudged)
+        .noting(Breach.all(report).stream().findFirst().map(Breach::note).orElse(""));
   }
 
   /** Returns the limits in detail: one on each request has a row for each. */

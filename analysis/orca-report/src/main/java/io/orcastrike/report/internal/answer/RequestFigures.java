@@ -233,12 +233,7 @@ final class RequestFigures {
           all.failed() == 0 ? "" : ", of which %s failed".formatted(Formats.count(all.failed()));
       note.add(total() + " in all" + failed);
     }
-    double throughput = all.throughput().orElse(0);
-    if (throughput > 0) {
-      note.add(
-          "%s %srequests/s during the load"
-              .formatted(Formats.number(throughput), all.failed() > 0 ? "successful " : ""));
-    }
+    rate(all).map(it -> it + " during the load").ifPresent(note::add);
     if (all.interrupted() > 0) {
       note.add(Formats.count(all.interrupted()) + " could not be sent");
     }
@@ -255,6 +250,13 @@ final class RequestFigures {
               .formatted(Formats.plural(repeated, "request")));
     }
     return note.toString();
+  }
+
+  /** Words the throughput, unless nothing succeeded. */
+  static Optional<String> rate(Stats all) {
+    String unit = all.failed() > 0 ? " successful requests/s" : " requests/s";
+    double throughput = all.throughput().orElse(0);
+    return throughput > 0 ? Optional.of(Formats.number(throughput) + unit) : Optional.empty();
   }
 
   /** A limit on failed requests also counts what failed between the requests of a scenario. */
