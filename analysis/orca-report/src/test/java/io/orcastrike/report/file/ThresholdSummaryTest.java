@@ -78,9 +78,10 @@ class ThresholdSummaryTest {
             .build();
 
     assertThat(TextSummary.of(report).brief()).startsWith(headline).containsOnlyOnce(text);
-    assertThat(TextSummary.of(report).text()).containsSubsequence(text, advice, headline, text);
+    assertThat(TextSummary.of(report).text().replaceAll("\\s+", " "))
+        .containsSubsequence(text, advice, headline, text);
     assertThat(ReportPage.of(report).html()).satisfies(inOrder(headline, text, "Trust"));
-    assertThat(SummaryMarkdown.text(report))
+    assertThat(SummaryMarkdown.text(report).replaceAll("\\s+", " "))
         .containsSubsequence(headline, text, "<details>", advice);
     assertThat(
             SummaryMarkdown.text(
