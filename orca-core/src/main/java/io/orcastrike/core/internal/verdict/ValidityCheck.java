@@ -133,14 +133,14 @@ record ValidityCheck(Measurements run, Duration maxLag) {
         lostShare * all.count() * DelayHistory.Delay.PROBE_MICROS / run.drones().size();
     boolean explains =
         longest >= lostMicros / 2
-            && run.drones().stream().allMatch(each -> wasOtherwiseOnTime(each.wakeUpLag()));
+            && run.drones().stream().allMatch(each -> wasOtherwiseAwake(each.wakeUpLag()));
     return Optional.of(Durations.ofMicros(longest))
         .filter(it -> explains && it.compareTo(SUSPENDED) >= 0);
   }
 
-  /** Tells whether most wake-ups were on time, apart from those that the longest delay held up. */
-  private static boolean wasOtherwiseOnTime(Distribution wakeUpLag) {
-    long late = wakeUpLag.countFrom(DelayHistory.Delay.PROBE_MICROS);
+  /** Tells whether a drone was mostly not frozen, apart from its longest delay. */
+  private static boolean wasOtherwiseAwake(Distribution wakeUpLag) {
+    long late = wakeUpLag.countFrom(FROZEN.toNanos() / 1_000);
     long heldUp = wakeUpLag.max().orElse(0) / DelayHistory.Delay.PROBE_MICROS;
     return wakeUpLag.count() - late >= Math.max(MIN_WAKE_UPS, late - heldUp);
   }

@@ -27,7 +27,7 @@ public record FaultWording(int drones) {
   /** For the faults that name no drone. */
   public static final FaultWording ALONE = new FaultWording(1);
 
-  static final String TOO_BUSY = "Orca's machine was too busy";
+  private static final String TOO_BUSY = "Orca's machine was too busy";
   static final String STAY_AWAKE = "run the test again, without suspending Orca";
   private static final String AS_SUSPENDED = "as when a process is suspended or a laptop sleeps";
   private static final String REMEDY = "give Orca more free CPU, or lower the load";

@@ -99,7 +99,7 @@ public final class ThresholdWording {
   private static String bestCase(ThresholdResult result) {
     String best = new ThresholdWords(result).bestCase();
     return best.isEmpty()
-        ? FaultWording.TOO_BUSY + ", and the iterations that it never started could change this"
+        ? "the iterations that Orca never started could change this"
         : "it " + best;
   }
 
