@@ -1017,6 +1017,49 @@ class GalleryTest {
     Gallery.assertIs(name, TextSummary.of(report.build()));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "failed-one-workload-left, 0, 6, true",
+    "failed-some-left-at-once, 0, 3, true",
+    "failed-some-left-midway, 60, 3, true",
+    "failed-logins-recovered, 0, 3, false"
+  })
+  void saysThatErrorsEndedOnlyIfTheirUsersStayed(
+      String name, int first, int refused, boolean leaves) throws Exception {
+    buyers()
+        .scenario("buy", this::buy)
+        .load("clerks", users(6).hold(ofSeconds(30)))
+        .scenario(
+            "work",
+            it -> {
+              boolean isRefused = it.number() >= first && it.number() < first + refused;
+              try {
+                call(it, "log in", 900, isRefused ? 401 : 200);
+              } catch (Refusal e) {
+                if (leaves) {
+                  it.leave("the login failed");
+                }
+              }
+            })
+        .threshold(errorRate().step("log in").below(0.01))
+        .threshold(failedTime("clerks").atMost(0.9));
+
+    assertAnswer(name, report());
+  }
+
+  @Test
+  void recognisesASuspensionOnABusyMachine() throws Exception {
+    run.throttle(ofMillis(80), ofMillis(20), ofSeconds(30));
+    run.throttle(ofSeconds(7), ofSeconds(5), ofSeconds(10));
+    buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
+    RunReport report = report().build();
+
+    assertThat(report.answer().trustText()).contains("suspended").doesNotContain("busy");
+    assertThat(report.thresholds())
+        .extracting(ThresholdResult::explanation)
+        .contains("the iterations that Orca never started could change this");
+  }
+
   @Test
   void recognisesASuspensionForMostOfTheRun() throws Exception {
     run.throttle(ofSeconds(20), ofSeconds(5), ofSeconds(10));
@@ -1044,7 +1087,8 @@ class GalleryTest {
                 it.leave("the login failed");
               }
             })
-        .threshold(throughput().above(perSecond(22)));
+        .threshold(throughput().above(perSecond(22)))
+        .threshold(p95().below(ofSeconds(1)).from(ofSeconds(40)));
 
     RunReportDataBuilder report = report();
 

@@ -69,7 +69,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
   static String headline(List<Breach> all) {
     Breach first = all.getFirst();
     Repetitions repetitions = new Repetitions(first.report);
-    boolean namesTime = first.failedInPart();
+    boolean namesTime = first.failedInPart() && first.leavers().isEmpty();
     Optional<String> second =
         all.stream()
             .filter(
@@ -167,6 +167,10 @@ public record Breach(RunReport report, ThresholdResult limit) {
     if (fault().orElse(null) instanceof Fault.Hang) {
       return plan + " hung at " + report.info().peak();
     }
+    if (leavers().orElse(null) instanceof Fault.UsersLeft users) {
+      return "%s users of %s left %s"
+          .formatted(FaultWording.of(users.left(), users.total()), quote(users.workload()), plan);
+    }
     if (waitedForPool()) {
       return "the test of %s has too few connections for %s%s"
           .formatted(
@@ -177,6 +181,15 @@ public record Breach(RunReport report, ThresholdResult limit) {
     boolean wasBusy =
         topic() == Topic.SPEED && !report.faults(Fault.SharedMachineBusy.class).isEmpty();
     return when(wasBusy ? plan + ", on a busy machine," : plan);
+  }
+
+  /** Returns the users who abandoned a workload, if it failed on the time that they lost. */
+  private Optional<Fault.UsersLeft> leavers() {
+    return report.faults(Fault.WorkloadAbandoned.class).stream()
+        .filter(any -> hasFailed() && limit.kind() == Threshold.Kind.FAILED_TIME)
+        .map(Fault.WorkloadAbandoned::users)
+        .filter(users -> limit.subject().equals(Optional.of(users.workload())))
+        .findFirst();
   }
 
   private String when(String plan) {
@@ -345,6 +358,9 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   /** Returns what neither its figure nor the cause of the run says; may be empty. */
   public String explanation() {
+    if (leavers().isPresent() && all(report).getFirst().limit.equals(limit)) {
+      return "the time lost to errors includes the planned time after users left";
+    }
     boolean isTold =
         limit.state() == State.UNDECIDED
             || limit.bestCase().isPresent()
@@ -358,7 +374,15 @@ public record Breach(RunReport report, ThresholdResult limit) {
                 .isPresent()
             || worst().remark().filter(Remark.FewValues.class::isInstance).isPresent()
             || worst().explanation().equals(clause());
-    return isTold ? "" : worst().explanation();
+    boolean needsName =
+        worst().faults().isEmpty()
+            && worst()
+                .remark()
+                .filter(
+                    it ->
+                        it instanceof Remark.NotMeasured || it instanceof Remark.HeldUntilUsersLeft)
+                .isPresent();
+    return isTold ? "" : (needsName ? worst().description() + ": " : "") + worst().explanation();
   }
 
   /** Tells whether a warning would only repeat this breach. */

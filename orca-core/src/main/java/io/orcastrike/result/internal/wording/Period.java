@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal.wording;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
@@ -37,7 +38,25 @@ public record Period(
     return limit
         .period()
         .filter(any -> limit.state() == State.FAILED)
-        .flatMap(it -> of(report, it, earliestEnd(report, limit)));
+        .flatMap(it -> of(report, it, earliestEnd(report, limit)))
+        .filter(it -> it.until.isEmpty() || !onlySeemsOver(report, Limits.worst(limit)));
+  }
+
+  /** Errors are not over if nothing ever succeeded, or if the users who got them have left. */
+  private static boolean onlySeemsOver(RunReport report, ThresholdResult limit) {
+    if (limit.kind() != Threshold.Kind.ERROR_RATE) {
+      return false;
+    }
+    Stats judged = Limits.select(limit, report.measured());
+    long ofLeavers = 0;
+    for (Fault each : report.faults()) {
+      Fault fault = each instanceof Fault.WorkloadAbandoned it ? it.users() : each;
+      if (fault instanceof Fault.UsersLeft users) {
+        Stats workload = report.measured().workload(users.workload());
+        ofLeavers += Math.min(users.left(), Limits.select(limit, workload).failed());
+      }
+    }
+    return judged.succeeded() == 0 || 2 * ofLeavers > judged.failed();
   }
 
   private static Optional<Period> of(RunReport report, FailurePeriod failed, Duration earliest) {

@@ -89,16 +89,17 @@ public final class SimulatedRun {
     clockOfDrone.get().sleepUntil(time.get() + millis * MILLI);
   }
 
-  /** Freezes all drones again and again, from the start until a time. */
+  /** Freezes all drones again and again, from the start until a time. Several calls add up. */
   public void throttle(Duration frozen, Duration running, Duration until) {
     long cycle = frozen.plus(running).toNanos();
     thawed =
-        nanos -> {
-          long phase = (nanos - T0) % cycle;
-          return phase < running.toNanos() || nanos - phase - T0 >= until.toNanos()
-              ? nanos
-              : nanos - phase + cycle;
-        };
+        thawed.andThen(
+            nanos -> {
+              long phase = (nanos - T0) % cycle;
+              return phase < running.toNanos() || nanos - phase - T0 >= until.toNanos()
+                  ? nanos
+                  : nanos - phase + cycle;
+            });
   }
 
   /** Runs a plan. Call once. */
