@@ -39,7 +39,7 @@ class RepeatIterationTest {
               .scenario("buy", it -> {
                 String name = it.row(rows).text("name");
                 for (String page : new String[] {"home", "cart", "help"}) {
-                  it.step(page, () -> ClientIteration.of(it).exchange(() -> "> GET /" + page + "x".repeat(3000) + "\\n\\n200 OK\\n\\n" + "<li>\\n".repeat(200)));
+                  it.step(page, () -> ClientIteration.of(it).exchange(() -> "> GET /" + page + "\\n\\n200 OK\\n\\n" + "<li>\\n".repeat(200)));
                   it.check(page, !page.equals("cart") || !name.equals("dee"));
                 }
                 for (int i = 0; i < 101; i++) ClientIteration.of(it).exchange(() -> "> GET /" + shop + "/" + name);
@@ -88,10 +88,9 @@ class RepeatIterationTest {
     assertThat(console.run("check", "Shop.java", "--from", run, "--iteration", ID)).isEqualTo(99);
 
     assertThat(console.out())
-        .containsSubsequence(
-            "step help", "before a failure:", "GET /cart", "(shortened", "200 OK", "(shortened")
-        .doesNotContain("GET /home", "GET /help", "x".repeat(2_000));
-    assertThat(console.out().lines()).filteredOn(line -> line.contains("<li>")).hasSize(25);
+        .containsSubsequence("step help", "before a failure:", "GET /cart", "200 OK")
+        .doesNotContain("GET /home", "GET /help");
+    assertThat(console.out().lines()).filteredOn(line -> line.contains("<li>")).hasSize(200);
     assertThat(console.out().lines()).filteredOn(line -> line.contains("/north/dee")).hasSize(3);
     assertThat(console.err()).contains("add -v", "-Dorca.args=-v");
   }

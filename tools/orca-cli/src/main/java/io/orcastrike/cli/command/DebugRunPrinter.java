@@ -42,9 +42,6 @@ final class DebugRunPrinter {
   /** Enough for a request with its redirects, but not for all events of a stream. */
   private static final int MAX_EXCHANGES_OF_FAILURE = 3;
 
-  private static final int MAX_PART_LINES = 25;
-  private static final int MAX_PART_CHARACTERS = 2_000;
-
   private static final int MAX_WIDTH = 50;
 
   private final Console console;
@@ -150,7 +147,11 @@ final class DebugRunPrinter {
     TextTable table = new TextTable(capabilities, "", "", "").left(0, 2).maxWidth(MAX_WIDTH);
     add(result, table);
     if (isRepeat && !verbose) {
-      failedExchanges(result).forEach(exchange -> addShortened(exchange, table));
+      for (IterationEvent.Exchange exchange : failedExchanges(result)) {
+        table.row(TextStyle.PLAIN, "");
+        table.row(TextStyle.PLAIN, "last sent or received before a failure:");
+        add(exchange, table);
+      }
     }
     StringBuilder text = new StringBuilder();
     text.append(mark(result.failure().isEmpty()))
@@ -193,20 +194,6 @@ final class DebugRunPrinter {
                 TextStyle.DIM, "%s more not shown: %s".formatted(Formats.count(times - max), kind));
           }
         });
-  }
-
-  /** Cuts headers and bodies separately, so that a long request leaves room for its response. */
-  private static void addShortened(IterationEvent.Exchange exchange, TextTable table) {
-    table.row(TextStyle.PLAIN, "");
-    table.row(TextStyle.PLAIN, "last sent or received before a failure:");
-    for (String part : exchange.text().get().split("(?<=\n\r?\n)", 4)) {
-      String start = part.substring(0, Math.min(part.length(), MAX_PART_CHARACTERS));
-      start.lines().limit(MAX_PART_LINES).forEach(line -> table.row(TextStyle.DIM, "  " + line));
-      if (start.length() < part.length()
-          || start.stripTrailing().lines().count() > MAX_PART_LINES) {
-        table.row(TextStyle.DIM, "  (shortened; -v shows more)");
-      }
-    }
   }
 
   /**
