@@ -40,7 +40,7 @@ class ChatWebhookContractTest extends ResultSinkContract {
   @Override
   protected void assertReported(RunReport report) {
     assertThat(chat.texts().getLast())
-        .contains(report.verdict().name(), report.info().runId())
+        .contains(report.verdict().name().replace('_', ' '), report.info().runId())
         .hasSizeLessThan(3_000);
   }
 }
