@@ -167,7 +167,8 @@ public record Breach(RunReport report, ThresholdResult limit) {
     if (fault().orElse(null) instanceof Fault.Hang) {
       return plan + " hung at " + report.info().peak();
     }
-    if (leavers().orElse(null) instanceof Fault.UsersLeft users) {
+    Fault.UsersLeft users = leavers().orElse(null);
+    if (users != null) {
       return "%s users of %s left %s"
           .formatted(FaultWording.of(users.left(), users.total()), quote(users.workload()), plan);
     }
