@@ -102,6 +102,9 @@ final class ElasticsearchConnection implements AutoCloseable {
     if (tls != null) {
       http.setSSLContext(tls);
     }
+    // The cache deserializes an object for each request, which an application's filter may reject.
+    // It is not needed, because the credentials are in a default header.
+    http.disableAuthCaching();
     return http.setMaxConnTotal(MAX_CONNECTIONS)
         .setMaxConnPerRoute(MAX_CONNECTIONS)
         .setThreadFactory(daemons)
