@@ -260,6 +260,11 @@ class TestFromRecordingTest {
             ".restrictTo(target, loginHost, apiHost)",
             "(apiHost + \"/stock\")",
             ".acceptStatus(302 ")
+        .containsSubsequence(
+            "Plan plan(",
+            "target = parameters.text(\"target\", \"http://shop.test\");",
+            "apiHost = parameters.text(\"apiHost\", \"http://api.test\");",
+            "void prepare(")
         .doesNotContain("ads.test", "bank.test");
   }
 

@@ -42,7 +42,7 @@ public final class TestWriter {
   private static final long ARRIVALS_GRACE_SECONDS = 600;
   private static final int BROWSER_CONNECTIONS = 6;
 
-  /** Each takes up to 30 of the 65,535 bytes that {@code prepare} may have. */
+  /** Each takes up to 30 of the 65,535 bytes that a method may have. */
   private static final int MAX_PARAMETERS = 1_000;
 
   private static final String ONE_USER =
@@ -120,7 +120,7 @@ public final class TestWriter {
   public String source() {
     // These come first, because what they print decides on the imports and members.
     String visitBody = statements.print(printer, differences).indent(4);
-    String planBody = plan().indent(4);
+    String planBody = (readOrigins() + plan()).indent(4);
     String prepareBody = prepare().indent(4);
     return """
     %s
@@ -179,7 +179,7 @@ public final class TestWriter {
               .formatted(literal(type.name() + ".csv")));
     }
     secrets().forEach(name -> fields.append("  private Secret %s;\n".formatted(name)));
-    hosts().keySet().forEach(name -> fields.append("  private String %s;\n".formatted(name)));
+    origins().keySet().forEach(name -> fields.append("  private String %s;\n".formatted(name)));
     return fields.append("  private Http http;\n").toString();
   }
 
@@ -215,8 +215,7 @@ public final class TestWriter {
   private String prepare() {
     Expression client = client();
     new MethodSize().add(client);
-    StringBuilder lines = new StringBuilder("String " + parameter("target", visit.target()));
-    hosts().forEach((name, origin) -> lines.append(parameter(name, origin)));
+    StringBuilder lines = new StringBuilder();
     lines.append("http = %s.open(drone);\n".formatted(printer.print(client)));
     for (String name : secrets()) {
       lines.append("%s = drone.parameters().secret(%s);\n".formatted(name, literal(name)));
@@ -224,9 +223,19 @@ public final class TestWriter {
     return lines.toString();
   }
 
-  private String parameter(String name, String byDefault) {
-    return "%s = drone.parameters().text(%s, %s);\n"
-        .formatted(name, literal(name), literal(byDefault));
+  /** Returns the target and the other origins, by the names of their parameters and fields. */
+  private Map<String, String> origins() {
+    Map<String, String> origins = new LinkedHashMap<>(Map.of("target", visit.target()));
+    origins.putAll(hosts());
+    return origins;
+  }
+
+  private String readOrigins() {
+    StringBuilder lines = new StringBuilder();
+    String line = "%s = parameters.text(%s, %s);\n";
+    origins()
+        .forEach((name, url) -> lines.append(line.formatted(name, literal(name), literal(url))));
+    return lines.toString();
   }
 
   /** Returns the builder of the client, with the settings for all calls. */
