@@ -114,6 +114,14 @@ class RunCoordinatesTest {
   }
 
   @Test
+  void namesBuildInAnswer() throws Exception {
+    assertThat(console.run(there("run", "com.acme:shop:2-SNAPSHOT#ShopTest", "--snapshots")))
+        .isZero();
+
+    assertThat(console.out()).containsPattern("with the test com.acme:shop:2-20261122.101112-1\\R");
+  }
+
+  @Test
   @Tag("slow")
   void listsSearchedRepositoriesForMissingArtifact() {
     refused("com.acme:shop:9 cannot be found", there("run", "com.acme:shop:9"));

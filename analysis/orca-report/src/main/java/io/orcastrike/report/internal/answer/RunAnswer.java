@@ -21,11 +21,15 @@ import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Adds a style, the load and the figures to the answer of a run. */
 public final class RunAnswer {
   private static final int MAX_TARGETS = 4;
+  private static final Pattern COORDINATES = Pattern.compile("([^:]+:[^:]+:)[^:]+");
 
   private final RunReport report;
   private final Deliveries deliveries;
@@ -82,16 +86,29 @@ public final class RunAnswer {
     return List.copyOf(figures);
   }
 
-  /** Returns the services that a run tested, and the part of the plan unless all of it ran. */
+  /**
+   * Returns the services that a run tested, the build of a published test, and the part of the plan
+   * unless all of it ran.
+   */
   static List<String> subject(RunInfo info) {
     List<String> lines = new ArrayList<>(info.targets().stream().limit(MAX_TARGETS).toList());
     if (info.targets().size() > MAX_TARGETS) {
       lines.add("and more services"); // a result keeps only the first, so their number is unknown
     }
+    build(info).ifPresent(build -> lines.add("with the test " + build));
     if (!info.only().isEmpty()) {
       lines.add(SelectionWords.of(info.only()));
     }
     return lines;
+  }
+
+  /** Other addresses have colons too, but their files are not locked by group and artifact. */
+  private static Optional<String> build(RunInfo info) {
+    Matcher test = COORDINATES.matcher(info.test());
+    return test.lookingAt()
+            && info.lock().stream().anyMatch(file -> file.name().startsWith(test.group(1)))
+        ? Optional.of(test.group())
+        : Optional.empty();
   }
 
   private List<String> tested() {
