@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.aether.DefaultRepositorySystemSession;
+import org.eclipse.aether.RepositoryEvent;
 import org.eclipse.aether.RepositorySystem;
 import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.artifact.ArtifactType;
@@ -19,6 +20,7 @@ import org.eclipse.aether.collection.CollectRequest;
 import org.eclipse.aether.collection.DependencyCollectionException;
 import org.eclipse.aether.graph.Dependency;
 import org.eclipse.aether.graph.DependencyNode;
+import org.eclipse.aether.metadata.Metadata;
 import org.eclipse.aether.resolution.ArtifactDescriptorException;
 import org.eclipse.aether.resolution.ArtifactDescriptorRequest;
 import org.eclipse.aether.resolution.ArtifactDescriptorResult;
@@ -29,6 +31,7 @@ import org.eclipse.aether.resolution.VersionRequest;
 import org.eclipse.aether.resolution.VersionResolutionException;
 import org.eclipse.aether.resolution.VersionResult;
 import org.eclipse.aether.util.graph.selector.AndDependencySelector;
+import org.eclipse.aether.util.listener.ChainedRepositoryListener;
 import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
 
 /**
@@ -38,6 +41,7 @@ import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
  */
 final class ArtifactResolver {
   private final HostDependencies ofHost = new HostDependencies();
+  private final FailedUpdates failedUpdates = new FailedUpdates();
   private final String wanted;
   private final MavenLoaderSettings options;
   private final Repositories repositories;
@@ -58,6 +62,8 @@ final class ArtifactResolver {
     this.system = repositories.system();
     this.session = new DefaultRepositorySystemSession(repositories.session());
     session.setWorkspaceReader(bom);
+    session.setRepositoryListener(
+        new ChainedRepositoryListener(session.getRepositoryListener(), failedUpdates));
     // Ours is first, to see the dependencies that Maven's leaves out, such as provided ones.
     session.setDependencySelector(
         new AndDependencySelector(ofHost, session.getDependencySelector()));
@@ -73,7 +79,8 @@ final class ArtifactResolver {
 
   /** Resolves a test as Maven does for the test's own project, with its managed versions. */
   Resolved test(Coordinates coordinates) throws TestNotFoundException {
-    VersionResult version = version(coordinates);
+    VersionResult version = version(artifact(coordinates, coordinates.version()));
+    requireCurrentSnapshots();
     Artifact test = artifact(coordinates, version.getVersion());
     ArtifactDescriptorResult description = describe(test, version);
     description.getDependencies().forEach(ofHost::add);
@@ -85,6 +92,10 @@ final class ArtifactResolver {
         collect(
             new CollectRequest(needed, description.getManagedDependencies(), repositories.all())
                 .setRootArtifact(test));
+    // Drones ask for an exact build, and compare its libraries with the leader's.
+    if (coordinates.timestamp().isEmpty()) {
+      requireCurrentSnapshots();
+    }
     List<Path> files = new ArrayList<>();
     List<LockedFile> lock = new ArrayList<>();
     for (ArtifactResult result : fetch(root)) {
@@ -105,6 +116,7 @@ final class ArtifactResolver {
     }
     DependencyNode root =
         collect(new CollectRequest(List.copyOf(needed.values()), List.of(), repositories.all()));
+    requireCurrentSnapshots();
     List<Path> files = new ArrayList<>();
     for (ArtifactResult result : fetch(root)) {
       files.add(LocalArtifact.of(result.getArtifact()).path());
@@ -119,13 +131,34 @@ final class ArtifactResolver {
   }
 
   /** Resolves the newest build of a snapshot once, so that POM and jar match. */
-  private VersionResult version(Coordinates test) throws TestNotFoundException {
+  private VersionResult version(Artifact artifact) throws TestNotFoundException {
     try {
       return system.resolveVersion(
-          session, new VersionRequest(artifact(test, test.version()), repositories.all(), "test"));
+          session, new VersionRequest(artifact, repositories.all(), "test"));
     } catch (VersionResolutionException e) {
       throw new RepositoryErrors(List.of(e), repositories.local())
           .toException(wanted + " cannot be found", repositories.described());
+    }
+  }
+
+  /**
+   * Rejects any snapshot so far whose build is from a repository that could not be asked for a
+   * newer one. A failure does not matter if another repository, or the local one, has a later
+   * build.
+   */
+  private void requireCurrentSnapshots() throws TestNotFoundException {
+    for (RepositoryEvent failure : failedUpdates.all()) {
+      Metadata of = failure.getMetadata();
+      Artifact snapshot =
+          new DefaultArtifact(of.getGroupId(), of.getArtifactId(), "pom", of.getVersion());
+      VersionResult used = version(snapshot); // a session asks each repository only once
+      if (used.getRepository() != null
+          && used.getRepository().getId().equals(failure.getRepository().getId())) {
+        throw new RepositoryErrors(failure.getExceptions(), repositories.local())
+            .toStaleSnapshot(
+                String.join(":", of.getGroupId(), of.getArtifactId(), of.getVersion()),
+                used.getVersion());
+      }
     }
   }
 

@@ -188,7 +188,10 @@ public final class MavenLoader implements TestLoader {
       return this;
     }
 
-    /** Sets whether to use only the local repository. */
+    /**
+     * Sets whether to use only the local repository. Otherwise a cached snapshot is an error if the
+     * repository that it came from cannot be asked for a newer build.
+     */
     public Builder offline(boolean value) {
       offline = value;
       return this;

@@ -65,6 +65,24 @@ final class RepositoryErrors {
     };
   }
 
+  /** Builds the exception for a snapshot whose cached build may no longer be the newest. */
+  TestNotFoundException toStaleSnapshot(String snapshot, String build) {
+    if (unwritable != null) {
+      return unwritable;
+    }
+    RepositoryError.Kind kind =
+        byRepository.values().stream()
+            .map(RepositoryError::kind)
+            .findFirst()
+            .orElse(RepositoryError.Kind.OTHER);
+    return TestNotFoundException.of(
+        "cannot check for a newer build of %s than the cached %s".formatted(snapshot, build),
+        this,
+        kind.cause,
+        kind.remedy
+            + "; or use the cached build with --offline (in Java, the loader's offline(true))");
+  }
+
   private void read(@Nullable Throwable thrown) {
     switch (thrown) {
       case null -> {}

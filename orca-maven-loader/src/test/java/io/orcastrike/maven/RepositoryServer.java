@@ -31,6 +31,7 @@ public final class RepositoryServer implements AutoCloseable {
     HANGING,
     TRICKLING,
     CORRUPTING,
+    FORBIDDING,
     FAILING
   }
 
@@ -88,6 +89,7 @@ public final class RepositoryServer implements AutoCloseable {
       switch (mode) {
         case FINE, CHUNKED -> send(exchange, file, false);
         case CORRUPTING -> send(exchange, file, file.toString().endsWith(".jar"));
+        case FORBIDDING -> exchange.sendResponseHeaders(403, -1);
         case FAILING -> exchange.sendResponseHeaders(500, -1);
         case HANGING -> waitForClose(10, TimeUnit.MINUTES);
         case TRICKLING -> trickle(exchange, file);
