@@ -24,7 +24,6 @@ public interface Run extends AutoCloseable {
   String id();
 
   /** Returns what the run is doing, at most about a second ago. */
-  @Experimental
   RunState state();
 
   /**
@@ -54,7 +53,6 @@ public interface Run extends AutoCloseable {
    *
    * @throws IllegalStateException if the run has no {@link #report} yet
    */
-  @Experimental
   Deliveries deliveries();
 
   /**

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  *     could not be saved
  * @param warnings one sentence for each call of a sink that failed or did not finish
  */
-@Experimental
 public record Deliveries(List<Delivery> sinks, List<String> failures, List<String> warnings) {
 
   /** The deliveries of a run whose sinks have nothing to report. */
@@ -29,6 +28,7 @@ public record Deliveries(List<Delivery> sinks, List<String> failures, List<Strin
       Set.of(Verdict.PASSED, Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.INVALID);
 
   /** Copies the lists. Later versions may add components. */
+  @Experimental
   public Deliveries {
     sinks = List.copyOf(sinks);
     failures = List.copyOf(failures);
@@ -50,6 +50,7 @@ public record Deliveries(List<Delivery> sinks, List<String> failures, List<Strin
   }
 
   /** Returns a copy whose failures say that the result could not be saved. */
+  @Experimental
   public Deliveries withResultUnsaved() {
     return new Deliveries(
         sinks, Stream.concat(Stream.of(UNSAVED), failures.stream()).distinct().toList(), warnings);

@@ -16,7 +16,6 @@ import java.io.IOException;
  * <p>None of this applies to a sink that is also an {@link IntervalSink}, or is wrapped by {@link
  * IntervalSink#required}. It is one of the other sinks, and receives {@link Deliveries#NONE}.
  */
-@Experimental
 public interface OutcomeSink extends ResultSink {
 
   /** Receives the final report, and what happened to the sinks before this one. */
@@ -25,6 +24,7 @@ public interface OutcomeSink extends ResultSink {
   /**
    * Receives the final report while other sinks are still at work; by default, as {@code ended}.
    */
+  @Experimental
   default void ending(RunReport report, Deliveries soFar) throws IOException {
     ended(report, soFar);
   }
@@ -41,6 +41,7 @@ public interface OutcomeSink extends ResultSink {
    * called ahead of the other outcome sinks. If it fails, the deliveries have {@linkplain
    * Deliveries#failed failed}, and the run's journal is kept.
    */
+  @Experimental
   default boolean isResultUnsaved() {
     return false;
   }

@@ -35,7 +35,6 @@ import java.util.function.Function;
  *
  * <p>Serves one run. Safe for use by many threads.
  */
-@Experimental
 public final class ResultFiles implements OutcomeSink {
   private final Function<String, Path> folders;
   private final Set<Path> written = new CopyOnWriteArraySet<>();
@@ -63,11 +62,13 @@ public final class ResultFiles implements OutcomeSink {
    * against a baseline before it writes the files. It also writes {@code history.html} and, if
    * anything was compared, {@code comparison.json}.
    */
+  @Experimental
   public ResultFiles against(Baseline stored) {
     return new ResultFiles(folders, Optional.of(stored));
   }
 
   /** Returns the folder of a run. */
+  @Experimental
   public Path folder(String runId) {
     return folders.apply(runId);
   }
@@ -112,6 +113,7 @@ public final class ResultFiles implements OutcomeSink {
 
   /** Writes the files, but stores nothing in the baseline, since a sink may yet fail. */
   @Override
+  @Experimental
   public void ending(RunReport report, Deliveries soFar) throws IOException {
     compared = baseline.flatMap(it -> it.compare(report, soFar).baseline());
     writeAll(report, soFar);
@@ -123,6 +125,7 @@ public final class ResultFiles implements OutcomeSink {
    *
    * @param deliveries the run's, which also tell whether this sink finished
    */
+  @Experimental
   public Conclusion conclusion(RunReport report, Deliveries deliveries) {
     return new Conclusion(
         report, isResultUnsaved() ? deliveries.withResultUnsaved() : deliveries, compared);
@@ -156,6 +159,7 @@ public final class ResultFiles implements OutcomeSink {
 
   /** Tells whether {@code result.json} is missing. The other files can be made from it. */
   @Override
+  @Experimental
   public boolean isResultUnsaved() {
     return written.stream().noneMatch(file -> file.endsWith(ResultJson.NAME));
   }
@@ -170,11 +174,13 @@ public final class ResultFiles implements OutcomeSink {
   }
 
   /** Returns the files that were written. */
+  @Experimental
   public List<Path> written() {
     return List.copyOf(written);
   }
 
   /** Returns a message for each file that the last call of {@link #ended} could not write. */
+  @Experimental
   public List<String> warnings() {
     return List.copyOf(warnings);
   }

@@ -1,9 +1,6 @@
 package io.orcastrike.core.config;
 
-import io.orcastrike.api.Experimental;
-
 /** What a run is doing. A run goes through these states in order, and may skip some. */
-@Experimental
 public enum RunState {
   /** The leader checks the sinks, calls the test's {@code setUp} and starts the probes. */
   SETTING_UP,

@@ -470,7 +470,8 @@ class ArchitectureTest {
     assertThat(in("result"))
         .filteredOn(type -> isStable(type) && !type.isInterface() && !type.isEnum())
         .extracting(JavaClass::getSimpleName)
-        .containsOnly("Answer", "Bucket", "Delivery", "Distribution", "LockedFile", "Point");
+        .containsOnly(
+            "Answer", "Bucket", "Deliveries", "Delivery", "Distribution", "LockedFile", "Point");
   }
 
   @Test

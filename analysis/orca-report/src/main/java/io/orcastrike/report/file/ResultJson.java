@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time.
  */
-@Experimental
 public final class ResultJson implements OutcomeSink {
   private static final String SCHEMA = "orca.result/9";
 
@@ -53,21 +52,25 @@ public final class ResultJson implements OutcomeSink {
   private volatile boolean saved;
 
   /** Creates a sink that writes into a folder, creating the folder if needed. */
+  @Experimental
   public ResultJson(Path folder) {
     this.folder = folder;
   }
 
   /** Returns the version of the document's schema. */
+  @Experimental
   public static String schema() {
     return SCHEMA;
   }
 
   /** Like {@link #text(Conclusion)}, for a run without deliveries or a baseline. */
+  @Experimental
   public static String text(RunReport report) {
     return text(Conclusion.of(report, Deliveries.NONE));
   }
 
   /** Returns the document, with a line break at its end; every character in it is ASCII. */
+  @Experimental
   public static String text(Conclusion run) {
     RunReport report = run.report();
     ObjectNode document = ReportMapper.document(SCHEMA);
@@ -86,6 +89,7 @@ public final class ResultJson implements OutcomeSink {
   }
 
   /** Writes the document to a file atomically, without deliveries. */
+  @Experimental
   public static void write(Path file, RunReport report) throws IOException {
     AtomicFile.write(file, text(report));
   }
@@ -107,6 +111,7 @@ public final class ResultJson implements OutcomeSink {
    *
    * @throws IOException as {@link #read} does
    */
+  @Experimental
   public static Conclusion readConclusion(Path file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
@@ -208,6 +213,7 @@ public final class ResultJson implements OutcomeSink {
   }
 
   @Override
+  @Experimental
   public boolean isResultUnsaved() {
     return !saved;
   }
