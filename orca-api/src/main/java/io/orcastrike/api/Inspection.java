@@ -37,6 +37,11 @@ public final class Inspection {
     return feeder.source();
   }
 
+  /** Returns the parameters asked for so far, sorted by name and not masked. */
+  public static List<ParameterInfo> asked(Parameters parameters) {
+    return parameters.described();
+  }
+
   /** Returns the secrets asked for so far, so that they can be masked. */
   public static Set<Secret> revealed(Parameters parameters) {
     return parameters.revealed();

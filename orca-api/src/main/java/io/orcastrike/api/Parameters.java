@@ -2,6 +2,7 @@ package io.orcastrike.api;
 
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
+import io.orcastrike.api.ParameterInfo.Type;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.ParameterNames;
 import java.time.DateTimeException;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values given to a run by name, such as {@code --param rate=200}. A test asks for each with
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
 public final class Parameters {
   private final Map<String, String> values;
   private final Function<String, Optional<String>> secrets;
-  private final Set<String> asked = ConcurrentHashMap.newKeySet();
+  private final Map<String, ParameterInfo> asked = new ConcurrentHashMap<>();
   private final Map<String, Secret> secretsByName = new ConcurrentHashMap<>();
   private final AtomicReference<Set<Secret>> revealed = new AtomicReference<>(Set.of());
 
@@ -56,12 +58,13 @@ public final class Parameters {
    * @throws ParameterException if it was not given
    */
   public String text(String name) {
-    return given(name)
-        .orElseThrow(() -> new ParameterException("parameter \"%s\" is required".formatted(name)));
+    note(name, Type.TEXT, true, null);
+    return given(name).orElseThrow(() -> ParameterException.required(name));
   }
 
   /** Returns a string, or the default if none was given. */
   public String text(String name, String otherwise) {
+    note(name, Type.TEXT, false, otherwise);
     return given(name).orElse(otherwise);
   }
 
@@ -71,6 +74,7 @@ public final class Parameters {
    * @throws ParameterException if it is not a finite number
    */
   public double number(String name, double otherwise) {
+    note(name, Type.NUMBER, false, otherwise);
     return parsed(name, otherwise, "a number such as 200 or 0.5", Parameters::finite);
   }
 
@@ -80,6 +84,7 @@ public final class Parameters {
    * @throws ParameterException if it is not an integer
    */
   public int integer(String name, int otherwise) {
+    note(name, Type.INTEGER, false, otherwise);
     String type = "an integer no greater than " + Integer.MAX_VALUE;
     return parsed(name, otherwise, type, Integer::valueOf);
   }
@@ -90,6 +95,7 @@ public final class Parameters {
    * @throws ParameterException if it is not a duration
    */
   public Duration duration(String name, Duration otherwise) {
+    note(name, Type.DURATION, false, otherwise);
     String type = "a duration such as 250ms, 2s, 1.5m, 1h or PT2S";
     return parsed(name, otherwise, type, Formats::parseDuration);
   }
@@ -100,6 +106,7 @@ public final class Parameters {
    * @throws ParameterException if it is neither {@code true} nor {@code false}
    */
   public boolean flag(String name, boolean otherwise) {
+    note(name, Type.FLAG, false, otherwise);
     return parsed(name, otherwise, "true or false", Parameters::bool);
   }
 
@@ -136,15 +143,34 @@ public final class Parameters {
   /** Returns the names asked for so far, sorted; secrets are not among them. */
   @Experimental
   public Set<String> asked() {
-    return new TreeSet<>(asked);
+    return new TreeSet<>(asked.keySet());
   }
 
   Set<Secret> revealed() {
     return revealed.get();
   }
 
+  List<ParameterInfo> described() {
+    return List.copyOf(new TreeMap<>(asked).values());
+  }
+
+  /** Only the first call for a name counts, since every iteration may ask again. */
+  private void note(String name, Type type, boolean required, @Nullable Object otherwise) {
+    if (!asked.containsKey(name)) {
+      Optional<String> text = Optional.ofNullable(otherwise).map(Parameters::format);
+      asked.putIfAbsent(name, new ParameterInfo(name, type, required, text));
+    }
+  }
+
+  private static String format(Object value) {
+    return switch (value) {
+      case Duration time -> Formats.argument(time);
+      case Double number -> Formats.exact(number);
+      default -> value.toString();
+    };
+  }
+
   private Optional<String> given(String name) {
-    asked.add(name);
     List<String> spellings = ParameterNames.find(name, values.keySet());
     List<String> found = spellings.stream().map(values::get).distinct().toList();
     if (found.size() > 1) {

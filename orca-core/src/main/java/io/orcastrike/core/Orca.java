@@ -2,6 +2,7 @@ package io.orcastrike.core;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
@@ -13,8 +14,10 @@ import io.orcastrike.core.config.SwarmInfo;
 import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.leader.DroneQuery;
+import io.orcastrike.core.internal.load.LoadDescription;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.PlanPart;
+import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.core.internal.protocol.RunSettings;
@@ -93,6 +96,20 @@ public final class Orca {
   public static Builder test(Supplier<? extends LoadTest> test) {
     ClassPathLoader loader = new ClassPathLoader(test);
     return new Builder(loader, loader.name());
+  }
+
+  /**
+   * Lists the tests in a jar, without running any of its code; see {@link TestBundle#tests}.
+   *
+   * @param address what the loader understands, such as {@code com.acme:shop-load:1.2}
+   * @return an address for each, such as {@code com.acme:shop-load:1.2#com.acme.Browse}
+   * @throws TestNotFoundException if the files cannot be found or read
+   */
+  @Experimental
+  public static List<String> tests(TestLoader loader, String address) throws TestNotFoundException {
+    try (TestBundle found = loader.find(address)) {
+      return found.tests();
+    }
   }
 
   /**
@@ -500,9 +517,39 @@ public final class Orca {
     public Plan plan() throws TestNotFoundException {
       try (LoadedBundle loaded = loader.load(test)) {
         return Planning.plan(
-            loaded.test(),
-            Parameters.of(parameters, secrets),
-            plan -> new PlanPart(plan, only).plan());
+            loaded, Parameters.of(parameters, secrets), plan -> new PlanPart(plan, only).plan());
+      }
+    }
+
+    /**
+     * Returns the test's parameters and its planned load, for this builder's settings. It calls
+     * only the test's constructor and {@code plan}, on this thread. A missing parameter is part of
+     * the description. Other mistakes, and a missing secret, throw as in {@link #start}.
+     *
+     * @throws TestNotFoundException if there is no such test
+     */
+    @Experimental
+    public TestDescription describe() throws TestNotFoundException {
+      try (TestBundle found = loader.find(test);
+          LoadedBundle loaded = found.open()) {
+        Parameters given = Parameters.of(parameters, secrets);
+        PlanOverrides overrides = settings(found).overrides();
+        try {
+          RunPlan run =
+              Planning.plan(
+                  loaded, given, plan -> RunPlan.of(plan, overrides, loaded.classLoader()));
+          var summary =
+              new TestDescription.PlanSummary(
+                  run.plan().name(), LoadDescription.of(run), run.duration());
+          return new TestDescription(
+              found.address(), Planning.asked(given), Optional.empty(), Optional.of(summary));
+        } catch (ParameterException e) {
+          if (e.missing().isEmpty()) {
+            throw e;
+          }
+          return new TestDescription(
+              found.address(), Planning.asked(given), e.missing(), Optional.empty());
+        }
       }
     }
 
@@ -511,7 +558,7 @@ public final class Orca {
      *
      * @throws TestNotFoundException if there is no such test
      * @throws io.orcastrike.api.InvalidPlanException naming every mistake of the plan
-     * @throws io.orcastrike.api.ParameterException if a parameter is missing or wrong
+     * @throws ParameterException if a parameter is missing or wrong
      * @throws IllegalArgumentException if a feeder's file is missing or wrong
      * @throws java.io.UncheckedIOException if the journal cannot be written
      */

@@ -1,5 +1,6 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.LockedFile;
 import java.util.List;
 
@@ -18,6 +19,18 @@ public interface TestBundle extends AutoCloseable {
 
   /** Returns the exact files; empty when the test came from the class path. */
   List<LockedFile> lock();
+
+  /**
+   * Returns the address of each test in these files, without running test code. If the files
+   * declare tests in {@code META-INF/services}, only those are listed. By default, and if the
+   * {@link #address} already names a class, that address is the only one.
+   *
+   * @throws TestNotFoundException if the files cannot be read
+   */
+  @Experimental
+  default List<String> tests() throws TestNotFoundException {
+    return List.of(address());
+  }
 
   /**
    * Loads the test in its own class loader and instantiates it. Runs test code.

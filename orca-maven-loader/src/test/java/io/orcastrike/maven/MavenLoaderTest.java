@@ -195,7 +195,13 @@ class MavenLoaderTest {
     }
     assertThatThrownBy(() -> loader.load("com.acme:shop:1.2"))
         .isInstanceOf(TestNotFoundException.class)
-        .hasMessageContaining("found 2 load tests; specify which one to run");
+        .hasMessageContaining("found 2 load tests; specify which one to run")
+        .hasMessageEndingWith("try: com.acme:shop:1.2#com.acme.OtherTest");
+    assertThatThrownBy(() -> loader.load("com.acme:shop:1.2#Typo"))
+        .hasMessageEndingWith("try: com.acme:shop:1.2#com.acme.OtherTest");
+    assertThat(loader.find("com.acme:shop:1.2").tests())
+        .containsExactly(
+            "com.acme:shop:1.2#com.acme.OtherTest", "com.acme:shop:1.2#com.acme.ShopTest");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.orcastrike.spring;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
+import io.orcastrike.core.TestDescription;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.Verdict;
@@ -81,13 +82,7 @@ public final class OrcaRuns implements AutoCloseable {
    * @see Orca.Builder#start()
    */
   public Run start(String test, Consumer<Orca.Builder> options) throws TestNotFoundException {
-    Orca.Builder builder = Orca.test(loader, test);
-    swarm.ifPresent(builder::on);
-    options.accept(builder);
-    Optional.ofNullable(properties.secretsFolder())
-        .map(Orca::secretsIn)
-        .ifPresent(builder::secrets);
-    return start(builder);
+    return start(builder(test, options));
   }
 
   /**
@@ -117,6 +112,29 @@ public final class OrcaRuns implements AutoCloseable {
       throw new RejectedExecutionException(SHUTTING_DOWN);
     }
     return run;
+  }
+
+  /** Lists the tests at an address, with the application's loader; see {@link Orca#tests}. */
+  public List<String> tests(String address) throws TestNotFoundException {
+    return Orca.tests(loader, address);
+  }
+
+  /**
+   * Describes what {@link #start(String, Consumer)} would run; see {@link Orca.Builder#describe}.
+   */
+  public TestDescription describe(String test, Consumer<Orca.Builder> options)
+      throws TestNotFoundException {
+    return builder(test, options).describe();
+  }
+
+  private Orca.Builder builder(String test, Consumer<Orca.Builder> options) {
+    Orca.Builder builder = Orca.test(loader, test);
+    swarm.ifPresent(builder::on);
+    options.accept(builder);
+    Optional.ofNullable(properties.secretsFolder())
+        .map(Orca::secretsIn)
+        .ifPresent(builder::secrets);
+    return builder;
   }
 
   private Run startWithSinks(Orca.Builder builder) throws TestNotFoundException {

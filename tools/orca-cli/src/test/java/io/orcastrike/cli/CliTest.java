@@ -294,6 +294,40 @@ class CliTest {
   }
 
   @Test
+  void checkPrintsParametersAndLoad() throws Exception {
+    String plan =
+        """
+        var load = users(p.integer("users", 4)).hold(java.time.Duration.ofMinutes(1));
+        p.text("db", "redis://ada:hunter2@db");
+        return Plan.named(p.text("shop")).load("all", load).scenario("buy", it -> {}).build();
+        """;
+    write("Asks.java", Sources.test("Asks", plan));
+    List<String> parameters =
+        List.of(
+            "  db  text, default redis://***@db",
+            "  shop  text, required",
+            "  users  integer, default 4");
+
+    assertThat(console.run("check", "Asks.java")).isEqualTo(2);
+    assertThat(console.out().lines()).contains("parameters so far").containsSequence(parameters);
+    assertThat(console.err()).contains("parameter \"shop\" is required", "try: --param shop=VALUE");
+
+    TestConsole given = new TestConsole().in(folder);
+    assertThat(given.run("check", "Asks.java", "--param", "shop=north", "--scale", "2")).isZero();
+    assertThat(given.out().lines()).contains("  8 users for 1 minute").containsSequence(parameters);
+  }
+
+  @Test
+  void checkListsSeveralTestsAndPassesNone() throws Exception {
+    write(
+        "Two.java", Sources.test("Two", "return null; } public static class Other extends Two {"));
+
+    assertThat(console.run("check", "Two.java")).isEqualTo(2);
+    assertThat(console.out().lines())
+        .containsSequence("tests", "  Two.java#Two", "  Two.java#Two$Other");
+  }
+
+  @Test
   void reportsAllPlanErrors() throws Exception {
     write(
         "Bad.java",

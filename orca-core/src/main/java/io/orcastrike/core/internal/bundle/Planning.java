@@ -2,13 +2,17 @@ package io.orcastrike.core.internal.bundle;
 
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.ParameterInfo;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
+import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.spi.LoadedBundle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Calls a test's {@code plan} method so that the secrets which it reads stay hidden. */
 public final class Planning {
@@ -20,7 +24,11 @@ public final class Planning {
    *
    * @throws IllegalArgumentException if a name in the plan contains a secret
    */
-  public static <T> T plan(LoadTest test, Parameters parameters, Function<Plan, T> use) {
+  public static <T> T plan(LoadedBundle loaded, Parameters parameters, Function<Plan, T> use) {
+    return TestCodeRunner.here(loaded.classLoader(), () -> masked(loaded.test(), parameters, use));
+  }
+
+  private static <T> T masked(LoadTest test, Parameters parameters, Function<Plan, T> use) {
     SecretMask mask = new SecretMask(parameters);
     try {
       Plan plan = test.plan(parameters);
@@ -34,6 +42,21 @@ public final class Planning {
       }
       throw e;
     }
+  }
+
+  /** Returns the parameters asked for so far, with secrets, tokens and passwords in URLs masked. */
+  public static List<ParameterInfo> asked(Parameters parameters) {
+    SecretMask mask = new SecretMask(parameters);
+    UnaryOperator<String> shown = text -> Addresses.maskPasswords(mask.quote(text, List.of()));
+    return Inspection.asked(parameters).stream()
+        .map(
+            each ->
+                new ParameterInfo(
+                    mask.apply(each.name()),
+                    each.type(),
+                    each.required(),
+                    each.defaultValue().map(shown)))
+        .toList();
   }
 
   /** Leader and drones must agree on these names, although each has secrets of its own. */

@@ -53,8 +53,7 @@ public final class TestLifecycle {
     record Plans(Plan declared, RunPlan overridden) {}
     Function<Plan, Plans> override =
         given -> new Plans(given, RunPlan.of(given, settings.overrides(), tests));
-    Plans plans =
-        TestCodeRunner.here(tests, () -> Planning.plan(loaded.test(), parameters, override));
+    Plans plans = Planning.plan(loaded, parameters, override);
     this.declared = plans.declared();
     this.plan = plans.overridden();
   }

@@ -13,11 +13,13 @@ import java.util.OptionalLong;
  * <p>Immutable.
  *
  * @param workloads in the order of the plan
+ * @param load each workload in words
  */
-public record Preview(List<WorkloadPreview> workloads) {
-  /** Copies the workloads. */
+public record Preview(List<WorkloadPreview> workloads, List<String> load) {
+  /** Copies the lists. */
   public Preview {
     workloads = List.copyOf(workloads);
+    load = List.copyOf(load);
   }
 
   /**
@@ -55,7 +57,8 @@ public record Preview(List<WorkloadPreview> workloads) {
   public static Preview of(Plan plan, double scale, int points, ClassLoader tests) {
     RunPlan shaped = RunPlan.of(plan, new PlanOverrides(0, scale, Optional.empty()), tests);
     return new Preview(
-        shaped.schedules().stream().map(schedule -> preview(schedule, points)).toList());
+        shaped.schedules().stream().map(schedule -> preview(schedule, points)).toList(),
+        LoadDescription.of(shaped));
   }
 
   private static WorkloadPreview preview(Schedule schedule, int points) {

@@ -44,8 +44,13 @@ final class TestClassScanner {
     this.host = host;
   }
 
-  /** Names the tests that the main file declares. */
-  List<String> declared() throws IOException {
+  /** Names the tests that the main file declares, or else all of its tests. */
+  List<String> offered() throws IOException {
+    List<String> declared = declared();
+    return declared.isEmpty() ? tests() : declared;
+  }
+
+  private List<String> declared() throws IOException {
     ClassPathResource content = compiled.isEmpty() ? main().find(DECLARATION) : null;
     if (content == null) {
       return List.of();

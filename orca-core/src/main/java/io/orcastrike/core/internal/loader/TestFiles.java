@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The files that make up a test. Each opened test gets its own class loader.
@@ -94,7 +95,28 @@ public record TestFiles(
     return new FileBundle(this, address, lock);
   }
 
-  LoadedBundle open() throws TestNotFoundException {
+  /** Returns the address of a class, given the one by which these files were found. */
+  String addressOf(String test, String address) {
+    return className
+            .map(name -> address.replaceFirst("[#:]" + Pattern.quote(name) + "$", ""))
+            .orElse(address)
+        + "#"
+        + test;
+  }
+
+  private List<String> tests(String address) throws TestNotFoundException {
+    if (className.isPresent()) {
+      return List.of(address);
+    }
+    try (TestClassPath entries = openClassPath()) {
+      var scanner = new TestClassScanner(entries, compiled, LoadTest.class.getClassLoader());
+      return scanner.offered().stream().map(test -> addressOf(test, address)).toList();
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+  }
+
+  LoadedBundle open(String address) throws TestNotFoundException {
     try {
       ClassLoader host = LoadTest.class.getClassLoader();
       TestClassPath entries = openClassPath();
@@ -106,7 +128,8 @@ public record TestFiles(
         loader.registerDrivers();
         TestClassScanner candidates = new TestClassScanner(entries, compiled, host);
         ApiCheck.require(candidates.usedApi(), loader, main);
-        return new OpenedTest(new TestInstantiator(this, loader, candidates).make(), loader);
+        return new OpenedTest(
+            new TestInstantiator(this, address, loader, candidates).make(), loader);
       } catch (TestNotFoundException | IOException | RuntimeException | Error e) {
         loader.close();
         throw e;
@@ -154,7 +177,12 @@ public record TestFiles(
 
     @Override
     public LoadedBundle open() throws TestNotFoundException {
-      return files.open();
+      return files.open(address);
+    }
+
+    @Override
+    public List<String> tests() throws TestNotFoundException {
+      return files.tests(address);
     }
   }
 

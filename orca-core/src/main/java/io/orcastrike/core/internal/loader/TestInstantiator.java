@@ -14,11 +14,14 @@ final class TestInstantiator {
   private static final int MAX_NAMES = 10;
 
   private final TestFiles files;
+  private final String address;
   private final TestClassLoader loader;
   private final TestClassScanner candidates;
 
-  TestInstantiator(TestFiles files, TestClassLoader loader, TestClassScanner candidates) {
+  TestInstantiator(
+      TestFiles files, String address, TestClassLoader loader, TestClassScanner candidates) {
     this.files = files;
+    this.address = address;
     this.loader = loader;
     this.candidates = candidates;
   }
@@ -104,10 +107,7 @@ final class TestInstantiator {
   }
 
   private String only() throws TestNotFoundException, IOException {
-    List<String> tests = candidates.declared();
-    if (tests.isEmpty()) {
-      tests = candidates.tests();
-    }
+    List<String> tests = candidates.offered();
     if (tests.size() == 1) {
       return tests.get(0);
     }
@@ -230,7 +230,7 @@ final class TestInstantiator {
   }
 
   private String address(String className) {
-    return "%s#%s".formatted(files.main(), className);
+    return files.addressOf(className, address);
   }
 
   private static String some(List<String> names) {

@@ -78,7 +78,7 @@ class MissingModuleTest {
     Path shop = Path.of(compile(""));
     Path own = new Jar().with(name.replace('.', '/') + ".class", "").write(folder.resolve("a.jar"));
 
-    try (LoadedBundle loaded = TestFiles.of(List.of(shop, own), Optional.empty()).open()) {
+    try (LoadedBundle loaded = TestFiles.of(List.of(shop, own), Optional.empty()).open("shop")) {
       assertThatThrownBy(() -> Class.forName(name, false, loaded.classLoader()))
           .isInstanceOf(ClassNotFoundException.class);
     }

@@ -83,7 +83,7 @@ class OrcaVersionTest {
     List<Path> classPath = List.of(classes, api);
     InlineBundle sent = InlineBundle.pack("shop", Optional.empty(), classPath);
 
-    assertRefused("2.0.0", () -> TestFiles.of(classPath, Optional.empty()).open());
+    assertRefused("2.0.0", () -> TestFiles.of(classPath, Optional.empty()).open("shop"));
     assertRefused("2.0.0", () -> load(sent));
   }
 

@@ -120,6 +120,6 @@ class SignedJarTest {
   }
 
   private static LoadedBundle open(Path jar) throws Exception {
-    return TestFiles.of(List.of(jar), Optional.empty()).open();
+    return TestFiles.of(List.of(jar), Optional.empty()).open("shop");
   }
 }

@@ -289,7 +289,7 @@ class TestClassLoaderTest {
   }
 
   private static LoadedBundle open(Path... files) throws Exception {
-    return TestFiles.of(List.of(files), Optional.empty()).open();
+    return TestFiles.of(List.of(files), Optional.empty()).open("shop");
   }
 
   private static String text(URL url) throws IOException {

@@ -132,6 +132,6 @@ class TestClassScannerTest {
   }
 
   private static LoadedBundle open(Path... files) throws Exception {
-    return TestFiles.of(List.of(files), Optional.empty()).open();
+    return TestFiles.of(List.of(files), Optional.empty()).open("shop");
   }
 }

@@ -42,8 +42,8 @@ class TestFilesTest {
   @Test
   void isolatesClassesOfEachOpen() throws Exception {
     TestFiles files = files(Map.of("Shop.java", SHOP), Optional.empty());
-    try (LoadedBundle one = files.open();
-        LoadedBundle other = files.open()) {
+    try (LoadedBundle one = files.open("shop");
+        LoadedBundle other = files.open("shop")) {
       assertThat(one.test().getClass()).isNotSameAs(other.test().getClass());
     }
   }
@@ -90,7 +90,7 @@ class TestFilesTest {
         .hasMessageContaining("Cart, Shop")
         .hasMessageContaining("#Cart");
     try (LoadedBundle loaded =
-        files(Map.of("Shop.java", SHOP, "Cart.java", cart), Optional.of("Cart")).open()) {
+        files(Map.of("Shop.java", SHOP, "Cart.java", cart), Optional.of("Cart")).open("shop")) {
       assertThat(loaded.test().getClass().getName()).isEqualTo("Cart");
     }
   }
@@ -102,7 +102,7 @@ class TestFilesTest {
             "a/Shop.java", "package a;" + SHOP,
             "a/WebShop.java", "package a;" + SHOP.replace("Shop", "WebShop"),
             "b/Shop.java", "package b; public class Shop {}");
-    try (LoadedBundle loaded = files(sources, Optional.of("Shop")).open()) {
+    try (LoadedBundle loaded = files(sources, Optional.of("Shop")).open("shop")) {
       assertThat(loaded.test().getClass().getName()).isEqualTo("a.Shop");
     }
   }
@@ -110,7 +110,7 @@ class TestFilesTest {
   @Test
   void prefersFullNameToSimpleName() throws Exception {
     Map<String, String> sources = Map.of("Shop.java", SHOP, "a/Shop.java", "package a;" + SHOP);
-    try (LoadedBundle loaded = files(sources, Optional.of("Shop")).open()) {
+    try (LoadedBundle loaded = files(sources, Optional.of("Shop")).open("shop")) {
       assertThat(loaded.test().getClass().getName()).isEqualTo("Shop");
     }
   }
@@ -159,7 +159,8 @@ class TestFilesTest {
         files(Map.of("Shop.java", shop, "Lib.java", "class Lib {}"), Optional.empty());
     Files.delete(files.main().resolve("Lib.class"));
 
-    assertThatThrownBy(files::open).hasMessageContainingAll("Lib", "a required library is");
+    assertThatThrownBy(() -> files.open("shop"))
+        .hasMessageContainingAll("Lib", "a required library is");
   }
 
   @Test
@@ -180,14 +181,14 @@ class TestFilesTest {
     TestFiles files =
         files(Map.of("Needs.java", needs, "Lib.java", "class Lib {}"), Optional.of("Needs"));
     Files.delete(files.main().resolve("Lib.class"));
-    assertThatThrownBy(files::open)
+    assertThatThrownBy(() -> files.open("shop"))
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContaining("Lib");
   }
 
   @Test
   void rejectsFolderWithoutClasses() {
-    assertThatThrownBy(TestFiles.of(List.of(folder), Optional.empty())::open)
+    assertThatThrownBy(() -> TestFiles.of(List.of(folder), Optional.empty()).open("shop"))
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContaining("no classes found in this folder");
   }
@@ -200,7 +201,7 @@ class TestFilesTest {
     TestFiles files =
         TestFiles.compiled(
             source, Map.of(), Map.of("Shop", bytes), Map.of(), List.of(), Optional.empty());
-    try (LoadedBundle loaded = files.open()) {
+    try (LoadedBundle loaded = files.open("shop")) {
       assertThat(loaded.test().getClass().getName()).isEqualTo("Shop");
       assertThat(files.find("any").lock())
           .singleElement()
@@ -224,7 +225,7 @@ class TestFilesTest {
     assertThat(files.find("any").lock())
         .extracting(LockedFile::name)
         .containsExactly("Shop.java", "data/users.csv");
-    try (LoadedBundle loaded = files.open()) {
+    try (LoadedBundle loaded = files.open("shop")) {
       assertThat(loaded.classLoader().getResourceAsStream("data/users.csv")).hasContent("ann");
       assertThat(loaded.classLoader().getResource("other.csv")).isNull();
     }
@@ -233,11 +234,12 @@ class TestFilesTest {
   private AbstractThrowableAssert<?, ? extends Throwable> refused(
       Map<String, String> sources, String className) throws IOException {
     Optional<String> name = className.isEmpty() ? Optional.empty() : Optional.of(className);
-    return assertThatThrownBy(files(sources, name)::open).isInstanceOf(TestNotFoundException.class);
+    return assertThatThrownBy(() -> files(sources, name).open("shop"))
+        .isInstanceOf(TestNotFoundException.class);
   }
 
   private LoadedBundle open(Map<String, String> sources) throws Exception {
-    return files(sources, Optional.empty()).open();
+    return files(sources, Optional.empty()).open("shop");
   }
 
   private TestFiles files(Map<String, String> sources, Optional<String> name) throws IOException {

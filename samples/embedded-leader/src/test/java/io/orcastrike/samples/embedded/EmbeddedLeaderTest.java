@@ -44,6 +44,21 @@ class EmbeddedLeaderTest {
   }
 
   @Test
+  void listsAndDescribesTestsWithoutStartingARun() throws Exception {
+    try (Application application = start()) {
+      assertThat(application.get("/tests?in=echo").body()).isEqualTo("[\"echo\"]");
+      assertThat(application.get("/tests?in=com.acme:shop:1").body())
+          .contains("no group is allowed");
+
+      JsonNode echo = application.json(application.post("/tests/describe", LONG_RUN));
+      assertThat(echo.get("parameters").findValuesAsText("type")).startsWith("DURATION", "NUMBER");
+      assertThat(echo.get("parameters").findValuesAsText("defaultValue")).startsWith("10s", "50");
+      assertThat(echo.at("/plan/duration").asText()).isEqualTo("PT10M");
+      assertThat(application.get("/runs").body()).isEqualTo("[]");
+    }
+  }
+
+  @Test
   void abortsARun() throws Exception {
     try (Application application = start()) {
       String id = application.begin(LONG_RUN);

@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Ledger;
+import io.orcastrike.api.ParameterException;
+import io.orcastrike.api.ParameterInfo;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.WeightedScenario;
@@ -38,6 +40,7 @@ import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.LoadedBundle;
+import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
@@ -46,6 +49,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -185,14 +189,7 @@ public final class CheckCommand implements Callable<Integer> {
         return exitCode;
       }
       var given = io.orcastrike.api.Parameters.of(parameters, secrets);
-      try (LoadedBundle loaded = loader.load(test)) {
-        List<String> lines =
-            Planning.plan(
-                loaded.test(),
-                given,
-                plan -> lines(new PlanPart(plan, only), loaded, given, files));
-        console.print(String.join(System.lineSeparator(), lines));
-      }
+      describe(loader, given, files);
       hints.print(given.asked());
       return Verdict.PASSED.exitCode();
     } catch (TestNotFoundException e) {
@@ -208,6 +205,48 @@ public final class CheckCommand implements Callable<Integer> {
     } catch (Error e) {
       throw TestErrorExplainer.of(e);
     }
+  }
+
+  /** Prints the plan, or else what to choose from: the tests, or the parameters so far. */
+  private void describe(TestLoader loader, io.orcastrike.api.Parameters given, List<String> files)
+      throws TestNotFoundException {
+    List<String> lines = new ArrayList<>();
+    try (TestBundle found = loader.find(test)) {
+      List<String> tests = found.tests();
+      if (tests.size() > 1) {
+        addList(lines, "tests", tests);
+      }
+      try (LoadedBundle loaded = found.open()) {
+        lines.addAll(
+            Planning.plan(
+                loaded, given, plan -> lines(new PlanPart(plan, only), loaded, given, files)));
+      }
+    } catch (ParameterException e) {
+      if (e.missing().isPresent()) {
+        addList(lines, "parameters so far", asked(given));
+      }
+      throw e;
+    } finally {
+      console.print(lines.stream().map(line -> line + System.lineSeparator()).collect(joining()));
+    }
+  }
+
+  private static List<String> asked(io.orcastrike.api.Parameters given) {
+    return Planning.asked(given).stream()
+        .map(
+            each ->
+                "%s  %s, %s"
+                    .formatted(
+                        each.name(), each.type().name().toLowerCase(Locale.ROOT), ifOmitted(each)))
+        .toList();
+  }
+
+  private static String ifOmitted(ParameterInfo parameter) {
+    return parameter
+        .defaultValue()
+        .filter(value -> !value.isEmpty())
+        .map(value -> "default " + value)
+        .orElse(parameter.required() ? "required" : "optional");
   }
 
   /** Prints an imported test's hard-coded values, a likely cause of steps that fail on replay. */
@@ -239,6 +278,7 @@ public final class CheckCommand implements Callable<Integer> {
                 TextStyle.BOLD.on(TerminalText.harmless(plan.name()), capabilities),
                 loaded.test().getClass().getName(),
                 Formats.clock(plan.duration().toSeconds())));
+    preview.load().forEach(load -> lines.add("  " + TerminalText.harmless(load)));
     if (!plan.targets().isEmpty()) {
       String targets = plan.targets().stream().map(Target::toString).collect(joining(", "));
       lines.add("  to " + new SecretMask(given).apply(targets));
@@ -265,6 +305,7 @@ public final class CheckCommand implements Callable<Integer> {
               text ->
                   lines.add("  " + TextStyle.BAD.on(TerminalText.harmless(text), capabilities)));
     }
+    addList(lines, "parameters", asked(given));
     addList(lines, "thresholds", plan.thresholds().stream().map(Object::toString).toList());
     addList(
         lines,
@@ -277,7 +318,6 @@ public final class CheckCommand implements Callable<Integer> {
         "final checks",
         Inspection.finalChecks(plan).stream().map(Inspection.NamedCheck::name).toList());
     addList(lines, "files that travel with the test", files);
-    lines.add("");
     return lines;
   }
 

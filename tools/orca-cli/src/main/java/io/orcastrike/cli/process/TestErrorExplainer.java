@@ -53,6 +53,14 @@ public final class TestErrorExplainer {
           "orca check " + Commands.quote(test),
           thrown);
     }
+    if (thrown instanceof ParameterException wrong && wrong.missing().isPresent()) {
+      return problem(
+          message,
+          "the parameters of " + test,
+          "it has no default, and was left out or misspelled",
+          "--param " + Commands.quote(wrong.missing().get() + "=VALUE"),
+          thrown);
+    }
     if (thrown instanceof ParameterException) {
       return problem(
           message,
