@@ -3,11 +3,17 @@ package io.orcastrike.maven;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.TestNotFoundException.Setting;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.aether.DefaultRepositorySystemSession;
@@ -152,14 +158,38 @@ final class ArtifactResolver {
       Artifact snapshot =
           new DefaultArtifact(of.getGroupId(), of.getArtifactId(), "pom", of.getVersion());
       VersionResult used = version(snapshot); // a session asks each repository only once
-      if (used.getRepository() != null
-          && used.getRepository().getId().equals(failure.getRepository().getId())) {
+      String name = String.join(":", of.getGroupId(), of.getArtifactId(), of.getVersion());
+      if (used.getRepository() == null) {
+        Optional<String> copied = buildCopiedByMaven(snapshot);
+        if (copied.isPresent() && !session.isOffline()) {
+          throw new RepositoryErrors(failedUpdates.of(of), repositories.local())
+              .toStaleSnapshot(name, copied.get());
+        }
+      } else if (used.getRepository().getId().equals(failure.getRepository().getId())) {
         throw new RepositoryErrors(failure.getExceptions(), repositories.local())
-            .toStaleSnapshot(
-                String.join(":", of.getGroupId(), of.getArtifactId(), of.getVersion()),
-                used.getVersion());
+            .toStaleSnapshot(name, used.getVersion());
       }
     }
+  }
+
+  /**
+   * Maven copies each build that it downloads to a name without the timestamp. If no repository
+   * lists a build, the resolver takes that copy for a locally installed one.
+   */
+  private Optional<String> buildCopiedByMaven(Artifact pom) {
+    File copy =
+        new File(
+            session.getLocalRepository().getBasedir(),
+            session.getLocalRepositoryManager().getPathForLocalArtifact(pom));
+    Pattern build =
+        Pattern.compile(Pattern.quote(pom.getArtifactId()) + "-(.*\\d{8}\\.\\d{6}-\\d+)\\.pom");
+    return Stream.ofNullable(copy.isFile() ? copy.getParentFile() : null)
+        .flatMap(folder -> Stream.ofNullable(folder.list()))
+        .flatMap(Arrays::stream)
+        .map(build::matcher)
+        .filter(Matcher::matches)
+        .map(name -> name.group(1))
+        .max(Comparator.naturalOrder());
   }
 
   private ArtifactDescriptorResult describe(Artifact test, VersionResult version)

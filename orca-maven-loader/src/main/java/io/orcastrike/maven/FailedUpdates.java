@@ -5,10 +5,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.eclipse.aether.AbstractRepositoryListener;
 import org.eclipse.aether.RepositoryEvent;
+import org.eclipse.aether.metadata.Metadata;
+import org.eclipse.aether.repository.RemoteRepository;
 
 /**
  * Collects the failures to ask a repository for the newest build of a snapshot, after which the
- * resolver silently goes on with that repository's previous answer.
+ * resolver silently goes on with what it has cached.
  *
  * <p>Safe for use by many threads.
  */
@@ -18,7 +20,7 @@ final class FailedUpdates extends AbstractRepositoryListener {
   @Override
   public void metadataResolved(RepositoryEvent event) {
     if (event.getException() != null
-        && event.getFile() != null
+        && event.getRepository() instanceof RemoteRepository
         && event.getMetadata().getVersion().endsWith("SNAPSHOT")) {
       events.add(event);
     }
@@ -26,5 +28,13 @@ final class FailedUpdates extends AbstractRepositoryListener {
 
   List<RepositoryEvent> all() {
     return List.copyOf(events);
+  }
+
+  /** Returns the failures of all repositories for the same snapshot. */
+  List<Exception> of(Metadata snapshot) {
+    return events.stream()
+        .filter(each -> each.getMetadata().setFile(null).equals(snapshot.setFile(null)))
+        .map(RepositoryEvent::getException)
+        .toList();
   }
 }

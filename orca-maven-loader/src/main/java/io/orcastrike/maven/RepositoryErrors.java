@@ -73,7 +73,7 @@ final class RepositoryErrors {
     RepositoryError.Kind kind =
         byRepository.values().stream()
             .map(RepositoryError::kind)
-            .findFirst()
+            .min(Comparator.naturalOrder())
             .orElse(RepositoryError.Kind.OTHER);
     return TestNotFoundException.of(
         "cannot check for a newer build of %s than the cached %s".formatted(snapshot, build),

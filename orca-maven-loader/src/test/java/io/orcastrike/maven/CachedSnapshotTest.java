@@ -108,6 +108,27 @@ class CachedSnapshotTest {
   }
 
   @Test
+  void refusesCopyThatMavenLeft() throws Exception {
+    for (String each : List.of(TEST, LIBRARY)) {
+      for (String extension : List.of(".pom", ".jar")) {
+        Path copy = machine.localRepository().file(each, extension);
+        String build = copy.getFileName().toString().replace("SNAPSHOT", TIME + "-1");
+        Files.copy(copy.resolveSibling(build), copy);
+      }
+    }
+    assertThat(loader().build().find(TEST).address()).isEqualTo(BUILD);
+
+    server.mode(Mode.FAILING);
+    MavenLoader.Builder renamed = machine.loader().repository("new", server.url()).snapshots(true);
+    assertRefused(renamed, TEST, TIME, "status 500");
+
+    server.mode(Mode.FINE);
+    Files.delete(repository.file(TEST, "").resolveSibling("maven-metadata.xml"));
+    assertRefused(loader(), TEST, TIME, server.url() + "): not found");
+    assertThat(loader().offline(true).build().find(TEST).address()).isEqualTo(TEST);
+  }
+
+  @Test
   void namesMirrorWithoutItsPassword() throws Exception {
     machine.configure(
         "",
