@@ -3,12 +3,12 @@ package io.orcastrike.api;
 import java.util.Optional;
 
 /**
- * A parameter that a test has asked for. It holds no value that was given.
+ * A parameter that a test has asked for.
  *
  * <p>Immutable.
  *
  * @param name as the test spells it
- * @param type by which the test read it
+ * @param type the type that the test asked for
  * @param required whether the test read it without a default
  * @param defaultValue as one would give it, such as {@code 30s}; empty if there is none
  */

@@ -154,11 +154,13 @@ public final class Parameters {
     return List.copyOf(new TreeMap<>(asked).values());
   }
 
-  /** Only the first call for a name counts, since every iteration may ask again. */
+  /** Keeps the first call for a name, unless a later one requires it. Iterations may ask again. */
   private void note(String name, Type type, boolean required, @Nullable Object otherwise) {
-    if (!asked.containsKey(name)) {
+    ParameterInfo known = asked.get(name);
+    if (known == null || (required && !known.required())) {
       Optional<String> text = Optional.ofNullable(otherwise).map(Parameters::format);
-      asked.putIfAbsent(name, new ParameterInfo(name, type, required, text));
+      var info = new ParameterInfo(name, type, required, text);
+      asked.merge(name, info, (first, later) -> required ? later : first);
     }
   }
 

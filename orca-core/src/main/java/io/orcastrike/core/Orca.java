@@ -523,8 +523,9 @@ public final class Orca {
 
     /**
      * Returns the test's parameters and its planned load, for this builder's settings. It calls
-     * only the test's constructor and {@code plan}, on this thread. A missing parameter is part of
-     * the description. Other mistakes, and a missing secret, throw as in {@link #start}.
+     * only the test's constructor and {@code plan}, on this thread and with no time limit. A
+     * missing parameter is part of the description. Other mistakes, and a missing secret, throw as
+     * in {@link #start}.
      *
      * @throws TestNotFoundException if there is no such test
      */

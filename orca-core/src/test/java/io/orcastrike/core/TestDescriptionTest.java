@@ -88,6 +88,19 @@ class TestDescriptionTest {
   }
 
   @Test
+  void parameterIsRequiredIfAnyCallHasNoDefault() throws Exception {
+    Orca.Builder test =
+        reading(
+            given -> {
+              given.text("shop", "");
+              given.text("shop");
+            });
+
+    assertThat(test.describe().parameters())
+        .containsExactly(new ParameterInfo("shop", Type.TEXT, true, Optional.empty()));
+  }
+
+  @Test
   @SuppressWarnings("NullAway") // most authors have no such check
   void parameterWithNullAsDefaultIsOptional() throws Exception {
     assertThat(reading(given -> given.duration("pause", null)).describe().parameters())

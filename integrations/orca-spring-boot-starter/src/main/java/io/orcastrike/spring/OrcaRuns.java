@@ -121,6 +121,7 @@ public final class OrcaRuns implements AutoCloseable {
 
   /**
    * Describes what {@link #start(String, Consumer)} would run; see {@link Orca.Builder#describe}.
+   * This runs test code in the application, and does not count toward {@code orca.max-runs}.
    */
   public TestDescription describe(String test, Consumer<Orca.Builder> options)
       throws TestNotFoundException {

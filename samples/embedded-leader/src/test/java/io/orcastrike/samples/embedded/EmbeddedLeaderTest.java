@@ -49,6 +49,8 @@ class EmbeddedLeaderTest {
       assertThat(application.get("/tests?in=echo").body()).isEqualTo("[\"echo\"]");
       assertThat(application.get("/tests?in=com.acme:shop:1").body())
           .contains("no group is allowed");
+      assertThat(application.post("/tests/describe", "{\"test\": \"com.acme:shop:1\"}").body())
+          .contains("no group is allowed");
 
       JsonNode echo = application.json(application.post("/tests/describe", LONG_RUN));
       assertThat(echo.get("parameters").findValuesAsText("type")).startsWith("DURATION", "NUMBER");
