@@ -446,7 +446,8 @@ public final class Orca {
     /**
      * Writes the run's intervals to a folder, and the leader's journal to its subfolder {@code
      * private}, which only this user can access. That subfolder is removed when the run ends,
-     * unless a sink could not save the result. By default nothing is kept.
+     * unless a sink could not save the result. If the disk fills up, the run goes on without its
+     * journal. By default nothing is kept.
      */
     public Builder folder(Path path) {
       return folder(run -> path);
@@ -561,7 +562,7 @@ public final class Orca {
      * @throws io.orcastrike.api.InvalidPlanException naming every mistake of the plan
      * @throws ParameterException if a parameter is missing or wrong
      * @throws IllegalArgumentException if a feeder's file is missing or wrong
-     * @throws java.io.UncheckedIOException if the journal cannot be written
+     * @throws java.io.UncheckedIOException if the files in the run's folder cannot be created
      */
     public Run start() throws TestNotFoundException {
       if (swarm.isPresent() && requestLog.isPresent()) {

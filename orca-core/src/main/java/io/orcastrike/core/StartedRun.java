@@ -17,6 +17,7 @@ import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -70,12 +71,14 @@ final class StartedRun implements Run {
 
   private static Run start(Orca.Builder asked, TestLifecycle test) throws IOException {
     String id = RunIds.at(Instant.EPOCH.plusNanos(asked.clock.wallNanos()));
-    RunFolder folder =
-        RunFolder.of(asked.folder.map(ofRun -> ofRun.apply(id)), RunSinks.takeRecord(asked.sinks));
+    RunFolder folder = new RunFolder(asked.folder.map(ofRun -> ofRun.apply(id)));
     boolean isLocal = asked.swarm.isEmpty();
     LocalDrones local = isLocal ? LocalDrones.of(asked, test) : LocalDrones.none();
-    JournalWriter log = JournalWriter.begin(folder.path());
-    RunSinks sinks = new RunSinks(asked.sinks, folder.path());
+    JournalWriter log = beginFiles(asked, folder);
+    RunSinks sinks = new RunSinks(asked.sinks, log.intervalFile());
+    if (folder.path().isEmpty()) {
+      log.unlinkIntervals(); // the sinks have opened the file, and a crash now leaves nothing
+    }
     Leader leader =
         new Leader(
             id,
@@ -100,9 +103,18 @@ final class StartedRun implements Run {
     return run;
   }
 
+  private static JournalWriter beginFiles(Orca.Builder asked, RunFolder folder) throws IOException {
+    if (folder.path().isPresent()) {
+      return JournalWriter.begin(folder.path().get());
+    }
+    return RunSinks.takeRecord(asked.sinks)
+        ? JournalWriter.temporary(Path.of(System.getProperty("java.io.tmpdir")))
+        : new JournalWriter();
+  }
+
   private static Ended lead(
       Leader leader, LocalDrones local, RunFolder folder, JournalWriter log, RunSinks sinks)
-      throws InterruptedException, IOException {
+      throws InterruptedException {
     try (folder;
         log) {
       local.start();

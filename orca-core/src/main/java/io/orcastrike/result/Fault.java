@@ -541,7 +541,7 @@ public sealed interface Fault {
     TEST,
     /** A drone. */
     DRONE,
-    /** The run, which lost a drone, or whose leader fell behind. */
+    /** The run, which lost a drone, or whose leader fell behind or ran out of disk space. */
     RUN,
     /** A probe. */
     PROBE,

@@ -44,7 +44,9 @@ public final class Replay {
     }
     if (!IntervalReader.isIn(folder)) {
       throw new IOException(
-          "%s not found in %s; use the complete run folder".formatted(IntervalReader.NAME, folder));
+          ("%s not found in %s; use the complete run folder"
+                  + " (a run on a full disk keeps no intervals)")
+              .formatted(IntervalReader.NAME, folder));
     }
     return new Replay(folder, ResultJson.read(result));
   }

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.bundle.Disk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Writes rows to a file on a thread of its own, so that adding one never waits. A row that does not
- * fit into the buffer, or cannot be written, is left out and counted.
+ * fit into the buffer, or would fill the disk, or cannot be written, is left out and counted.
  *
  * <p>Safe for use by many threads.
  */
@@ -39,10 +40,10 @@ final class BackgroundFile {
   }
 
   /** Starts to write. The header and each row must end with a line break. */
-  BackgroundFile(Opener file, String header, long bufferBytes) {
+  BackgroundFile(Opener file, Disk disk, String header, long bufferBytes) {
     this.freeBytes = new AtomicLong(bufferBytes);
     this.writer =
-        Thread.ofPlatform().name("orca-file").daemon().unstarted(() -> write(file, header));
+        Thread.ofPlatform().name("orca-file").daemon().unstarted(() -> write(file, disk, header));
     writer.setContextClassLoader(BackgroundFile.class.getClassLoader());
     writer.start();
   }
@@ -57,14 +58,19 @@ final class BackgroundFile {
     }
   }
 
-  private void write(Opener file, String header) {
+  private void write(Opener file, Disk disk, String header) {
     try (OutputStream out = file.open()) {
       out.write(header.getBytes(UTF_8));
       ByteArrayOutputStream batch = new ByteArrayOutputStream();
+      long size = 0;
       while (!closed || !rows.isEmpty()) {
         int count = 0;
         for (; batch.size() < BATCH_BYTES && !rows.isEmpty(); count++) {
           batch.writeBytes(rows.remove());
+        }
+        size += batch.size();
+        if (count > 0 && disk.isCrowdedBy(size)) {
+          throw new IOException(Disk.NEARLY_FULL);
         }
         batch.writeTo(out);
         written.addAndGet(count);

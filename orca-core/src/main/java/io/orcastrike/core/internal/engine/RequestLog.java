@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.core.internal.bundle.Disk;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
@@ -75,7 +76,10 @@ public final class RequestLog {
     this.toWallNanos = toWallNanos;
     this.file =
         new BackgroundFile(
-            () -> Files.newOutputStream(path, StandardOpenOption.CREATE_NEW), HEADER, BUFFER_BYTES);
+            () -> Files.newOutputStream(path, StandardOpenOption.CREATE_NEW),
+            Disk.of(path),
+            HEADER,
+            BUFFER_BYTES);
   }
 
   /** Creates the folder if needed, and checks that it is writable. */

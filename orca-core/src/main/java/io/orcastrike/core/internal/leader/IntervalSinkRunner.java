@@ -15,21 +15,25 @@ import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Passes recorded intervals from the run's folder to a sink, at the sink's own pace. */
+/** Passes recorded intervals from the run's interval file to a sink, at the sink's own pace. */
 final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration MAX_CHECKING = Duration.ofSeconds(15);
 
   private final IntervalSink sink;
-  private final Path folder;
   private final SinkRunner calls;
   private final FutureTask<Optional<String>> check;
   private long checkDeadline;
   private @Nullable IntervalReader record;
+  private @Nullable IOException missing;
 
-  IntervalSinkRunner(IntervalSink sink, Path folder) {
+  IntervalSinkRunner(IntervalSink sink, Optional<Path> file) {
     this.sink = sink;
-    this.folder = folder;
+    try {
+      this.record = file.isPresent() ? IntervalReader.openFile(file.get()) : null;
+    } catch (IOException e) {
+      this.missing = e;
+    }
     this.check =
         new FutureTask<>(
             () -> {
@@ -44,6 +48,10 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
     return calls;
   }
 
+  void missIntervals(IOException cause) {
+    missing = cause;
+  }
+
   boolean isRequired() {
     return sink.isRequired();
   }
@@ -56,6 +64,10 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
       reported = sink.delivery();
     } catch (RuntimeException e) {
       return new Delivery(sink.name(), false, "failed to report delivery status: " + e);
+    }
+    if (missing != null) {
+      String text = "%s; intervals were lost (%s)".formatted(reported.text(), missing.getMessage());
+      return new Delivery(reported.sink(), false, text);
     }
     if (isWorking) {
       String text = reported.text() + "; delivery was still in progress";
@@ -105,7 +117,7 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
   @Override
   public void run() throws Exception {
     if (record == null) {
-      record = IntervalReader.open(folder);
+      return;
     }
     Exception failure = null;
     for (RecordedInterval next = record.next(); next != null; next = record.next()) {

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.orcastrike.core.internal.bundle.Disk;
 import io.orcastrike.core.internal.bundle.ForeignFileException;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.metrics.Parallel;
@@ -10,51 +11,69 @@ import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes a run's journal and interval file. The journal holds everything the leader decided and
  * received, so {@link RunRecovery} can produce a report if the leader dies. {@link IntervalReader}
- * reads the intervals for sinks. Without a folder, nothing is written. After a failed write, as on
- * a full disk, nothing more is written, and {@link #sync} throws that failure.
+ * reads the intervals for sinks.
+ *
+ * <p>Neither file may cost a run its load or its result. On a full disk the journal is given up
+ * first, and the intervals only if that is not enough.
  *
  * <p>Used by one thread at a time.
  */
 public class JournalWriter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(JournalWriter.class);
+
+  /** Makes the journal give way before other files, at a tenth of their size. */
+  private static final int JOURNAL_WEIGHT = 10;
+
+  /** Makes the intervals, which sinks need, give way last. */
+  private static final long INTERVALS_RESERVE = Disk.RESERVE / 5;
+
   private final Codec codec = new Codec();
   private final @Nullable JournalFile journal;
   private final @Nullable JournalFile intervals;
+  private final Disk disk;
   private final List<JournalEntry> unwritten = new ArrayList<>();
-  private @Nullable IOException failure;
+  private final List<String> warnings = new ArrayList<>();
+  private boolean isJournalDropped;
+  private @Nullable IOException intervalFailure;
 
-  public JournalWriter(@Nullable JournalFile journal, @Nullable JournalFile intervals) {
+  /** Creates a writer that writes nothing. */
+  public JournalWriter() {
+    this(null, null, () -> Long.MAX_VALUE);
+  }
+
+  JournalWriter(@Nullable JournalFile journal, @Nullable JournalFile intervals, Disk disk) {
     this.journal = journal;
     this.intervals = intervals;
+    this.disk = disk;
   }
 
   /**
    * Creates a run's files, replacing those of an earlier run. The journal is private. The intervals
    * lie beside the result, and are as readable as it is.
    *
-   * @param folder empty: nothing is written
    * @throws IOException if they cannot be created, a leader is still writing there, or another file
    *     is in the way
    */
-  public static JournalWriter begin(Optional<Path> folder) throws IOException {
-    if (folder.isEmpty()) {
-      return new JournalWriter(null, null);
-    }
-    requireReplaceable(PrivateFolder.in(folder.get()));
-    Path privateFolder = PrivateFolder.makeIn(folder.get());
+  public static JournalWriter begin(Path folder) throws IOException {
+    requireReplaceable(PrivateFolder.in(folder));
+    Path privateFolder = PrivateFolder.makeIn(folder);
     Files.deleteIfExists(privateFolder.resolve(JournalFile.NAME));
     JournalFile journal = JournalFile.create(privateFolder.resolve(JournalFile.NAME));
     try {
-      return new JournalWriter(journal, beginIntervals(folder.get()));
+      return new JournalWriter(journal, beginIntervals(folder), Disk.of(journal.path()));
     } catch (IOException e) {
       journal.close();
       throw e;
@@ -78,7 +97,22 @@ public class JournalWriter implements AutoCloseable {
 
   /** Recreates only the interval file, which replaying the journal fills again. */
   static JournalWriter ofRecovery(Path folder) throws IOException {
-    return new JournalWriter(null, beginIntervals(folder));
+    return new JournalWriter(null, beginIntervals(folder), () -> Long.MAX_VALUE);
+  }
+
+  /**
+   * Writes only the intervals, to a private file that the caller {@linkplain #unlinkIntervals
+   * unlinks}.
+   */
+  public static JournalWriter temporary(Path parent) {
+    try {
+      Path file = Files.createTempFile(parent, "orca-intervals", null);
+      return new JournalWriter(null, JournalFile.open(file), Disk.of(file));
+    } catch (IOException e) {
+      JournalWriter nothing = new JournalWriter();
+      nothing.stopIntervals(new IOException("cannot create a temporary file: " + e, e));
+      return nothing;
+    }
   }
 
   private static JournalFile beginIntervals(Path folder) throws IOException {
@@ -86,32 +120,74 @@ public class JournalWriter implements AutoCloseable {
     return JournalFile.create(folder.resolve(IntervalReader.NAME));
   }
 
+  /** Returns the file from which sinks read the intervals. */
+  public Optional<Path> intervalFile() {
+    return Optional.ofNullable(intervals).map(JournalFile::path);
+  }
+
+  /**
+   * Deletes the interval file. Those who have it open can still use it, and the system frees its
+   * space when they close it or the process dies.
+   */
+  public void unlinkIntervals() {
+    if (intervals != null) {
+      try {
+        Files.deleteIfExists(intervals.path());
+      } catch (IOException e) {
+        LOG.warn("cannot delete {}: {}", intervals.path(), e.toString());
+      }
+    }
+  }
+
   /** Appends an entry to the journal. It is durable after the next {@link #sync}. */
   void append(JournalEntry entry) {
-    if (journal != null && failure == null) {
+    if (journal != null && !isJournalDropped) {
       unwritten.add(entry);
     }
   }
 
-  void sync() throws IOException {
-    writeAppended();
-    if (journal != null && failure == null) {
-      try {
-        journal.sync();
-      } catch (IOException e) {
-        failure = e;
-      }
-    }
-    if (failure != null) {
-      throw failure;
+  /** Makes the appended entries durable, or else gives up the journal. */
+  void sync() {
+    if (!unwritten.isEmpty()) {
+      writeJournal();
     }
   }
 
-  private void writeAppended() {
+  private void writeJournal() {
+    if (journal == null || isJournalDropped) {
+      return;
+    }
     List<JournalEntry> entries = List.copyOf(unwritten);
     unwritten.clear();
     long bytes = entries.stream().mapToLong(JournalWriter::memoryBytes).sum();
-    Parallel.map(entries, bytes, codec::encode).forEach(entry -> write(journal, entry));
+    try {
+      for (byte[] entry : Parallel.map(entries, bytes, codec::encode)) {
+        journal.append(entry);
+      }
+      journal.sync();
+      if (disk.isCrowdedBy(JOURNAL_WEIGHT * journal.size())) {
+        dropJournal(nearlyFull(journal));
+      }
+    } catch (IOException e) {
+      dropJournal(e);
+    }
+  }
+
+  /**
+   * Empties the journal. The file stays until the run ends, since its lock keeps other leaders out
+   * of the folder.
+   *
+   * @return whether there was a journal
+   */
+  private boolean dropJournal(IOException cause) {
+    if (journal == null || isJournalDropped) {
+      return false;
+    }
+    isJournalDropped = true;
+    unwritten.clear();
+    clear(journal);
+    warn("the journal was deleted, so the run can no longer be recovered after a crash", cause);
+    return true;
   }
 
   private static long memoryBytes(JournalEntry entry) {
@@ -122,27 +198,76 @@ public class JournalWriter implements AutoCloseable {
 
   /** Adds an interval, or a part of one. */
   void record(JournalEntry interval) {
-    if (intervals != null) {
-      write(intervals, codec.encode(interval));
+    if (intervals == null || intervalFailure != null) {
+      return;
     }
-  }
-
-  private void write(@Nullable JournalFile file, byte[] entry) {
-    if (file != null && failure == null) {
-      try {
-        file.append(entry);
-      } catch (IOException e) {
-        failure = e;
+    try {
+      if (disk.isCrowdedBy(Math.min(INTERVALS_RESERVE, intervals.size()))) {
+        throw nearlyFull(intervals);
+      }
+      intervals.append(codec.encode(interval));
+    } catch (IOException e) {
+      if (dropJournal(e)) {
+        record(interval);
+      } else {
+        stopIntervals(e);
       }
     }
   }
 
+  private void stopIntervals(IOException cause) {
+    intervalFailure = cause;
+    warn("the intervals for sinks could not be written", cause);
+  }
+
+  /**
+   * Makes room for the result, if necessary. Incomplete intervals are deleted, also so that nobody
+   * replays them as the whole run. Sinks have had until now to read them.
+   */
+  void finish() {
+    writeJournal();
+    if (intervals != null && intervalFailure != null) {
+      clear(intervals);
+      unlinkIntervals();
+    }
+  }
+
+  /** Returns why intervals are missing, if any are. */
+  Optional<IOException> intervalFailure() {
+    return Optional.ofNullable(intervalFailure);
+  }
+
+  /** Returns a sentence for each file that was given up. */
+  List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  private void warn(String what, IOException cause) {
+    warnings.add("%s (%s)".formatted(what, cause.getMessage()));
+    LOG.warn("{}", warnings.getLast());
+  }
+
+  private static IOException nearlyFull(JournalFile file) {
+    return new FileSystemException(
+        file.path().toAbsolutePath().resolveSibling("").toString(), null, Disk.NEARLY_FULL);
+  }
+
+  private static void clear(JournalFile file) {
+    try {
+      file.clear();
+    } catch (IOException e) {
+      LOG.warn("cannot empty {}: {}", file.path(), e.toString());
+    }
+  }
+
   @Override
-  public void close() throws IOException {
+  public void close() {
     // Closes both files, even if one fails.
     try (JournalFile first = journal;
         JournalFile second = intervals) {
-      writeAppended();
+      sync();
+    } catch (IOException e) { // a network drive may report a failed write only now
+      LOG.warn("cannot close the run's journal or intervals: {}", e.toString());
     }
   }
 }

@@ -86,7 +86,6 @@ public final class Leader {
   private Optional<RunningLoad> load = Optional.empty();
 
   private long progressAt;
-  private boolean journalFailed;
 
   /**
    * Creates the leader of a run.
@@ -177,7 +176,7 @@ public final class Leader {
       if (reports.isEnding()) { // the ending is then the reason
         reports.warn(Fault.Topic.TEST, e.getMessage());
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       reports.fail(e);
       verify(() -> true);
     } finally {
@@ -185,6 +184,9 @@ public final class Leader {
       test.tearDown(termination.begin(Stage.TEAR_DOWN))
           .ifPresent(text -> reports.warn(Fault.Topic.TEST, text));
     }
+    log.finish();
+    log.intervalFailure().ifPresent(sinks::missIntervals);
+    log.warnings().forEach(text -> reports.warn(Fault.Topic.RUN, text));
     load.flatMap(RunningLoad::lagWarning).ifPresent(text -> reports.warn(Fault.Topic.RUN, text));
     probes.warnings().forEach(text -> reports.warn(Fault.Topic.PROBE, text));
     return reports.build(load);
@@ -313,26 +315,12 @@ public final class Leader {
     }
   }
 
-  /**
-   * Syncs the journal to disk, and only then sends. If the journal fails, the run is aborted. The
-   * drones' remaining batches are still merged, but not acknowledged.
-   */
+  /** Syncs the journal to disk, and only then sends. */
   private void syncAndSend(LeaderStateMachine machine) {
-    if (!journalFailed) {
-      try {
-        log.sync();
-      } catch (IOException e) {
-        journalFailed = true;
-        control.endLoad(reports.fail(e));
-      }
-    }
+    log.sync();
     for (Effect.Send message : unsent) {
       sendWaitingStop(machine);
-      if (journalFailed) {
-        outbox.sendIfEnding(message);
-      } else {
-        outbox.send(message);
-      }
+      outbox.send(message);
     }
     unsent.clear();
   }
@@ -406,7 +394,7 @@ public final class Leader {
   }
 
   /** Records the last of the measurements, and verifies the load. */
-  private void finish() throws IOException, InterruptedException {
+  private void finish() throws InterruptedException {
     probes.stop(termination.begin(Stage.PROBES));
     if (load.isPresent()) {
       takeFromProbes(load.get());

@@ -29,7 +29,6 @@ import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,22 +75,15 @@ final class ReportAssembler {
   }
 
   /** Records a failure that prevents the run from proceeding. */
-  StopReason fail(StopReason reason) {
+  void fail(StopReason reason) {
     failure = reason;
-    return failure;
   }
 
-  /** Records an exception that stopped the leader. A full disk is not an internal error. */
-  StopReason fail(Exception thrown) {
-    if (thrown instanceof FileSystemException unwritable) {
-      return fail(
-          StopReason.cutShort(
-              "partial result: the run was stopped because writing to %s failed: %s"
-                  .formatted(unwritable.getFile(), unwritable.getReason())));
-    }
+  /** Records an exception that stopped the leader. */
+  void fail(Exception thrown) {
     Throwable masked = test.mask().exception(thrown);
     LOG.error("the run failed unexpectedly", masked);
-    return fail(StopReason.crashed("the run failed unexpectedly: " + masked));
+    fail(StopReason.crashed("the run failed unexpectedly: " + masked));
   }
 
   /** Records why a drone does not take part. The first reason wins. */

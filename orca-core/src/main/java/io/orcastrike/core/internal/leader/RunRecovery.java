@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.protocol.LeaderSettings;
@@ -20,6 +21,7 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +53,7 @@ public final class RunRecovery implements AutoCloseable {
     if (next() instanceof JournalEntry.RunStarted first) {
       started = first;
     } else {
-      throw new IOException("no run found in the journal: " + folder);
+      throw new EOFException("no run found in the journal: " + folder);
     }
     if (hasResult()) {
       throw new IOException("nothing to recover: the run already has a result: " + result());
@@ -112,7 +114,11 @@ public final class RunRecovery implements AutoCloseable {
         }
       }
       load.ifPresent(RunningLoad::end);
-      intervals.sync();
+      intervals.finish();
+      Optional<IOException> failure = intervals.intervalFailure();
+      if (failure.isPresent()) {
+        throw failure.get();
+      }
     }
     String reason =
         "recovered from the journal: the leader died, or could not save the whole result";
@@ -129,13 +135,13 @@ public final class RunRecovery implements AutoCloseable {
    */
   public Deliveries deliver(RunReport report, List<ResultSink> resultSinks)
       throws IOException, InterruptedException {
-    RunSinks sinks = new RunSinks(resultSinks, Optional.of(folder));
+    RunSinks sinks = new RunSinks(resultSinks, Optional.of(folder.resolve(IntervalReader.NAME)));
     if (load.isPresent()) {
       sinks.started(report.info());
     }
     Deliveries deliveries = sinks.end(report, () -> false);
     if (hasResult() && !Files.isSymbolicLink(PrivateFolder.in(folder))) {
-      try (RunFolder run = RunFolder.of(Optional.of(folder), false);
+      try (RunFolder run = new RunFolder(Optional.of(folder));
           journal) {
         run.removeRecoveryFiles();
       }

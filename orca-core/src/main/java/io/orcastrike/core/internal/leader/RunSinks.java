@@ -9,6 +9,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,25 +40,28 @@ public final class RunSinks {
   /**
    * Starts a runner for each sink.
    *
-   * @param folder holds the run's intervals, if a sink needs them
+   * @param intervals the file with the run's intervals, which is opened at once if a sink needs
+   *     them
    */
-  public RunSinks(List<ResultSink> sinks, Optional<Path> folder) {
-    this(sinks, folder, MAX_ENDING, MAX_UNSAVED);
+  public RunSinks(List<ResultSink> sinks, Optional<Path> intervals) {
+    this(sinks, intervals, MAX_ENDING, MAX_UNSAVED);
   }
 
   /**
    * Starts a runner for each sink.
    *
-   * @param folder holds the run's intervals, if a sink needs them
+   * @param intervals the file with the run's intervals, which is opened at once if a sink needs
+   *     them
    * @param maxEnding how long a sink may take to finish
    * @param maxUnsaved how long the outcome sinks wait for the others before a first call
    */
-  RunSinks(List<ResultSink> sinks, Optional<Path> folder, Duration maxEnding, Duration maxUnsaved) {
+  RunSinks(
+      List<ResultSink> sinks, Optional<Path> intervals, Duration maxEnding, Duration maxUnsaved) {
     this.maxEnding = maxEnding;
     this.maxUnsaved = maxUnsaved;
     for (ResultSink sink : sinks) {
       if (sink instanceof IntervalSink published) {
-        IntervalSinkRunner feed = new IntervalSinkRunner(published, folder.orElseThrow());
+        IntervalSinkRunner feed = new IntervalSinkRunner(published, intervals);
         records.add(feed);
         all.add(feed.calls());
       } else {
@@ -94,6 +98,11 @@ public final class RunSinks {
       }
     }
     return refusals.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", refusals));
+  }
+
+  /** Notes that not all intervals were written, so that no sink can have them all. */
+  void missIntervals(IOException cause) {
+    records.forEach(feed -> feed.missIntervals(cause));
   }
 
   void refused(String runId, String drone, String reason) {

@@ -46,7 +46,11 @@ public final class IntervalReader implements AutoCloseable {
    * @throws IOException if there is none
    */
   public static IntervalReader open(Path folder) throws IOException {
-    Path file = folder.resolve(NAME);
+    return openFile(folder.resolve(NAME));
+  }
+
+  /** Like {@link #open}, for an interval file of any name. */
+  public static IntervalReader openFile(Path file) throws IOException {
     return new IntervalReader(file, FileChannel.open(file, StandardOpenOption.READ));
   }
 

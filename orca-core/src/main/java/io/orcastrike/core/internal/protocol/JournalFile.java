@@ -80,14 +80,13 @@ public final class JournalFile implements AutoCloseable {
       return false;
     }
     try (JournalFile journal = open(file)) {
-      byte[] first = journal.next();
-      return first == null ? journal.channel.size() == 0 : first.length > 0;
+      return journal.next() != null || journal.size() == 0;
     }
   }
 
   /**
    * Returns the next entry, or null at the end. An incomplete entry ends the journal, since nothing
-   * after it was synced.
+   * after it was synced. So do zeros, which a power failure can leave.
    */
   public byte @Nullable [] next() throws IOException {
     return read(channel);
@@ -100,7 +99,7 @@ public final class JournalFile implements AutoCloseable {
       return null;
     }
     int length = prefix.getInt(0);
-    if (length < 0 || length > channel.size() - channel.position()) {
+    if (length <= 0 || length > channel.size() - channel.position()) {
       return null;
     }
     ByteBuffer entry = ByteBuffer.allocate(length);
@@ -134,7 +133,10 @@ public final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** Appends an entry. It is durable after the next {@link #sync}. */
+  /**
+   * Appends an entry, which must not be empty. It is durable after the next {@link #sync}. After a
+   * failure, the same entry may be tried again.
+   */
   public void append(byte[] entry) throws IOException {
     CRC32C checksum = new CRC32C();
     checksum.update(entry);
@@ -145,9 +147,25 @@ public final class JournalFile implements AutoCloseable {
         channel.write(buffer);
       }
     } catch (IOException e) {
+      channel.position(channel.position() - buffer.position());
       throw unwritable(e);
     }
     dirty = true;
+  }
+
+  /** Returns the file's path. */
+  public Path path() {
+    return file;
+  }
+
+  /** Returns the file's size in bytes. */
+  public long size() throws IOException {
+    return channel.size();
+  }
+
+  /** Removes all entries. Unlike deleting the file, this frees their space while it is open. */
+  public void clear() throws IOException {
+    channel.truncate(0);
   }
 
   /**

@@ -22,7 +22,8 @@ class BackgroundFileTest {
 
   @Test
   void writesEveryRowOfManyThreads() throws Exception {
-    BackgroundFile file = new BackgroundFile(() -> content, "head\n", 1 << 20);
+    BackgroundFile file =
+        new BackgroundFile(() -> content, () -> Long.MAX_VALUE, "head\n", 1 << 20);
 
     IntStream.range(0, 50_000).parallel().forEach(i -> file.add(i + "\n"));
 
@@ -32,7 +33,7 @@ class BackgroundFileTest {
 
   @Test
   void countsRowsThatDoNotFitWhileDiskStalls() throws Exception {
-    BackgroundFile file = new BackgroundFile(disk::join, "head\n", 6);
+    BackgroundFile file = new BackgroundFile(disk::join, () -> Long.MAX_VALUE, "head\n", 6);
 
     IntStream.range(0, 10).forEach(i -> file.add(i + "\n"));
     disk.complete(content);
@@ -43,7 +44,7 @@ class BackgroundFileTest {
 
   @Test
   void closesAlthoughDiskHangs() throws Exception {
-    BackgroundFile file = new BackgroundFile(disk::join, "head\n", 6);
+    BackgroundFile file = new BackgroundFile(disk::join, () -> Long.MAX_VALUE, "head\n", 6);
     file.add("0\n");
 
     assertThat(file.close(Duration.ofMillis(1)))
@@ -58,6 +59,7 @@ class BackgroundFileTest {
             () -> {
               throw new IOException("No space left on device");
             },
+            () -> Long.MAX_VALUE,
             "head\n",
             6);
     file.add("0\n");
@@ -71,5 +73,17 @@ class BackgroundFileTest {
   void requestLogStaysInItsFolder() {
     assertThat(RequestLog.path(Path.of("logs"), "/../../x", 0))
         .isEqualTo(Path.of("logs", "requests-_______x-1.csv"));
+  }
+
+  @Test
+  void leavesRoomOnTheDisk() throws Exception {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    BackgroundFile file = new BackgroundFile(() -> out, () -> 1_000_000 - out.size(), "", 1 << 20);
+    for (int i = 0; i < 1_000; i++) {
+      file.add("x".repeat(999) + "\n");
+    }
+
+    assertThat(file.close(Duration.ofMinutes(1)).orElseThrow()).endsWith("the disk is nearly full");
+    assertThat(out.size()).isBetween(400_000, 600_000);
   }
 }

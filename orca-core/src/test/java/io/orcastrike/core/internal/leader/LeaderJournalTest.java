@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import static io.orcastrike.api.LoadProfile.users;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
@@ -9,6 +10,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.Disk;
 import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneFixture;
 import io.orcastrike.core.internal.drone.DroneSettings;
@@ -17,8 +19,10 @@ import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.protocol.InvitationBuilder;
 import io.orcastrike.core.internal.protocol.JournalEntry;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.RunSettings;
@@ -27,13 +31,15 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,6 +53,9 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -66,7 +75,9 @@ class LeaderJournalTest {
   private final List<Event> events = new ArrayList<>();
   private final AtomicLong iterations = new AtomicLong();
   private Duration load = Duration.ofMillis(1_200);
-  private Predicate<Message> syncFails = message -> false;
+  private JournalWriter log = new NotingLog();
+  private RunSinks sinks = new RunSinks(List.of(), Optional.empty());
+  @TempDir Path folder;
   private Predicate<Event> stopsAt = event -> false;
   private Leader leader;
 
@@ -87,12 +98,6 @@ class LeaderJournalTest {
   }
 
   private final class NotingLog extends JournalWriter {
-    private boolean failed;
-
-    NotingLog() {
-      super(null, null);
-    }
-
     @Override
     void append(JournalEntry entry) {
       switch (entry) {
@@ -105,15 +110,11 @@ class LeaderJournalTest {
     }
 
     private void note(String sender, Message message) {
-      failed |= syncFails.test(message);
       addEvent(new Event(What.WRITTEN, sender, message));
     }
 
     @Override
-    void sync() throws IOException {
-      if (failed) {
-        throw new FileSystemException("/runs/1", null, "no space left on device");
-      }
+    void sync() {
       addEvent(new Event(What.SYNCED, "", null));
     }
   }
@@ -211,9 +212,9 @@ class LeaderJournalTest {
             Swarm.on(new NotingTransport()).namespace(NAMESPACE),
             ProtocolTiming.IN_PROCESS,
             clock,
-            new NotingLog(),
+            log,
             Optional.empty(),
-            new RunSinks(List.of(), Optional.empty()),
+            sinks,
             new RunProbes(List.of(), clock, Set.of(), 0, text -> text),
             DRONES,
             false,
@@ -329,29 +330,88 @@ class LeaderJournalTest {
   }
 
   @Test
-  void collectsButDoesNotAcknowledgeResultsAfterFailedSync() throws Exception {
-    syncFails = message -> message instanceof Message.Batch;
-    load = Duration.ofHours(1);
+  void keepsSmallFilesOnASmallDisk() throws Exception {
+    try (JournalWriter files = on(() -> 16_000_000)) {
+      assertThat(passWith(files).complete()).isTrue();
+      assertThat(files.warnings()).isEmpty();
+      assertThat(journal()).isNotEmptyFile();
+    }
+  }
+
+  @Test
+  void emptiesTheJournalButKeepsItsLockAndTheIntervalsOnANearlyFullDisk() throws Exception {
+    try (JournalWriter files =
+        on(() -> iterations.get() > 0 && journal().toFile().length() > 0 ? 0 : 1_000_000)) {
+      assertThat(passWith(files).complete()).isTrue();
+      assertThat(files.warnings())
+          .singleElement()
+          .asString()
+          .contains("can no longer be recovered after a crash", "the disk is nearly full");
+      assertThat(journal()).isEmptyFile();
+      assertThatThrownBy(() -> JournalFile.open(journal())).hasMessageContaining("in use");
+      assertThat(RecordSinkRunTest.record(folder)).isNotEmpty();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void goesOnAfterAFailedWrite() throws Exception {
+    try (JournalWriter files =
+        new JournalWriter(
+            JournalFile.open(Path.of("/dev/full")), intervals(), () -> Long.MAX_VALUE)) {
+      assertThat(passWith(files).complete()).isTrue();
+      assertThat(files.warnings()).singleElement().asString().contains("No space left on device");
+    }
+  }
+
+  @Test
+  void givesUpTheIntervalsIfTheDiskStaysFull() throws Exception {
+    try (JournalWriter files = on(() -> 0)) {
+      Delivery delivery = passWith(files);
+      assertThat(delivery.complete()).isFalse();
+      assertThat(delivery.text()).contains("intervals were lost", "the disk is nearly full");
+      assertThat(files.warnings()).hasSize(2);
+      assertThat(IntervalReader.isIn(folder)).isFalse();
+    }
+  }
+
+  @Test
+  void goesOnWithoutATemporaryFile() throws Exception {
+    try (JournalWriter files = JournalWriter.temporary(folder.resolve("missing"))) {
+      Delivery delivery = passWith(files);
+      assertThat(delivery.complete()).isFalse();
+      assertThat(delivery.text()).contains("cannot create a temporary file");
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void takesADiskWithoutASizeAsUnlimited() {
+    assertThat(Disk.of(Path.of("/proc/journal")).isCrowdedBy(Long.MAX_VALUE)).isFalse();
+  }
+
+  private Path journal() {
+    return folder.resolve(JournalFile.NAME);
+  }
+
+  private JournalFile intervals() throws IOException {
+    return JournalFile.create(folder.resolve(IntervalReader.NAME));
+  }
+
+  private JournalWriter on(Disk disk) throws IOException {
+    return new JournalWriter(JournalFile.create(journal()), intervals(), disk);
+  }
+
+  /** Leads a run that must pass with all its data, and returns the delivery to its sink. */
+  private Delivery passWith(JournalWriter files) throws Exception {
+    log = files;
+    sinks = new RunSinks(List.of(new NotedRecordSink()), files.intervalFile());
     RunReport report = lead();
-    assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons().getFirst())
-        .contains("the run was stopped", "writing to /runs/1 failed: no space left on device");
+    assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.hasAllData()).isTrue();
-    assertThat(report.losses()).isEmpty();
-    assertThat(report.iterationTotals().started())
-        .isGreaterThanOrEqualTo(iterations.get())
-        .isPositive();
-    List<Message> sent =
-        events.stream()
-            .filter(event -> event.what() == What.SENT)
-            .map(event -> event.message())
-            .toList();
-    assertThat(sent)
-        .filteredOn(Message.Acknowledgement.class::isInstance)
-        .allMatch(answer -> ((Message.Acknowledgement) answer).nextBatch() == 1);
-    assertThat(sent.getLast())
-        .isInstanceOfSatisfying(
-            Message.LeaderHeartbeat.class,
-            heartbeat -> assertThat(heartbeat.order()).isEqualTo(Message.Order.RELEASE));
+    for (String text : files.warnings()) {
+      assertThat(report.faults()).contains(new Fault.Message(Fault.Topic.RUN, text));
+    }
+    return sinks.end(report, () -> false).sinks().getFirst();
   }
 }

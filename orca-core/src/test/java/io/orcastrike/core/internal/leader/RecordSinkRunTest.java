@@ -30,11 +30,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs whose record goes elsewhere. */
@@ -127,17 +130,28 @@ class RecordSinkRunTest {
   }
 
   @Test
-  void leavesNoFolderWhenNoneIsConfigured() throws Exception {
-    NotedRecordSink sink = noted(new NotedRecordSink());
-    Run run = script.run().sink(sink).start();
-    run.await();
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "may list a deleted file until it is closed")
+  void hasNoFileThatACrashCouldLeaveWhenNoFolderIsConfigured() throws Exception {
+    List<Path> before = temporary();
+    CompletableFuture<List<Path>> during = new CompletableFuture<>();
+    NotedRecordSink sink =
+        noted(
+            new NotedRecordSink() {
+              @Override
+              protected void on(String call) throws IOException {
+                during.complete(temporary());
+              }
+            });
+    script.run().sink(sink).start().await();
     assertThat(sink.intervals).isNotEmpty();
-    assertThat(temporary(run.id())).isEmpty();
+    assertThat(during.get()).isSubsetOf(before);
   }
 
-  private static List<Path> temporary(String run) throws IOException {
+  private static List<Path> temporary() throws IOException {
     try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-      return files.filter(file -> file.getFileName().toString().contains(run)).toList();
+      return files
+          .filter(file -> file.getFileName().toString().startsWith("orca-intervals"))
+          .toList();
     }
   }
 
@@ -152,7 +166,6 @@ class RecordSinkRunTest {
     assertThat(report.reasons()).containsExactly("cannot reach required sink: elsewhere: no route");
     assertThat(script.calls).doesNotContain("setUp", "prepare");
     assertThat(sink.order()).containsExactly("ended", "closed");
-    assertThat(temporary(run.id())).isEmpty();
   }
 
   @Test

@@ -72,7 +72,7 @@ class RunSinksTest {
   }
 
   private RunSinks feeds(Duration maxEnding) {
-    return new RunSinks(List.copyOf(sinks), Optional.of(folder), maxEnding, maxEnding);
+    return new RunSinks(List.copyOf(sinks), Optional.of(journal.path()), maxEnding, maxEnding);
   }
 
   private void record(int number) throws IOException {
@@ -307,7 +307,10 @@ class RunSinksTest {
     Deliveries deliveries =
         end(
             new RunSinks(
-                List.of(files, other), Optional.of(folder), PATIENT, PATIENT.minusSeconds(1)));
+                List.of(files, other),
+                Optional.of(journal.path()),
+                PATIENT,
+                PATIENT.minusSeconds(1)));
     assertThat(files.shown).containsExactly(deliveries);
     assertThat(deliveries.sinks()).extracting(Delivery::complete).containsExactly(true);
   }
@@ -327,7 +330,7 @@ class RunSinksTest {
             });
     hanging.required = true;
     Deliveries deliveries =
-        new RunSinks(List.of(files, hanging), Optional.of(folder)).end(PASSED, () -> true);
+        new RunSinks(List.of(files, hanging), Optional.of(journal.path())).end(PASSED, () -> true);
     assertThat(files.shown).containsExactly(deliveries);
     assertThat(deliveries.failed()).isTrue();
     assertThat(deliveries.warnings())
@@ -350,7 +353,9 @@ class RunSinksTest {
 
     stuck.required = true;
     Deliveries deliveries =
-        end(new RunSinks(List.of(stuck, files), Optional.of(folder), PATIENT, Duration.ZERO));
+        end(
+            new RunSinks(
+                List.of(stuck, files), Optional.of(journal.path()), PATIENT, Duration.ZERO));
     String text = "0 intervals have arrived; delivery was still in progress";
     assertThat(files.shown).hasSize(2).endsWith(deliveries);
     assertThat(files.shown).extracting(Deliveries::failed).containsExactly(true, false);

@@ -54,11 +54,11 @@ class JournalFileTest {
     byte[] large = new byte[256 * 1024];
     large[7] = 7;
     try (JournalFile journal = JournalFile.create(file)) {
-      journal.append(new byte[0]);
+      journal.append(new byte[1]);
       journal.append(new byte[] {1, 2, 3});
       journal.append(large);
       journal.sync();
-      assertThat(entries(file)).containsExactly(new byte[0], new byte[] {1, 2, 3}, large);
+      assertThat(entries(file)).containsExactly(new byte[1], new byte[] {1, 2, 3}, large);
       journal.append(new byte[] {4});
       journal.sync();
     }
@@ -111,6 +111,20 @@ class JournalFileTest {
     try (JournalFile journal = JournalFile.create(file);
         FileChannel other = open(journal, file)) {
       assertThat(other.tryLock(0, 1L << 50, false)).isNotNull();
+    }
+  }
+
+  @Test
+  void endsAtZeros() throws IOException {
+    Path file = folder.resolve("journal");
+    try (JournalFile journal = JournalFile.create(file)) {
+      journal.append(new byte[] {1});
+    }
+    Files.write(file, new byte[4096], StandardOpenOption.APPEND);
+
+    try (JournalFile journal = JournalFile.open(file)) {
+      assertThat(journal.next()).containsExactly(1);
+      assertThat(journal.next()).isNull();
     }
   }
 }

@@ -18,7 +18,10 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.spi.TestNotFoundException;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -98,8 +101,11 @@ public final class ReportCommand implements Callable<Integer> {
               .secrets(new TestEnvironment(console.environment()))
               .sink(files);
       files.appendToJob(files.conclusion(recovery.report(), recovery.deliveries()));
+      if (StoredResult.isPending(folder)) {
+        throw unwritable(folder, "the result could not be saved");
+      }
     } catch (IOException e) {
-      throw unreadable(folder, e);
+      throw explain(folder, e);
     } catch (TestNotFoundException e) {
       throw TestErrorExplainer.of(e);
     } catch (RuntimeException e) {
@@ -107,11 +113,24 @@ public final class ReportCommand implements Callable<Integer> {
     }
   }
 
-  private static CliException unreadable(Path folder, IOException thrown) {
+  private static CliException explain(Path folder, IOException thrown) {
+    if (thrown instanceof FileSystemException && !(thrown instanceof NoSuchFileException)) {
+      return unwritable(folder, String.valueOf(thrown.getMessage()));
+    }
     return CliException.of(
         "cannot create the report: " + thrown.getMessage(),
         folder,
-        "the leader is still running, or the files are from another Orca version",
+        thrown instanceof EOFException
+            ? "the leader deleted its journal because the disk was full, or died before the load"
+            : "the leader is still running, or the files are from another Orca version",
         "ls " + folder);
+  }
+
+  private static CliException unwritable(Path folder, String problem) {
+    return CliException.of(
+        "cannot create the report: " + problem,
+        folder,
+        "a full disk, or no write permission",
+        "free some space, or copy the folder to another disk");
   }
 }
