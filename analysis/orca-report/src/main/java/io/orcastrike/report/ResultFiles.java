@@ -1,6 +1,8 @@
 package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.core.internal.bundle.Disk;
+import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.CollapsedStacks;
@@ -14,6 +16,8 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -93,11 +97,32 @@ public final class ResultFiles implements OutcomeSink {
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
     Path folder = folder(report.info().runId());
     written.clear(); // an early save is no result: it may lack the comparison
+    Path intervals = folder.resolve(IntervalReader.NAME);
+    makeRoom(Conclusion.of(report, deliveries), intervals, Disk.of(intervals));
     compared =
         baseline.flatMap(
             it ->
                 it.writeHistory(it.check(report, deliveries, this::saveDraft), folder).baseline());
     writeAll(report, deliveries);
+  }
+
+  /** Deletes the intervals if {@code result.json} fits only without them. Sinks have read them. */
+  static void makeRoom(Conclusion run, Path intervals, Disk disk) {
+    long free = disk.freeBytes();
+    if (free >= Disk.RESERVE || !Files.isRegularFile(intervals, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    long lacking = ResultJson.text(run).length() - free;
+    System.Logger log = System.getLogger(ResultFiles.class.getName());
+    try {
+      if (lacking > 0 && lacking <= Files.size(intervals)) {
+        Files.write(intervals, new byte[0]); // frees the space, although the leader has it open
+        Files.delete(intervals);
+        log.log(System.Logger.Level.WARNING, "deleted {0} to make room for the result", intervals);
+      }
+    } catch (IOException e) {
+      log.log(System.Logger.Level.WARNING, "cannot delete {0}: {1}", intervals, e);
+    }
   }
 
   /** Tries {@code result.json}, since a run that fails for lack of it must not be stored. */

@@ -97,6 +97,13 @@ class RunTest {
   }
 
   @Test
+  void namesAFullDiskAsTheCauseOfAnEmptyJournal() throws Exception {
+    Files.createFile(PrivateFolder.makeIn(folder.resolve("out")).resolve(JournalFile.NAME));
+    assertThat(console.run("report", "out")).isEqualTo(2);
+    assertThat(console.err()).contains("deleted its journal because the disk was full");
+  }
+
+  @Test
   void rejectsOutputFolderInUse() throws Exception {
     Path out = folder.resolve("out");
     try (JournalFile journal =

@@ -1,6 +1,9 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.protocol.IntervalReader;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.compare.Conclusion;
@@ -47,6 +50,16 @@ final class RunFiles implements OutcomeSink {
   /** Returns the folder of a run, where its journal is kept too. */
   Path folder(String runId) {
     return files.folder(runId);
+  }
+
+  /** Tells whether the run has left a journal to recover its result from. */
+  boolean hasJournal(String runId) {
+    return PrivateFolder.in(folder(runId)).resolve(JournalFile.NAME).toFile().length() > 0;
+  }
+
+  /** Tells whether the run has left its intervals, which a replay needs. */
+  boolean hasIntervals(String runId) {
+    return IntervalReader.isIn(folder(runId));
   }
 
   /** Returns the path to show the user. */

@@ -197,7 +197,11 @@ final class Runner {
   private void offerRecovery(
       TextSummary summary, Deliveries deliveries, RunFiles files, String runId) {
     String folder = Commands.quote(files.named(runId).toString());
-    if (files.isResultUnsaved()) {
+    if (!(files.isResultUnsaved() ? files.hasJournal(runId) : files.hasIntervals(runId))) {
+      if (deliveries.failed()) {
+        summary.nextStep("Solve the problem above, and run the test again.");
+      }
+    } else if (files.isResultUnsaved()) {
       summary.nextStep("Solve the problem above, and save the result:", "orca report " + folder);
     } else if (!deliveries.sinks().stream().allMatch(Delivery::complete)) {
       String replay = "orca sink replay " + folder + output.sinks.flags();
