@@ -19,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +102,26 @@ class RunTest {
     Files.createFile(PrivateFolder.makeIn(folder.resolve("out")).resolve(JournalFile.NAME));
     assertThat(console.run("report", "out")).isEqualTo(2);
     assertThat(console.err()).contains("deleted its journal because the disk was full");
+  }
+
+  @Test
+  @Tag("slow")
+  void offersNoRecoveryWithoutAJournal() throws Exception {
+    String loseFiles =
+        """
+        var out = new java.io.File(java.net.URI.create("%s"));
+        new java.io.File(out, "result.json/in-the-way").mkdirs();
+        new java.io.File(out, "private/journal").delete();
+        it.step("greet", () -> "hello");
+        """
+            .formatted(folder.resolve("out").toUri());
+    Files.writeString(folder.resolve("Small.java"), Sources.body("Small", loseFiles));
+
+    assertThat(console.run("run", "Small.java", "--out", "out")).isNotZero();
+    assertThat(console.out())
+        .startsWith("NOT COMPLETED")
+        .contains("cannot write", "Solve the problem above, and run the test again.")
+        .doesNotContain("orca report");
   }
 
   @Test
