@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.users;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
@@ -74,7 +75,7 @@ class LeaderJournalTest {
   private final InProcessTransport transport = new InProcessTransport();
   private final List<Event> events = new ArrayList<>();
   private final AtomicLong iterations = new AtomicLong();
-  private Duration load = Duration.ofMillis(1_200);
+  private LoadProfile load = users(2).hold(Duration.ofMillis(1_200));
   private JournalWriter log = new NotingLog();
   private RunSinks sinks = new RunSinks(List.of(), Optional.empty());
   @TempDir Path folder;
@@ -180,7 +181,7 @@ class LeaderJournalTest {
     @Override
     public Plan plan(Parameters parameters) {
       return Script.plan(
-          users(2).hold(load),
+          load,
           it -> {
             iterations.incrementAndGet();
             it.pause(Duration.ofMillis(10));
@@ -301,7 +302,7 @@ class LeaderJournalTest {
   @ParameterizedTest
   @EnumSource(names = {"READ", "WRITTEN", "SENT"})
   void sendsStopBeforeAnyOtherWork(What what) throws Exception {
-    load = Duration.ofHours(1);
+    load = users(2).hold(Duration.ofHours(1));
     stopsAt = event -> event.what() == what && isBatchOrItsAcknowledgement(event.message());
 
     RunReport report = lead();
@@ -371,8 +372,9 @@ class LeaderJournalTest {
       assertThat(delivery.complete()).isFalse();
       assertThat(delivery.text()).contains("intervals were lost", "the disk is nearly full");
       assertThat(files.warnings()).hasSize(2);
-      assertThat(IntervalReader.isIn(folder)).isFalse();
     }
+    // Windows may list a deleted file until it is closed.
+    assertThat(IntervalReader.isIn(folder)).isFalse();
   }
 
   @Test
@@ -404,6 +406,7 @@ class LeaderJournalTest {
 
   /** Leads a run that must pass with all its data, and returns the delivery to its sink. */
   private Delivery passWith(JournalWriter files) throws Exception {
+    load = LoadProfile.iterations(200).users(2); // a busy machine could miss a short hold
     log = files;
     sinks = new RunSinks(List.of(new NotedRecordSink()), files.intervalFile());
     RunReport report = lead();

@@ -77,7 +77,8 @@ class JournalFileTest {
   @Test
   void holdsExclusiveLockWhileOpen() throws IOException {
     Path file = folder.resolve("journal");
-    try (FileChannel other = open(JournalFile.create(file), file)) {
+    try (JournalFile journal = JournalFile.create(file);
+        FileChannel other = open(journal, file)) {
       assertThatThrownBy(other::tryLock).isInstanceOf(OverlappingFileLockException.class);
     }
   }
