@@ -23,7 +23,9 @@ public interface LoadTest {
   Plan plan(Parameters parameters);
 
   /**
-   * Prepares the target, once per run, on the leader, before any drone is asked to join.
+   * Prepares the target, once per run, on the leader, after the run has reserved its drones and
+   * before they {@linkplain #prepare prepare}. A run that never gets its drones calls neither this
+   * method nor {@link #tearDown}.
    *
    * @return values for every drone's {@link DroneContext#values()} and for {@link #tearDown}; at
    *     most 32 KB in all, and never a secret. For more data, see {@link Feeder#fromSetUp}.
@@ -35,8 +37,8 @@ public interface LoadTest {
 
   /**
    * Cleans up after {@link #setUp}, once per run, on the leader, whatever the outcome. It is called
-   * on the object that {@code setUp} was called on. It is not called when the leader's process is
-   * killed.
+   * on the object that {@code setUp} was called on, before the drones are released to other runs.
+   * It is not called when the leader's process is killed.
    *
    * @param values what {@code setUp} returned, empty when it failed
    * @throws Exception is reported as a warning and does not change the result

@@ -27,10 +27,10 @@ public interface Run extends AutoCloseable {
   RunState state();
 
   /**
-   * Returns why the run is {@linkplain RunState#WAITING_FOR_DRONES waiting for drones}, such as "0
-   * of 1 drones joined; 1 drone is busy with run X, for about 4 more minutes". It is empty once
-   * enough drones have joined, and in all other states. The text is meant for people and quotes the
-   * drones, so escape it in HTML.
+   * Returns why the run is {@linkplain RunState#WAITING_FOR_DRONES waiting for drones}, or for them
+   * to prepare the test, such as "0 of 1 drones joined; 1 drone is busy with run X, for about 4
+   * more minutes". It is empty once enough drones have joined, and while {@code setUp} runs. The
+   * text is meant for people and quotes the drones, so escape it in HTML.
    */
   Optional<String> waitingReason();
 

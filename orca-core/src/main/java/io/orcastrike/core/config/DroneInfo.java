@@ -30,13 +30,15 @@ public record DroneInfo(
   public enum State {
     /** Waiting for a run. */
     IDLE,
+    /** Held by a run that waits for more drones, or calls its test's {@code setUp}. */
+    RESERVED,
     /** Loading a test, or calling its {@code prepare}. */
     PREPARING,
     /** Prepared, and waiting for the other drones of the run. */
     READY,
     /** Generating load. */
     RUNNING,
-    /** Handing over results, or waiting for the test's code to end. */
+    /** Handing over results, or waiting for the test's code to end, here or on the leader. */
     FINISHING,
     /** Unknown, because the drone uses another version of Orca's protocol. */
     INCOMPATIBLE

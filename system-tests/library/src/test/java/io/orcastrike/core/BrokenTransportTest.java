@@ -2,13 +2,15 @@ package io.orcastrike.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,14 +47,13 @@ class BrokenTransportTest {
   }
 
   private static String reason(IOException failure) throws Exception {
-    Script script =
-        new Script()
-            .setUp(
-                parameters -> {
-                  assertThat(parameters.secret("password")).isNotNull();
-                  return Map.of();
-                });
-    Orca.Builder run = script.run().secrets(name -> Optional.of("sesame"));
+    LoadTest test =
+        parameters -> {
+          assertThat(parameters.secret("password")).isNotNull();
+          return Script.plan(LoadProfile.iterations(1).users(1), it -> {});
+        };
+    ClassPathLoader loader = new ClassPathLoader(() -> test);
+    Orca.Builder run = Orca.test(loader, loader.name()).secrets(name -> Optional.of("sesame"));
 
     RunReport report = run.on(Swarm.on(new Broken(failure))).start().await();
 

@@ -24,6 +24,7 @@ import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.RefusalKind;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -152,14 +153,14 @@ class SharedSwarmTest {
   @Test
   void runTellsItsStateAndWhyItWaits() throws Exception {
     Run run = lead().parameter("hang", "setUp and tearDown").parameter("length", "1h").start();
-    hanging.await();
-    assertThat(run.state()).isEqualTo(RunState.SETTING_UP);
-
-    stuck.release();
     Await.until(() -> run.waitingReason().orElse("").contains("none answered"));
     assertThat(run.state()).isEqualTo(RunState.WAITING_FOR_DRONES);
 
     start(drone("a"));
+    hanging.await();
+    assertThat(run.state()).isEqualTo(RunState.SETTING_UP);
+
+    stuck.release();
     Await.until(() -> run.state() == RunState.RUNNING);
     assertThat(run.waitingReason()).isEmpty();
 
@@ -174,6 +175,7 @@ class SharedSwarmTest {
 
   @Test
   void runThatIsStoppedInSetUpSaysSo() throws Exception {
+    start(drone("a"));
     Run run = lead().parameter("hang", "setUp").start();
     hanging.await();
 
@@ -316,7 +318,7 @@ class SharedSwarmTest {
       Thread.ofVirtual().start(listed);
       Header call = codec.decode(old.next(Duration.ofMinutes(1)).orElseThrow()).header();
       Header header = new Header(call.version(), call.run(), call.leader(), "old", 1, 0);
-      Message refusal = new Message.Refuse("old\u001b", "another version", false);
+      Message refusal = new Message.Refuse("old\u001b", "another version", RefusalKind.OTHER);
       transport.publish(channels.leader(call.run()), codec.encode(new Envelope(header, refusal)));
 
       assertThat(listed.get().drones())

@@ -66,7 +66,16 @@ class TerminatedRunTest {
   }
 
   @Test
-  void waitsForNothingThatPrecedesTheLoad() throws Exception {
+  void doesNotWaitForTheCheckOfASinkAndSetsNothingUp() throws Exception {
+    Script script = new Script();
+
+    terminate(script.run().sink(sinkHangingAt("check")).start());
+
+    assertThat(script.calls()).isEmpty();
+  }
+
+  @Test
+  void doesNotWaitForAProbeToStart() throws Exception {
     Script script = new Script();
     Probe probe =
         probe(
@@ -75,7 +84,7 @@ class TerminatedRunTest {
               return () -> {};
             });
 
-    RunReport report = terminate(script.run().probe(probe).sink(sinkHangingAt("check")).start());
+    RunReport report = terminate(script.run().probe(probe).start());
 
     assertThat(warnings(report))
         .map(ToldFault::toString)

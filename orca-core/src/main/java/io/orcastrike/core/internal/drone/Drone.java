@@ -176,7 +176,7 @@ public final class Drone implements Runnable, AutoCloseable {
   }
 
   private boolean isIdle() {
-    return preparing == null && prepared == null && !machine.isBusy();
+    return preparing == null && prepared == null && !machine.isInRun();
   }
 
   /** Returns the display name. */
@@ -197,7 +197,9 @@ public final class Drone implements Runnable, AutoCloseable {
     String id = runId;
     if (!id.isEmpty()) {
       Header header = new Header(Header.VERSION, id, "", identity.process(), 0, now().wall());
-      send(channels.leader(id), new Envelope(header, new Message.Refuse(name(), reason, true)));
+      send(
+          channels.leader(id),
+          new Envelope(header, new Message.Refuse(name(), reason, RefusalKind.PREPARE_FAILED)));
     }
   }
 
@@ -206,7 +208,7 @@ public final class Drone implements Runnable, AutoCloseable {
     draining = true;
   }
 
-  /** Tells whether it takes part in a run, from its preparation to its release. */
+  /** Tells whether it takes part in a run, from its reservation to its release. */
   public boolean isBusy() {
     return busy;
   }
@@ -377,10 +379,7 @@ public final class Drone implements Runnable, AutoCloseable {
     } catch (Preparation.RefusedException e) {
       ranOutOfMemory |= preparation.ranOutOfMemory();
       LOG.warn("drone {} cannot join run {}: {}", settings.name(), runId, e.getMessage());
-      perform(
-          e.kind() == RefusalKind.OVER_LIMITS
-              ? machine.overLimits(e.getMessage(), now())
-              : machine.refused(e.getMessage(), e.prepareFailed(), now()));
+      perform(machine.refused(e.getMessage(), e.kind(), now()));
     }
   }
 

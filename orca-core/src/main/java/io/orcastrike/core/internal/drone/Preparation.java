@@ -290,11 +290,6 @@ public final class Preparation {
       return kind;
     }
 
-    /** Tells whether the test's {@code prepare} threw. */
-    boolean prepareFailed() {
-      return kind == RefusalKind.PREPARE_FAILED;
-    }
-
     @Override
     public String getMessage() {
       return String.valueOf(super.getMessage());

@@ -57,13 +57,11 @@ public final class DroneMessageReader {
             TextClipper.clip(join.name(), MAX_NAME_LENGTH), join.planDigest(), join.asked());
       }
       case Message.Status unused -> {} // bounded by its constructor
+      case Message.Reserve unused -> {}
       case Message.Preparing unused -> {}
       case Message.Fetch unused -> {} // counts only if it names a part of an attachment
       case Message.Refuse refuse -> {
         return clipped(refuse);
-      }
-      case Message.OverLimits over -> {
-        return new Message.OverLimits(clipped(over.refusal()));
       }
       case Message.DroneHeartbeat heartbeat -> claims.check(heartbeat);
       case Message.Batch batch -> claims.check(batch);
@@ -79,6 +77,6 @@ public final class DroneMessageReader {
     return new Message.Refuse(
         TextClipper.clip(refuse.name(), MAX_NAME_LENGTH),
         TextClipper.clip(refuse.reason(), MAX_REASON_LENGTH),
-        refuse.prepareFailed());
+        refuse.kind());
   }
 }

@@ -43,12 +43,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads one run: announces the test, starts the team, merges and evaluates its results, and
- * reports. One thread carries out the state machine's effects.
+ * Leads one run: reserves drones, sets the test up, starts the team, merges and verifies its
+ * results, tears the test down, releases the drones, and reports. One thread carries out the state
+ * machine's effects.
  */
 public final class Leader {
   private static final Logger LOG = LoggerFactory.getLogger(Leader.class);
-  private static final Duration TICK = Duration.ofMillis(10);
+  static final Duration TICK = Duration.ofMillis(10);
   private static final long SECOND = 1_000_000_000L;
 
   private final String runId;
@@ -79,13 +80,14 @@ public final class Leader {
   private final List<Effect.Send> unsent = new ArrayList<>();
 
   private volatile Optional<Progress> latest = Optional.empty();
-  private volatile RunState state = RunState.SETTING_UP;
+  private volatile RunState state = RunState.WAITING_FOR_DRONES;
   private volatile Optional<String> waitingReason = Optional.empty();
 
   /** Empty until the team has confirmed the start, which it may never do. */
   private Optional<RunningLoad> load = Optional.empty();
 
   private long progressAt;
+  private boolean isTornDown;
 
   /**
    * Creates the leader of a run.
@@ -145,7 +147,9 @@ public final class Leader {
 
   /** Returns why the run waits for drones, if it does. Thread-safe. */
   public Optional<String> waitingReason() {
-    return state == RunState.WAITING_FOR_DRONES ? waitingReason.map(test.mask()) : Optional.empty();
+    return state.compareTo(RunState.RUNNING) < 0
+        ? waitingReason.map(test.mask())
+        : Optional.empty();
   }
 
   /** Returns the latest progress. Thread-safe. */
@@ -160,29 +164,19 @@ public final class Leader {
   public RunReport lead() throws InterruptedException {
     try (probes) {
       Optional<String> refusal = sinks.check(control::hasEnding);
+      Message.Invitation invitation = test.settings().invitation(Map.of(), test.rows());
       if (refusal.isPresent()) {
         reports.fail(StopReason.notPrepared(refusal.get()));
-      } else {
-        Message.Invitation invitation = test.setUp(control::hasEnding);
-        test.plan().tooFewRows().forEach(LOG::warn);
-        probes.start(control::hasEnding);
-        probes.warnings().forEach(text -> LOG.warn("{}", text)); // while a restart is still cheap
-        run(invitation);
-        finish();
-      }
-    } catch (TestLifecycle.SetUpException e) {
-      control.reportEndings();
-      reports.fail(StopReason.notPrepared(e.getMessage()));
-      if (reports.isEnding()) { // the ending is then the reason
-        reports.warn(Fault.Topic.TEST, e.getMessage());
+      } else if (fits(invitation)) {
+        run(new LeaderStateMachine(leaderSettings(invitation), now()));
       }
     } catch (RuntimeException e) {
       reports.fail(e);
-      verify(() -> true);
     } finally {
       state = RunState.FINISHING;
-      test.tearDown(termination.begin(Stage.TEAR_DOWN))
-          .ifPresent(text -> reports.warn(Fault.Topic.TEST, text));
+      if (!isTornDown) {
+        test.discard();
+      }
     }
     log.finish();
     log.intervalFailure().ifPresent(sinks::missIntervals);
@@ -192,17 +186,16 @@ public final class Leader {
     return reports.build(load);
   }
 
-  /** Announces the run, and drives the state machine until the drones are released. */
-  private void run(Message.Invitation invitation) throws InterruptedException {
+  /** Tells whether an invitation can be sent, and fails the run if not. */
+  private boolean fits(Message.Invitation invitation) {
     Header header = new Header(Header.VERSION, runId, process, process, 0, clock.wallNanos());
     Optional<String> refusal = outbox.refusal(new Envelope(header, invitation));
-    if (refusal.isPresent()) {
-      reports.fail(StopReason.wrongSettings(refusal.get()));
-      return;
-    }
-    log.append(
-        new JournalEntry.RunStarted(runId, test.settings().masked(), invitation.rowCounts()));
-    LeaderStateMachine machine = new LeaderStateMachine(leaderSettings(invitation), now());
+    refusal.map(StopReason::wrongSettings).ifPresent(reports::fail);
+    return refusal.isEmpty();
+  }
+
+  /** Announces the run, and drives the state machine until the drones are released. */
+  private void run(LeaderStateMachine machine) throws InterruptedException {
     try (LeaderInbox inbox =
         new LeaderInbox(
             swarm.transport(),
@@ -212,15 +205,84 @@ public final class Leader {
             codec,
             this::now,
             this::maxElapsed)) {
+      try {
+        generateLoad(machine, inbox);
+        DroneKeeper keeper = keep(machine, inbox);
+        try (keeper) {
+          finish();
+          tearDown();
+        }
+      } catch (RuntimeException e) {
+        reports.fail(e);
+        // Not journaled, since ending the load is always safe.
+        machine.release(now()).forEach(outbox::send);
+        verify(() -> true);
+        return;
+      } finally {
+        tearDown();
+      }
+      perform(machine, machine.release(now()));
+      syncAndSend(machine);
       while (machine.state() != LeaderStateMachine.State.OVER) {
         turn(machine, inbox);
       }
     } catch (IOException e) { // from subscribing, so nothing has been announced
       reports.unreachable(e);
-    } catch (RuntimeException e) {
-      // Not journaled, since ending the load is always safe.
-      machine.order(Message.Order.RELEASE, "the leader failed", now()).forEach(outbox::send);
-      throw e;
+    }
+  }
+
+  private DroneKeeper keep(LeaderStateMachine machine, LeaderInbox inbox) {
+    return new DroneKeeper(machine, inbox, outbox, this::now, pending::add);
+  }
+
+  /** Sets the test up and starts the probes. Returns the invitation, unless the run has failed. */
+  private Optional<Message.Invitation> setUp(LeaderStateMachine machine, LeaderInbox inbox)
+      throws InterruptedException {
+    DroneKeeper keeper = keep(machine, inbox);
+    try (keeper) {
+      Message.Invitation invitation = test.setUp(control::hasEnding);
+      test.plan().tooFewRows().forEach(LOG::warn);
+      probes.start(control::hasEnding);
+      probes.warnings().forEach(text -> LOG.warn("{}", text)); // while a restart is still cheap
+      return Optional.of(invitation).filter(this::fits);
+    } catch (TestLifecycle.SetUpException e) {
+      control.reportEndings();
+      reports.fail(StopReason.notPrepared(e.getMessage()));
+      if (reports.isEnding()) { // the ending is then the reason
+        reports.warn(Fault.Topic.TEST, e.getMessage());
+      }
+      return Optional.empty();
+    }
+  }
+
+  private void tearDown() throws InterruptedException {
+    if (!isTornDown) {
+      isTornDown = true;
+      state = RunState.FINISHING;
+      probes.close();
+      test.tearDown(termination.begin(Stage.TEAR_DOWN))
+          .ifPresent(text -> reports.warn(Fault.Topic.TEST, text));
+    }
+  }
+
+  /** Drives the state machine until the load has ended, or will never start. */
+  private void generateLoad(LeaderStateMachine machine, LeaderInbox inbox)
+      throws InterruptedException {
+    while (!machine.hasEnded()) {
+      turn(machine, inbox);
+      if (machine.state() == LeaderStateMachine.State.SETTING_UP) {
+        Optional<Message.Invitation> invitation = setUp(machine, inbox);
+        if (invitation.isEmpty()) {
+          perform(machine, machine.order(Message.Order.ABORT, "setUp failed", now()));
+        } else if (control.hasEnding()) {
+          perform(machine, control.apply(machine, now()));
+        } else {
+          log.append(
+              new JournalEntry.RunStarted(
+                  runId, test.settings().masked(), invitation.get().rowCounts()));
+          perform(machine, machine.prepare(leaderSettings(invitation.get()), now()));
+        }
+      }
     }
     if (load.isEmpty()) {
       if (reports.isEnding()) {
@@ -269,9 +331,10 @@ public final class Leader {
         outbox.failure().map(ReportAssembler::cannotReachDrones).or(machine::waitingReason);
     state =
         switch (machine.state()) {
-          case ANNOUNCING, STARTING -> RunState.WAITING_FOR_DRONES;
+          case RESERVING -> RunState.WAITING_FOR_DRONES;
+          case SETTING_UP, ANNOUNCING, STARTING -> RunState.SETTING_UP;
           case RUNNING -> startsIterations() ? RunState.RUNNING : RunState.FINISHING;
-          case RELEASING, OVER -> RunState.FINISHING;
+          case HOLDING, RELEASING, OVER -> RunState.FINISHING;
         };
   }
 

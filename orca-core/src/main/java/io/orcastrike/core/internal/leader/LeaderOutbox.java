@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the leader's messages. A failure is not thrown, since the protocol repeats them.
  *
- * <p>Used by one thread: the leader's.
+ * <p>Used by one thread at a time.
  */
 final class LeaderOutbox {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderOutbox.class);

@@ -84,8 +84,8 @@ final class RunControl {
   }
 
   private List<Effect> order(LeaderStateMachine machine, StopReason ending, ClockReading now) {
-    if (machine.state() == LeaderStateMachine.State.RELEASING) {
-      return List.of(); // the run has ended
+    if (machine.hasEnded()) {
+      return List.of();
     }
     reports.ending(ending);
     Message.Order order = ending.interrupts() ? Message.Order.ABORT : Message.Order.STOP;

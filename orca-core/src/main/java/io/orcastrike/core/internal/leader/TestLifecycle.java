@@ -42,6 +42,7 @@ public final class TestLifecycle {
   private volatile RunPlan plan;
   private volatile SetUpRows rows = SetUpRows.NONE;
   private Map<String, String> values = Map.of();
+  private boolean needsTearDown;
 
   private TestLifecycle(
       LoadedBundle loaded, RunSettings settings, Function<String, Optional<String>> secrets) {
@@ -130,6 +131,7 @@ public final class TestLifecycle {
    */
   public Message.Invitation setUp(BooleanSupplier stopped)
       throws SetUpException, InterruptedException {
+    needsTearDown = true;
     AtomicReference<Map<String, String>> returned = new AtomicReference<>(Map.of());
     callSetUp(stopped, () -> returned.set(copy(loaded.test().setUp(parameters))));
     check(returned.get());
@@ -189,13 +191,17 @@ public final class TestLifecycle {
   }
 
   /**
-   * Calls the test's {@code tearDown}, whatever the run's outcome. Returns the failure, if any.
+   * Calls the test's {@code tearDown} if {@code setUp} was called, and unloads the test. Returns
+   * the failure, if any.
    *
    * @param stopped whether there is no time left, so that the call is interrupted
    */
   public Optional<String> tearDown(BooleanSupplier stopped) throws InterruptedException {
     Map<String, String> given = Map.copyOf(values);
     try (loaded) {
+      if (!needsTearDown) {
+        return Optional.empty();
+      }
       return TestCodeRunner.call(
               "orca-teardown",
               loaded.classLoader(),

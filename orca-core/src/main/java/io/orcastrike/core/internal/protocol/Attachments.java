@@ -32,7 +32,6 @@ final class Attachments {
   /** After one piece has been sent and lost so many times, the download has stalled. */
   private static final int MAX_ATTEMPTS = 30;
 
-  private final Map<String, byte[]> byDigest;
   private final Candidates candidates;
   private final LeaderEffects effects;
   private final Map<String, Transfer> transfers = new HashMap<>();
@@ -41,6 +40,7 @@ final class Attachments {
   /** By process, the roll call in which a piece was sent that is still on its way. */
   private final Map<String, Long> onTheWay = new HashMap<>();
 
+  private Map<String, byte[]> byDigest = Map.of();
   private long rollCalls;
 
   private static final class Transfer {
@@ -54,10 +54,14 @@ final class Attachments {
     private int attempts;
   }
 
-  Attachments(LeaderSettings role, Candidates candidates, LeaderEffects effects) {
-    this.byDigest = role.attachments();
+  Attachments(Candidates candidates, LeaderEffects effects) {
     this.candidates = candidates;
     this.effects = effects;
+  }
+
+  /** Sets what drones may fetch, by SHA-256. */
+  void provide(Map<String, byte[]> all) {
+    byDigest = all;
   }
 
   /** Takes the request of a drone that has a place, and tells whether it shows progress. */

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
-import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.DroneInfo;
@@ -30,7 +29,9 @@ import java.util.stream.Stream;
  * is counted in roll calls, so that a leader that was paused forgets nobody.
  *
  * <p>The run has one place for each drone that it can use, and only a drone with a place prepares
- * the test. A free place goes to the first drone that asks, until the preparation has failed twice.
+ * the test. A free place goes to the first drone that asks, until preparations have failed too
+ * often. Once the run is committed, which it is from its {@code setUp} on, it keeps its drones. It
+ * then waits only briefly for others, so that two runs never wait for each other.
  *
  * <p>Used by one thread at a time.
  */
@@ -39,6 +40,12 @@ final class Candidates {
 
   /** The first failure may be the drone's fault. After the second, the test is the likely cause. */
   private static final int MAX_FAILURES = 2;
+
+  /** One more failure is allowed for every so many drones that have prepared the test. */
+  private static final int PREPARED_PER_FAILURE = 10;
+
+  /** For how many roll calls, in all, a run that is set up may lack drones: one minute. */
+  private static final int MAX_SHORT_ROLL_CALLS = 60;
 
   private final String run;
   private final int quorum;
@@ -56,6 +63,11 @@ final class Candidates {
   /** The names of the drones that fell silent while they prepared the test. */
   private final List<String> vanished = new ArrayList<>();
 
+  /** The processes that were denied a reservation, and have not been seen to leave yet. */
+  private final Set<String> dismissed = new HashSet<>();
+
+  private boolean committed;
+  private int shortRollCalls;
   private int failedPreparations;
   private long rollCalls;
 
@@ -96,6 +108,7 @@ final class Candidates {
             status, from.number(), known == null ? rollCalls : known.firstRollCall(), rollCalls));
     if (!isOurs(status)) {
       places.remove(process);
+      dismissed.remove(process);
       uninvited.add(process);
     }
   }
@@ -113,18 +126,81 @@ final class Candidates {
 
   /** Tells whether enough drones have a place, and some of them are still preparing the test. */
   boolean isOnlyPreparing() {
-    return places.size() >= quorum && statuses().anyMatch(this::isPreparing);
+    return (hasQuorum() || hasFailedTooOften()) && statuses().anyMatch(this::isPreparing);
   }
 
   /** Gives a drone a place if it has one already or one is free, and tells whether it did. */
   boolean admit(Header from) {
-    return places.contains(from.sender())
-        || (hasFreePlace() && place(from, DroneInfo.State.PREPARING));
+    Candidate known = all.get(from.sender());
+    if (known != null && hasPlace(from.sender())) {
+      return known.status().state() != DroneInfo.State.RESERVED
+          || place(from, DroneInfo.State.PREPARING);
+    }
+    return hasFreePlace() && place(from, DroneInfo.State.PREPARING);
+  }
+
+  /** Tells whether a message is of a known drone, and no later one has overtaken it. */
+  boolean isCurrent(Header from) {
+    Candidate known = all.get(from.sender());
+    return known != null && from.number() >= known.number();
+  }
+
+  /**
+   * Gives, confirms or takes back a reservation, and tells whether the drone has one. A denial is
+   * final until the drone has left, since it may act on that answer at any time.
+   */
+  boolean reserve(Header from, boolean asksToLeave) {
+    String process = from.sender();
+    boolean mayStay = !asksToLeave && !dismissed.contains(process) && areWanted();
+    if (hasPlace(process) ? committed || mayStay : mayStay && hasFreePlace()) {
+      return place(from, DroneInfo.State.RESERVED);
+    }
+    places.remove(process);
+    dismissed.add(process);
+    return false;
+  }
+
+  /** Keeps the drones that have a place, whichever run wants them. */
+  void commit() {
+    committed = true;
+  }
+
+  boolean hasQuorum() {
+    return places.size() >= quorum;
+  }
+
+  /** Returns the processes that have a place, and have not begun to prepare the test. */
+  List<String> reserved() {
+    return all.entrySet().stream()
+        .filter(
+            each ->
+                hasPlace(each.getKey())
+                    && each.getValue().status().state() == DroneInfo.State.RESERVED)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /**
+   * Counts a roll call if the run lacks drones. One that has refused before is no replacement yet.
+   */
+  void countShortage() {
+    long willing = places.stream().filter(each -> !refusals.contains(nameOf(each))).count();
+    shortRollCalls += willing < quorum && !hasFailedTooOften() ? 1 : 0;
+  }
+
+  /** Tells whether the run lacks drones, and the time for replacing them is over. */
+  boolean lacksReplacements() {
+    return shortRollCalls > MAX_SHORT_ROLL_CALLS && !hasQuorum();
   }
 
   /** Returns the name of a drone that has a place. */
   String nameOf(String process) {
     return Objects.requireNonNull(all.get(process)).status().name();
+  }
+
+  /** Returns the latest nonce of a drone that has a place. */
+  long nonceOf(String process) {
+    return Objects.requireNonNull(all.get(process)).status().nonce();
   }
 
   boolean hasPlace(String process) {
@@ -154,16 +230,30 @@ final class Candidates {
   }
 
   private boolean hasFreePlace() {
-    return places.size() < maxPlaces && !hasFailedTooOften();
+    return places.size() < maxPlaces
+        && shortRollCalls <= MAX_SHORT_ROLL_CALLS
+        && !hasFailedTooOften();
   }
 
   private boolean hasFailedTooOften() {
-    return failedPreparations >= MAX_FAILURES;
+    return failedPreparations >= MAX_FAILURES
+        && failedPreparations
+            >= maxFailures(
+                statuses()
+                    .filter(each -> isOurs(each) && each.state() == DroneInfo.State.READY)
+                    .count());
   }
 
-  /** Tells whether failed preparations have left too few drones, and no others will be tried. */
+  private static long maxFailures(long prepared) {
+    return MAX_FAILURES + prepared / PREPARED_PER_FAILURE;
+  }
+
+  /**
+   * Tells whether failed preparations have left too few drones, and no others will be tried even if
+   * all remaining preparations succeed.
+   */
   boolean isExhausted() {
-    return hasFailedTooOften() && places.size() < quorum;
+    return failedPreparations >= maxFailures(places.size()) && !hasQuorum();
   }
 
   /**
@@ -210,6 +300,7 @@ final class Candidates {
     all.values().removeIf(this::isSilent);
     uninvited.retainAll(all.keySet());
     places.retainAll(all.keySet());
+    dismissed.retainAll(all.keySet());
 
     return rollCalls;
   }
@@ -223,12 +314,9 @@ final class Candidates {
     return rollCalls > 1 && all.isEmpty();
   }
 
-  /**
-   * Tells whether drones are to load the test: if they could make a quorum, or to find out whether
-   * the plan exceeds the limits of all of them.
-   */
-  boolean areWanted() {
-    return reachQuorum() || refusals.mayExceedAllLimits();
+  /** Tells whether the run is to hold drones. One that asks for more than there are holds none. */
+  private boolean areWanted() {
+    return committed || reachQuorum();
   }
 
   /** Tells whether there are enough drones for a quorum, counting those that are busy. */
@@ -252,48 +340,19 @@ final class Candidates {
                     .toList());
   }
 
-  /**
-   * Passes on the process and the nonce of each drone that is due an invitation. An invitation
-   * makes a drone abandon the preparation of a younger run, so such a drone gets one only if it is
-   * needed.
-   */
+  /** Passes on the process and the nonce of each drone that is due an invitation. */
   void invite(BiConsumer<String, Long> invite) {
     if (uninvited.isEmpty() || !hasFreePlace() || !areWanted()) {
       return;
     }
-    Set<String> needed =
-        all.entrySet().stream()
-            .filter(each -> isStartingYoungerRun(each.getValue().status()))
-            .limit(countMissing())
-            .map(Map.Entry::getKey)
-            .collect(toSet());
     for (String process : uninvited) {
       Message.Status status = Objects.requireNonNull(all.get(process)).status();
 
-      if (!isOurs(status)
-          && !status.draining()
-          && (!isStartingYoungerRun(status) || needed.contains(process))) {
+      if (!isOurs(status) && !status.draining()) {
         invite.accept(process, status.nonce());
       }
     }
     uninvited.clear();
-  }
-
-  /**
-   * Returns how many drones the run may take from younger runs. If its quorum needs a drone that
-   * has refused, it takes none; otherwise each retry would disturb those runs.
-   */
-  private long countMissing() {
-    boolean allHaveAnswered = rollCalls > 1;
-    long willing =
-        statuses().filter(each -> couldJoin(each) && !refusals.contains(each.name())).count();
-    return allHaveAnswered && willing >= quorum ? Math.max(0, quorum - countFree()) : 0;
-  }
-
-  private boolean isStartingYoungerRun(Message.Status status) {
-    return (status.state() == DroneInfo.State.PREPARING || status.state() == DroneInfo.State.READY)
-        && !status.draining()
-        && status.run().compareTo(run) > 0;
   }
 
   private long countFree() {

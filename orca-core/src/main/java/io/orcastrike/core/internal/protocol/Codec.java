@@ -73,7 +73,8 @@ public final class Codec {
     @JsonSubTypes.Type(value = Message.Fetch.class, name = "fetch"),
     @JsonSubTypes.Type(value = Message.Piece.class, name = "piece"),
     @JsonSubTypes.Type(value = Message.Refuse.class, name = "refuse"),
-    @JsonSubTypes.Type(value = Message.OverLimits.class, name = "over-limits"),
+    @JsonSubTypes.Type(value = Message.Offer.class, name = "offer"),
+    @JsonSubTypes.Type(value = Message.Reserve.class, name = "reserve"),
     @JsonSubTypes.Type(value = Message.Confirm.class, name = "confirm"),
     @JsonSubTypes.Type(value = Message.DroneHeartbeat.class, name = "heartbeat"),
     @JsonSubTypes.Type(value = Message.Batch.class, name = "batch")

@@ -31,7 +31,7 @@ final class DroneRegistry {
   /** The maximum number of drones listed when a run has no quorum. */
   static final int MAX_NAMED = 50;
 
-  private final List<String> canonical;
+  private List<String> canonical;
   private final Duration joinCounts;
   private final Map<String, RegisteredDrone> peers = new LinkedHashMap<>();
 
@@ -47,6 +47,11 @@ final class DroneRegistry {
   DroneRegistry(List<String> canonical, Duration joinCounts) {
     this.canonical = canonical;
     this.joinCounts = joinCounts;
+  }
+
+  /** Replaces the plan that every drone must have, since rows from {@code setUp} can change it. */
+  void expect(List<String> plan) {
+    canonical = plan;
   }
 
   @Nullable RegisteredDrone find(String process) {
@@ -102,7 +107,7 @@ final class DroneRegistry {
 
   /** Notes a drone that will not take part. It may have joined, left, and failed to return. */
   private void refuse(String process, Message.Refuse refuse, boolean open, ClockReading now) {
-    prepareFailed |= refuse.prepareFailed();
+    prepareFailed |= refuse.kind() == RefusalKind.PREPARE_FAILED;
     TeamMember member = new TeamMember(process, refuse.name());
     if (open || !peers.containsKey(process)) {
       peers.put(process, new RegisteredDrone(member, refuse.reason(), now.nanos()));

@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.protocol.Message.Phase;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -17,6 +18,8 @@ import java.util.Set;
  */
 final class DroneSession {
   enum State {
+    /** The run is not set up yet. */
+    RESERVED,
     PREPARING,
     JOINED,
     ARMED,
@@ -34,17 +37,17 @@ final class DroneSession {
   private static final long SKEW_WITHIN = 10_000_000_000L;
 
   private final String run;
-  private final Message.Invitation invitation;
   private final String name;
   private final EnvelopeFactory envelopes;
   private final ProtocolTiming timing;
   private final Channels channels;
   private final List<Effect> effects;
   private final RetransmissionQueue outbox;
-  private final AttachmentDownload download;
   private final ClockOffset offset = new ClockOffset();
   private StartSkew skew = new StartSkew(0, 0);
-  private State state = State.PREPARING;
+  private State state = State.RESERVED;
+  private Optional<Message.Invitation> invitation = Optional.empty();
+  private AttachmentDownload download = new AttachmentDownload(List.of());
   private final String leader;
   private final long invitationNumber;
   private long leaderNumber;
@@ -70,6 +73,12 @@ final class DroneSession {
   private long clockGap;
   private long leaveAt;
   private long overAt;
+  private boolean hasPlace;
+  private boolean asksToLeave;
+
+  /** Whether the run is known to have begun its {@code setUp}. */
+  private boolean committed;
+
   private boolean admitted;
   private boolean begun;
   private boolean lapsed;
@@ -78,7 +87,6 @@ final class DroneSession {
 
   DroneSession(
       Header invited,
-      Message.Invitation invitation,
       String name,
       EnvelopeFactory envelopes,
       ProtocolTiming timing,
@@ -90,14 +98,12 @@ final class DroneSession {
     this.leader = invited.sender();
     this.invitationNumber = invited.number();
     this.leaderNumber = invited.number();
-    this.invitation = invitation;
     this.name = name;
     this.envelopes = envelopes;
     this.timing = timing;
     this.channels = channels;
     this.effects = effects;
     this.outbox = new RetransmissionQueue(codec, timing.heartbeat());
-    this.download = new AttachmentDownload(invitation.attachments());
     this.repeatAt = now.nanos();
     this.answeredAt = now.nanos();
     this.leaveAt = now.nanos() + timing.hold().toNanos();
@@ -139,9 +145,32 @@ final class DroneSession {
     return state == State.OVER;
   }
 
-  /** Tells whether the drone may leave this run for an older one. */
-  boolean isUncommitted() {
-    return state == State.PREPARING || state == State.JOINED;
+  /** Tells whether the drone has not confirmed a start. */
+  boolean isWaiting() {
+    return state == State.RESERVED || state == State.PREPARING || state == State.JOINED;
+  }
+
+  /** Asks the leader to let the drone go, unless the run has begun its {@code setUp}. */
+  void askToLeave(ClockReading now) {
+    if (state == State.RESERVED && !committed && !asksToLeave) {
+      asksToLeave = true;
+      repeatAt = now.nanos();
+    }
+  }
+
+  /** Takes the test, which the drone prepares once the leader has confirmed its place. */
+  void invited(Message.Invitation given, ClockReading now) {
+    state = State.PREPARING;
+    invitation = Optional.of(given);
+    download = new AttachmentDownload(given.attachments());
+    repeatAt = now.nanos();
+  }
+
+  /** Tells a leader that has all the data not to wait for a drone that exits before its release. */
+  void exit(ClockReading now) {
+    if (begun && !declined && state != State.RUNNING && !holdsData()) {
+      sendRelease(now);
+    }
   }
 
   /** Tells whether the drone must not rejoin, because it already ran or was turned away. */
@@ -173,6 +202,7 @@ final class DroneSession {
     checkClocks(now);
     switch (envelope.message()) {
       case Message.Acknowledgement answer -> answered(from, answer, now);
+      case Message.Invitation given when state == State.RESERVED -> invited(given, now);
       case Message.Piece piece when isDownloading() -> take(from, piece, now);
       case Message.Lost unused -> putOut(now);
       case Message.Start start when isNewer(from) -> start(start, now);
@@ -191,10 +221,14 @@ final class DroneSession {
     checkClocks(now);
     leaveIfOverdue(now);
     switch (state) {
-      case PREPARING -> {
+      case RESERVED, PREPARING -> {
         if (now.nanos() >= repeatAt) {
           repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          send(new Message.Preparing(), now);
+          send(
+              state == State.RESERVED
+                  ? new Message.Reserve(asksToLeave && !committed)
+                  : new Message.Preparing(),
+              now);
         }
         leaveWhenUnanswered(now);
       }
@@ -378,10 +412,16 @@ final class DroneSession {
       acknowledgedAt = now.nanos();
     }
     switch (answer.view()) {
+      case RESERVED -> hasPlace = true;
       case WELCOME -> {
+        hasPlace = true;
+        if (!committed) { // a long wait for other drones must not use up the time for setUp
+          committed = true;
+          leaveAt = now.nanos() + timing.hold().toNanos();
+        }
         if (state == State.PREPARING && !admitted) {
           admitted = true;
-          effects.add(new Effect.Prepare(run, invitation));
+          effects.add(new Effect.Prepare(run, invitation.orElseThrow()));
         }
         // The request has been overtaken by a later message, so it or its piece may be lost.
         if (isDownloading() && answer.echoedNumber() > fetchNumber) {
@@ -393,7 +433,7 @@ final class DroneSession {
       case NOT_NEEDED -> decline("the team is complete", now);
       case REFUSED -> decline("the leader refused the drone", now);
       case NOT_YET -> {
-        if (isUncommitted() && from.number() == answerNumber) {
+        if (isWaiting() && from.number() == answerNumber) {
           leave("it cannot use the drone yet", now);
         }
       }
@@ -406,7 +446,7 @@ final class DroneSession {
   }
 
   private void decline(String why, ClockReading now) {
-    if (isUncommitted() || state == State.ARMED) {
+    if (isWaiting() || state == State.ARMED) {
       declined = true;
       leave(why, now);
     }
@@ -511,7 +551,7 @@ final class DroneSession {
   }
 
   private void leaveWhenUnanswered(ClockReading now) {
-    Duration limit = admitted ? timing.unanswered() : timing.joinCounts();
+    Duration limit = hasPlace ? timing.unanswered() : timing.joinCounts();
     if (now.nanos() - answeredAt >= limit.toNanos()) {
       leave("no response from the leader for " + Formats.duration(limit), now);
     }

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * another: of the runs that invite it, the oldest first.
  *
  * <p>Whatever a leader, a test or the transport does, a run holds the drone for at most {@link
- * ProtocolTiming#hold} before its start (plus {@link ProtocolTiming#unanswered} if the drone has
- * just confirmed one), and {@link ProtocolTiming#overrun} after its latest end. Threads of the test
- * then get {@link ProtocolTiming#prepare} to end, after which the drone is unfit.
+ * ProtocolTiming#hold} before its {@code setUp}, as long again before its start (plus {@link
+ * ProtocolTiming#unanswered} if the drone has just confirmed one), and {@link
+ * ProtocolTiming#overrun} after its latest end. Threads of the test then get {@link
+ * ProtocolTiming#prepare} to end, after which the drone is unfit.
  *
  * <p>Used by one thread at a time.
  */
@@ -68,7 +69,8 @@ public final class DroneStateMachine {
   private long stateSince;
   private String location = "";
 
-  private record Invited(Header from, Message.Invitation invitation) {}
+  /** An invitation, or an offer if the run is not set up yet. */
+  private record Invited(Header from, long nonce, Optional<Message.Invitation> invitation) {}
 
   /**
    * Creates the state machine.
@@ -97,6 +99,11 @@ public final class DroneStateMachine {
   /** Tells whether a snapshot may be taken. If not, the current one keeps growing. */
   public boolean hasRoom() {
     return current != null && current.hasRoom();
+  }
+
+  /** Tells whether a run holds the drone, or the drone has asked one for a place. */
+  public boolean isInRun() {
+    return current != null;
   }
 
   /** Tells whether the drone is generating load or a run is waiting for its data. */
@@ -128,7 +135,9 @@ public final class DroneStateMachine {
     Header from = envelope.header();
     switch (envelope.message()) {
       case Message.RollCall call -> answerRollCall(from, call, now);
-      case Message.Invitation invitation -> invited(new Invited(from, invitation), now);
+      case Message.Offer offer -> invited(new Invited(from, offer.nonce(), Optional.empty()), now);
+      case Message.Invitation invitation when !isCurrent(from.run()) ->
+          invited(new Invited(from, invitation.nonce(), Optional.of(invitation)), now);
       default -> {
         DroneSession session = find(from.run());
         if (session != null) {
@@ -144,7 +153,7 @@ public final class DroneStateMachine {
    * leader's version, so that the leader reads it like any other.
    */
   public List<Effect> refuseVersion(Header from, String reason, ClockReading now) {
-    Message.Refuse refusal = new Message.Refuse(name, reason, false);
+    Message.Refuse refusal = new Message.Refuse(name, reason, RefusalKind.OTHER);
     Header header = envelopes.wrap(refusal, from.run(), from.sender(), now).header();
     Envelope envelope = new Envelope(header.withVersion(from.version()), refusal);
     return List.of(new Effect.Send(channels.leader(from.run()), envelope));
@@ -163,6 +172,10 @@ public final class DroneStateMachine {
   private static String describe(String orca, int protocol) {
     String text = "protocol version " + protocol;
     return orca.isEmpty() ? text : "Orca %s (%s)".formatted(orca, text);
+  }
+
+  private boolean isCurrent(String run) {
+    return current != null && current.run().equals(run);
   }
 
   private @Nullable DroneSession find(String run) {
@@ -204,6 +217,9 @@ public final class DroneStateMachine {
    */
   public List<Effect> exit(ClockReading now) {
     DroneSession last = current != null ? current : past;
+    if (last != null) {
+      last.exit(now);
+    }
     if (last != null && !last.isSpent() && !isSpent(last.run())) {
       Message gone =
           StatusBuilder.builder(status("", now)).state(DroneInfo.State.FINISHING).run("").build();
@@ -255,16 +271,8 @@ public final class DroneStateMachine {
   }
 
   /** The drone will not take part. */
-  public List<Effect> refused(String reason, boolean prepareFailed, ClockReading now) {
-    return refuse(new Message.Refuse(name, reason, prepareFailed), now);
-  }
-
-  /** The drone will not take part, because the plan exceeds its limits. */
-  public List<Effect> overLimits(String reason, ClockReading now) {
-    return refuse(new Message.OverLimits(new Message.Refuse(name, reason, false)), now);
-  }
-
-  private List<Effect> refuse(Message refusal, ClockReading now) {
+  public List<Effect> refused(String reason, RefusalKind kind, ClockReading now) {
+    Message refusal = new Message.Refuse(name, reason, kind);
     if (current != null && current.state() == DroneSession.State.PREPARING) {
       spent.put(current.run(), Optional.of(refusal));
       current.refused(refusal, now);
@@ -274,7 +282,7 @@ public final class DroneStateMachine {
 
   /** The drone cannot take part now; it may when it is invited again. */
   public List<Effect> withdraw(String why, ClockReading now) {
-    if (current != null && current.isUncommitted()) {
+    if (current != null && current.isWaiting()) {
       current.leave(why, now);
     }
     return taken(now);
@@ -363,11 +371,10 @@ public final class DroneStateMachine {
    */
   private boolean isAcceptable(Invited invited, ClockReading now) {
     String run = invited.from().run();
-    long age = now.nanos() - invited.invitation().nonce();
-    boolean isCurrent = current != null && current.run().equals(run);
+    long age = now.nanos() - invited.nonce();
     return age >= 0
         && age <= timing.joinCounts().toNanos()
-        && !isCurrent
+        && !isCurrent(run)
         && !isSpent(run)
         && !mustYield(run, now);
   }
@@ -383,25 +390,21 @@ public final class DroneStateMachine {
   /** Prefers the oldest run, so that two leaders cannot hold half the drones each. */
   private void chooseRun(ClockReading now) {
     invitations.values().removeIf(each -> !isAcceptable(each, now));
+    if (current != null && draining) {
+      current.askToLeave(now);
+    }
     if (invitations.isEmpty() || draining || cleaningUp || now.nanos() < choosesFrom) {
       return;
     }
     String run = invitations.firstKey();
     if (current == null) {
       Invited oldest = invitations.pollFirstEntry().getValue();
-      current =
-          new DroneSession(
-              oldest.from(),
-              oldest.invitation(),
-              name,
-              envelopes,
-              timing,
-              channels,
-              codec,
-              effects,
-              now);
-    } else if (current.isUncommitted() && run.compareTo(current.run()) < 0) {
-      current.leave("run %s has waited longer".formatted(run), now);
+      DroneSession session =
+          new DroneSession(oldest.from(), name, envelopes, timing, channels, codec, effects, now);
+      oldest.invitation().ifPresent(invitation -> session.invited(invitation, now));
+      current = session;
+    } else if (run.compareTo(current.run()) < 0) {
+      current.askToLeave(now);
     }
   }
 
@@ -418,7 +421,7 @@ public final class DroneStateMachine {
     if (current.isSpent()) {
       spent.putIfAbsent(current.run(), Optional.empty());
     }
-    if (current.isAdmitted()) {
+    if (current.isAdmitted() || current.isOverdue()) {
       if (past != null) {
         past.giveUpData();
       }
@@ -434,6 +437,7 @@ public final class DroneStateMachine {
       return cleaningUp ? DroneInfo.State.FINISHING : DroneInfo.State.IDLE;
     }
     return switch (current.state()) {
+      case RESERVED -> DroneInfo.State.RESERVED;
       case PREPARING -> DroneInfo.State.PREPARING;
       case JOINED, ARMED -> DroneInfo.State.READY;
       case RUNNING -> DroneInfo.State.RUNNING;

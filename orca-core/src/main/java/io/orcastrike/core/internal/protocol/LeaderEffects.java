@@ -42,15 +42,6 @@ final class LeaderEffects {
     send(role.channels().announce(), new Message.RollCall(version, run), now);
   }
 
-  void invite(String process, long nonce, ClockReading now) {
-    Message.Invitation invitation =
-        InvitationBuilder.builder(role.invitation())
-            .attachments(List.copyOf(role.attachments().keySet()))
-            .nonce(nonce)
-            .build();
-    sendTo(process, invitation, now);
-  }
-
   void sendToTeam(Message message, ClockReading now) {
     send(role.channels().heartbeat(role.run()), message, now);
   }

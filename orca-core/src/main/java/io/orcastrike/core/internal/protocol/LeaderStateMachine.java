@@ -20,13 +20,25 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderStateMachine {
   /** The state of the run. */
   public enum State {
-    /** Waiting for a quorum. */
+    /** Waiting until enough drones are reserved. */
+    RESERVING,
+    /**
+     * The drones are held while the caller sets the test up, until {@link
+     * LeaderStateMachine#prepare}.
+     */
+    SETTING_UP,
+    /** Waiting until enough drones have prepared the test. */
     ANNOUNCING,
     /** The team is chosen, not all have confirmed. */
     STARTING,
     /** The team is running. */
     RUNNING,
-    /** All data has arrived or been given up on. */
+    /**
+     * The outcome is final. The drones are held while the caller verifies and tears down, until
+     * {@link LeaderStateMachine#release}.
+     */
+    HOLDING,
+    /** Waiting for the drones to leave. */
     RELEASING,
     /** Nothing more is to be done. */
     OVER
@@ -47,7 +59,6 @@ public final class LeaderStateMachine {
   /** An outage loses all drones at once. */
   private static final int MAX_NAMED_FAILURES = 5;
 
-  private final LeaderSettings role;
   private final ProtocolTiming timing;
   private final Candidates candidates;
   private final DroneRegistry registry;
@@ -59,7 +70,8 @@ public final class LeaderStateMachine {
   private final Set<String> reportedRefusals = new HashSet<>();
   private final Map<String, Long> finished = new HashMap<>();
   private Team team = Team.NONE;
-  private State state = State.ANNOUNCING;
+  private LeaderSettings role;
+  private State state = State.RESERVING;
   private Order order = Order.RUN;
   private String reason = "";
   private String waitingReason = "";
@@ -86,7 +98,7 @@ public final class LeaderStateMachine {
     this.candidates = new Candidates(role);
     this.registry = new DroneRegistry(role.canonical(), timing.joinCounts());
     this.effects = new LeaderEffects(role);
-    this.attachments = new Attachments(role, candidates, effects);
+    this.attachments = new Attachments(candidates, effects);
     this.quorumWait = new QuorumWait(role, candidates, registry, attachments, now);
     this.startLead = timing.startLead().toNanos();
     this.clockGap = now.wall() - now.nanos();
@@ -135,9 +147,41 @@ public final class LeaderStateMachine {
     return state;
   }
 
+  /** Tells whether the load has ended, or will never start. */
+  public boolean hasEnded() {
+    return state.compareTo(State.HOLDING) >= 0;
+  }
+
+  private boolean waitsForDrones() {
+    return state == State.RESERVING || state == State.ANNOUNCING;
+  }
+
+  private boolean callsRoll() {
+    return waitsForDrones() || state == State.SETTING_UP;
+  }
+
+  /**
+   * Lets the drones prepare the test.
+   *
+   * @param setUp the run's settings, with the values and rows that {@code setUp} made
+   */
+  public List<Effect> prepare(LeaderSettings setUp, ClockReading read) {
+    ClockReading now = steady(read);
+    role = setUp;
+    state = State.ANNOUNCING;
+    waitingReason = "";
+    startLead = setUp.timing().startLead().toNanos();
+    candidates.commit();
+    registry.expect(setUp.canonical());
+    attachments.provide(setUp.attachments());
+    quorumWait.restart(now);
+    candidates.reserved().forEach(process -> invite(process, candidates.nonceOf(process), now));
+    return effects.taken();
+  }
+
   /** Returns why the run had no team at its last roll call; empty once it has one. */
   public Optional<String> waitingReason() {
-    return Optional.of(waitingReason).filter(text -> state == State.ANNOUNCING && !text.isEmpty());
+    return Optional.of(waitingReason).filter(text -> waitsForDrones() && !text.isEmpty());
   }
 
   /** Returns why the run cannot begin or go on, where that is so. */
@@ -184,7 +228,7 @@ public final class LeaderStateMachine {
   }
 
   private void command(Order given, String why, ClockReading now) {
-    if (given.compareTo(order) > 0 && state != State.OVER) {
+    if (given.compareTo(order) > 0 && !hasEnded()) {
       order = given;
       reason = why;
       if (state == State.RUNNING) {
@@ -232,13 +276,14 @@ public final class LeaderStateMachine {
   public List<Effect> tick(ClockReading read) {
     ClockReading now = steady(read);
     switch (state) {
-      case ANNOUNCING -> announce(now);
+      case RESERVING, SETTING_UP, ANNOUNCING -> announce(now);
       case STARTING -> start(now);
       case RUNNING -> {
         announceFinished(now);
         heartbeat(now);
         giveUpOnTimeout(now);
       }
+      case HOLDING -> heartbeat(now);
       case RELEASING -> {
         heartbeat(now);
         overWhenReleased(now);
@@ -259,14 +304,38 @@ public final class LeaderStateMachine {
       handleStatus(from, status, now);
     } else if (isForThisRun && envelope.message() instanceof Message.Fetch fetch) {
       handleFetch(from, fetch, now);
-    } else if (isForThisRun && envelope.message() instanceof Message.OverLimits over) {
-      handle(new Envelope(from, over.refusal()), RefusalKind.OVER_LIMITS, now);
+    } else if (isForThisRun && envelope.message() instanceof Message.Reserve reserve) {
+      handleReserve(from, reserve, now);
     } else if (isForThisRun) {
-      boolean failed =
-          envelope.message() instanceof Message.Refuse refuse && refuse.prepareFailed();
-      handle(envelope, failed ? RefusalKind.PREPARE_FAILED : RefusalKind.OTHER, now);
+      handle(envelope, now);
     }
     return effects.taken();
+  }
+
+  private void handleReserve(Header from, Message.Reserve reserve, ClockReading now) {
+    String process = from.sender();
+    if (loadStarted || hasEnded()) {
+      effects.answer(from, null, isHeld(process) ? Membership.WELCOME : Membership.NOT_NEEDED, now);
+    } else if (candidates.isCurrent(from)) {
+      if (!candidates.reserve(from, reserve.asksToLeave())) {
+        effects.answer(from, null, Membership.NOT_YET, now);
+        return;
+      }
+      if (state == State.RESERVING && candidates.hasQuorum()) {
+        state = State.SETTING_UP;
+        candidates.commit();
+      }
+      effects.answer(
+          from, null, state == State.RESERVING ? Membership.RESERVED : Membership.WELCOME, now);
+      if (state == State.ANNOUNCING) {
+        invite(process, candidates.nonceOf(process), now);
+      }
+    }
+  }
+
+  /** Tells whether a run that ended without load keeps a drone until it is torn down. */
+  private boolean isHeld(String process) {
+    return state == State.HOLDING && !loadStarted && candidates.hasPlace(process);
   }
 
   /** A drone whose download has stalled counts as having refused, which frees it for other runs. */
@@ -280,8 +349,9 @@ public final class LeaderStateMachine {
       String why =
           "the download of the test or its rows stalled, although smaller messages arrived; check"
               + " that Redis's client-output-buffer-limit and any proxy allow messages of 256 KiB";
-      Message refusal = new Message.Refuse(candidates.nameOf(from.sender()), why, false);
-      handle(new Envelope(from, refusal), RefusalKind.OTHER, now);
+      Message refusal =
+          new Message.Refuse(candidates.nameOf(from.sender()), why, RefusalKind.OTHER);
+      handle(new Envelope(from, refusal), now);
     }
   }
 
@@ -306,7 +376,7 @@ public final class LeaderStateMachine {
     peer.bar(why);
     if (state == State.RUNNING && team.contains(peer)) {
       lose(peer, why, now);
-      releaseWhenFinished(now);
+      holdWhenFinished();
     } else {
       noteRefusal(peer, RefusalKind.OTHER, now);
       failIfQuorumUnreachable(now);
@@ -316,7 +386,7 @@ public final class LeaderStateMachine {
   /** Invites the drones that have answered, if they could make the quorum. */
   private void handleStatus(Header from, Message.Status status, ClockReading now) {
     RegisteredDrone peer = registry.find(from.sender());
-    if (state != State.ANNOUNCING || (peer != null && peer.refusal != null)) {
+    if (!callsRoll() || (peer != null && peer.refusal != null)) {
       return;
     }
     if (peer != null && peer.isNewMessage(from) && !status.run().equals(role.run())) {
@@ -327,9 +397,20 @@ public final class LeaderStateMachine {
   }
 
   private void invite(ClockReading now) {
-    if (state == State.ANNOUNCING) {
-      candidates.invite((process, nonce) -> effects.invite(process, nonce, now));
+    if (callsRoll()) {
+      candidates.invite((process, nonce) -> invite(process, nonce, now));
     }
+  }
+
+  private void invite(String process, long nonce, ClockReading now) {
+    Message message =
+        state == State.ANNOUNCING
+            ? InvitationBuilder.builder(role.invitation())
+                .attachments(List.copyOf(role.attachments().keySet()))
+                .nonce(nonce)
+                .build()
+            : new Message.Offer(nonce);
+    effects.sendTo(process, message, now);
   }
 
   /**
@@ -337,11 +418,9 @@ public final class LeaderStateMachine {
    * surplus only once the team starts: until then the team may be formed again.
    */
   private Membership admit(Envelope envelope, @Nullable RegisteredDrone peer) {
-    if (state != State.ANNOUNCING && state != State.STARTING) {
-      return peer != null && team.contains(peer) ? Membership.WELCOME : Membership.NOT_NEEDED;
-    }
-    if (state == State.ANNOUNCING && !candidates.areWanted()) {
-      return Membership.NOT_YET;
+    if (loadStarted || hasEnded()) {
+      boolean stays = (peer != null && team.contains(peer)) || isHeld(envelope.header().sender());
+      return stays ? Membership.WELCOME : Membership.NOT_NEEDED;
     }
     boolean asksForPlace = envelope.message() instanceof Message.Preparing;
     return !asksForPlace || candidates.admit(envelope.header())
@@ -349,23 +428,24 @@ public final class LeaderStateMachine {
         : Membership.NOT_YET;
   }
 
-  /**
-   * Handles a message of a drone that takes part, or has been asked to.
-   *
-   * @param refusal the kind of refusal, if the drone turns out not to take part
-   */
-  private void handle(Envelope envelope, RefusalKind refusal, ClockReading now) {
+  /** Handles a message of a drone that takes part, or has been asked to. */
+  private void handle(Envelope envelope, ClockReading now) {
     Header from = envelope.header();
-    RegisteredDrone peer = registry.handle(envelope, state == State.ANNOUNCING, now);
+    RegisteredDrone peer = registry.handle(envelope, callsRoll(), now);
     if (peer == null) {
       effects.answer(from, null, admit(envelope, null), now);
       return;
     }
-    noteRefusal(peer, refusal, now);
+    noteRefusal(
+        peer,
+        envelope.message() instanceof Message.Refuse refuse ? refuse.kind() : RefusalKind.OTHER,
+        now);
     // Batches are ordered separately; one that overtakes a heartbeat must not make it stale.
     boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNewMessage(from);
     if (envelope.message() instanceof Message.Batch batch) {
-      takeBatch(envelope, batch, true);
+      if (!hasEnded()) { // late data of a lost drone must not change what is being verified
+        takeBatch(envelope, batch, true);
+      }
       handleFailure(peer, batch, now);
     } else if (envelope.message() instanceof Message.Refuse refuse && team.contains(peer)) {
       peer.released = true; // its process is ending
@@ -390,8 +470,9 @@ public final class LeaderStateMachine {
         failIfQuorumUnreachable(now);
       }
       case STARTING -> startWhenConfirmed(now);
-      case RUNNING -> releaseWhenFinished(now);
-      case RELEASING, OVER -> {}
+      case RUNNING -> holdWhenFinished();
+      case RESERVING -> failIfQuorumUnreachable(now);
+      case SETTING_UP, HOLDING, RELEASING, OVER -> {}
     }
   }
 
@@ -415,10 +496,13 @@ public final class LeaderStateMachine {
       attachments.countRollCall(now);
       effects.callRoll(quorumWait.elapsedNanos(now), now);
       waitingReason = quorumWait.describe(now);
-      failIfPrepareHangs(now);
+      if (state == State.ANNOUNCING) {
+        candidates.countShortage();
+        failIfPrepareHangs(now);
+      }
       failIfQuorumUnreachable(now);
     }
-    if (state == State.ANNOUNCING && quorumWait.hasTimedOut(now)) {
+    if (waitsForDrones() && quorumWait.hasTimedOut(now)) {
       prepareTimedOut = stillPreparing().isPresent();
       fail(quorumWait.describe(now), now);
     }
@@ -525,7 +609,7 @@ public final class LeaderStateMachine {
           lose(peer, "no heartbeat for %s s".formatted(seconds(now.nanos() - peer.seenAt)), now);
         }
       }
-      releaseWhenFinished(now);
+      holdWhenFinished();
     }
   }
 
@@ -560,7 +644,7 @@ public final class LeaderStateMachine {
 
   private void giveUpTeam(String why, ClockReading now) {
     team.undone().forEach(peer -> lose(peer, why, now));
-    releaseWhenFinished(now);
+    holdWhenFinished();
   }
 
   private void lose(RegisteredDrone peer, String why, ClockReading now) {
@@ -581,7 +665,7 @@ public final class LeaderStateMachine {
   }
 
   private void failIfQuorumUnreachable(ClockReading now) {
-    if (state == State.ANNOUNCING) {
+    if (waitsForDrones()) {
       quorumWait.unreachable(now).ifPresent(why -> fail(why, now));
     }
   }
@@ -628,21 +712,27 @@ public final class LeaderStateMachine {
     }
   }
 
-  private void releaseWhenFinished(ClockReading now) {
+  private void holdWhenFinished() {
     if (state == State.RUNNING && team.isDone()) {
-      release(now);
+      state = State.HOLDING;
     }
   }
 
   /** Releases the team. The order is repeated until all confirm or time runs out. */
-  private void release(ClockReading now) {
+  public List<Effect> release(ClockReading read) {
+    ClockReading now = steady(read);
     state = State.RELEASING;
     order = Order.RELEASE;
     releaseBy = now.nanos() + timing.releaseWithin().toNanos();
-    effects.log(heartbeat(), now);
+    if (loadStarted) {
+      effects.log(heartbeat(), now);
+    }
+    // A drone subscribes to heartbeats only when it prepares the test.
+    candidates.reserved().forEach(process -> effects.sendTo(process, heartbeat(), now));
     heartbeatAt = now.nanos();
     heartbeat(now);
     overWhenReleased(now);
+    return effects.taken();
   }
 
   private void overWhenReleased(ClockReading now) {
@@ -652,11 +742,11 @@ public final class LeaderStateMachine {
     }
   }
 
-  /** Fails a run that never started and releases the drones that joined. */
+  /** Fails a run that never started. */
   private void fail(String why, ClockReading now) {
     failures.add(why);
     reason = why;
     team = new Team(registry.ready(now));
-    release(now);
+    state = State.HOLDING;
   }
 }

@@ -103,7 +103,23 @@ public sealed interface Message {
   }
 
   /**
-   * Leader to one drone: the run can start, and has this test.
+   * Leader to one drone: the run has a free place, but is not set up yet.
+   *
+   * @param nonce of the status that it answers, from which the drone knows its age
+   */
+  record Offer(long nonce) implements Message {}
+
+  /**
+   * Drone to leader, from an {@link Offer} until the {@link Invitation}: asks for a place, or keeps
+   * it.
+   *
+   * @param asksToLeave whether an older run wants the drone, or it is shutting down. The leader
+   *     decides, since only it knows whether {@code setUp} has begun
+   */
+  record Reserve(boolean asksToLeave) implements Message {}
+
+  /**
+   * Leader to one drone: the run is set up, and has this test.
    *
    * @param rowCounts how many rows {@code setUp} made, by feeder
    * @param rowsDigest the SHA-256 of those rows; empty if there are none
@@ -150,7 +166,9 @@ public sealed interface Message {
 
   /** A drone's status in a run. */
   enum Membership {
-    /** It has a place in the run. */
+    /** It has a place in a run that still waits for other drones. */
+    RESERVED,
+    /** It has a place in the run, and no other run can take it. */
     WELCOME,
     /** Too few drones answer for a quorum, or no place is free. It may be invited again. */
     NOT_YET,
@@ -217,7 +235,7 @@ public sealed interface Message {
     STOP,
     /** Stop starting iterations and interrupt running ones. */
     ABORT,
-    /** All data has arrived; leave the run. */
+    /** The run has ended; leave it. */
     RELEASE
   }
 
@@ -260,19 +278,8 @@ public sealed interface Message {
    */
   record Piece(String digest, int total, int offset, ByteBuffer content) implements Message {}
 
-  /**
-   * Drone to leader: will not take part, or cannot go on because its process is ending.
-   *
-   * @param prepareFailed whether it would have, had the test's {@code prepare} not failed or ended
-   *     its process
-   */
-  record Refuse(String name, String reason, boolean prepareFailed) implements Message {}
-
-  /**
-   * Drone to leader: a refusal because the plan exceeds the drone's limits. It is a message of its
-   * own, since every version must be able to read a {@link Refuse}.
-   */
-  record OverLimits(Refuse refusal) implements Message {}
+  /** Drone to leader: will not take part, or cannot go on because its process is ending. */
+  record Refuse(String name, String reason, RefusalKind kind) implements Message {}
 
   /** Drone to leader: armed for T0. */
   record Confirm(long t0) implements Message {}

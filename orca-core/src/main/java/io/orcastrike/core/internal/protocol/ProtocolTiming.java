@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
  * @param prepare how long a leader lets a drone load and prepare the test after its download; also
  *     how long its threads may go on after the drone has left, since a surplus drone leaves in the
  *     middle of that
- * @param hold how long a drone waits for a run to start; long, since the run may wait for drones
- *     that are busy
+ * @param hold how long a drone waits for a run to begin its {@code setUp}, and then to start; long,
+ *     since the run may wait for drones that are busy
  * @param overrun how long after the latest end of its plan a drone leaves a run
  * @param unanswered how long a drone without load waits for a response before leaving the run
  * @param lease how long after the leader sent its last answer a drone may start iterations

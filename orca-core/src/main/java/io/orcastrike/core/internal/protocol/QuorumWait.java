@@ -24,6 +24,9 @@ final class QuorumWait {
   private final Attachments attachments;
   private final long announcedAt;
 
+  /** When the wait began. It begins again after {@code setUp}. */
+  private long since;
+
   /**
    * For how long enough drones have been preparing, which does not count as waiting for them. It
    * allows for two attempts after the downloads.
@@ -52,7 +55,15 @@ final class QuorumWait {
     this.registry = registry;
     this.attachments = attachments;
     this.announcedAt = now.nanos();
+    this.since = now.nanos();
     this.rollCallAt = now.nanos();
+  }
+
+  /** Begins the wait for the drones to prepare the test. */
+  void restart(ClockReading now) {
+    since = now.nanos();
+    rollCallAt = now.nanos();
+    preparingNanos = 0;
   }
 
   /** Counts a roll call, and returns what is in the way if that is news. */
@@ -94,7 +105,7 @@ final class QuorumWait {
   }
 
   private long nanosLeft(ClockReading now) {
-    return timing.quorumWithin().toNanos() - (elapsedNanos(now) - preparingNanos);
+    return timing.quorumWithin().toNanos() - (now.nanos() - since - preparingNanos);
   }
 
   /**
@@ -113,7 +124,7 @@ final class QuorumWait {
   Optional<String> prepareTimeout(ClockReading now) {
     return candidates
         .preparing(timing.prepare())
-        .filter(names -> elapsedNanos(now) >= timing.prepare().toNanos())
+        .filter(names -> now.nanos() - since >= timing.prepare().toNanos())
         .map(
             names ->
                 "loading and preparing the test took more than %s on %s; on a swarm --prepare-within allows more time"
@@ -122,6 +133,10 @@ final class QuorumWait {
 
   /** Says why further waiting is of no use, where that is so. */
   Optional<String> unreachable(ClockReading now) {
+    if (candidates.lacksReplacements() && !hasTimedOut(now)) {
+      return Optional.of(
+          describe(now) + "; after setUp, a run waits only a minute for other drones");
+    }
     int min = role.invitation().min();
     return candidates.isExhausted()
             || candidates.exceedsAllLimits()
@@ -137,6 +152,11 @@ final class QuorumWait {
     parts.add(
         missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
     vanished().ifPresent(parts::add);
+    List<String> reserved =
+        candidates.reserved().stream().map(candidates::nameOf).sorted().toList();
+    if (!reserved.isEmpty()) {
+      parts.add("reserved: " + Candidates.listed(reserved));
+    }
     parts.addAll(obstacles());
     stillPreparing().ifPresent(parts::add);
     if (registry.isEmpty() && candidates.nobodyAnswers()) {

@@ -28,8 +28,6 @@ final class Refusals {
   /** The roll call in which each of the other drones last refused, unless it has joined since. */
   private final SequencedMap<String, Long> expiring = new LinkedHashMap<>();
 
-  private boolean hasAnyJoined;
-
   /** How many roll calls drones over their limits have answered since any other drone last did. */
   private int overLimitsAnswers;
 
@@ -53,7 +51,6 @@ final class Refusals {
   /** Forgets a refusal that has proved to be temporary. */
   void joined(String name) {
     expiring.remove(name);
-    hasAnyJoined = true;
   }
 
   boolean contains(String name) {
@@ -80,11 +77,6 @@ final class Refusals {
     } else {
       overLimitsAnswers = 0;
     }
-  }
-
-  /** Tells whether the plan exceeds some drone's limits, and no drone has accepted it yet. */
-  boolean mayExceedAllLimits() {
-    return !overLimits.isEmpty() && !hasAnyJoined;
   }
 
   /** Tells whether only drones whose limits the plan exceeds have answered for a long time. */

@@ -274,7 +274,7 @@ class LeaderJournalTest {
           } else if (message instanceof Message.Start start) {
             assertThat(safe)
                 .anyMatch(it -> it instanceof Message.TeamFormed team && team.t0() == start.t0());
-          } else if (!(message instanceof Message.RollCall)) {
+          } else if (!(message instanceof Message.RollCall || message instanceof Message.Offer)) {
             assertThat(safe).contains(message);
           }
         }

@@ -49,7 +49,7 @@ class AdmissionTest extends LeaderFixture {
       assertThat(getsPlace(drone)).isTrue();
       assertThat(
               sent(
-                  hear(drone, new Message.Refuse(drone, "policy", false)),
+                  hear(drone, new Message.Refuse(drone, "policy", RefusalKind.OTHER)),
                   Message.Invitation.class))
           .hasSize(1);
     }
@@ -63,11 +63,34 @@ class AdmissionTest extends LeaderFixture {
     for (String drone : List.of("a", "b")) {
       assertThat(getsPlace(drone)).isTrue();
       for (int repeat = 0; repeat < 3; repeat++) {
-        hear(drone, new Message.Refuse(drone, "no tenant", true));
+        hear(drone, new Message.Refuse(drone, "no tenant", RefusalKind.PREPARE_FAILED));
       }
     }
 
     assertThat(leader.failure()).contains("0 of 1 drones joined; a, b refused: no tenant");
+  }
+
+  @Test
+  void allowsOneMoreFailureForEveryTenDronesThatHavePrepared() {
+    leader = leader(12, 12);
+    for (int i = 0; i < 12; i++) {
+      idle("d" + i);
+      getsPlace("d" + i);
+    }
+    idle("spare");
+    List.of("d10", "d11")
+        .forEach(
+            drone -> hear(drone, new Message.Refuse(drone, "no disk", RefusalKind.PREPARE_FAILED)));
+    for (int i = 0; i < 10; i++) {
+      assertThat(getsPlace("spare")).isFalse();
+      join("d" + i);
+    }
+    assertThat(getsPlace("spare")).isTrue();
+    assertThat(leader.failure()).isEmpty();
+
+    hear("spare", new Message.Refuse("spare", "no disk", RefusalKind.PREPARE_FAILED));
+
+    assertThat(leader.failure().orElseThrow()).endsWith("d10, d11, spare refused: no disk");
   }
 
   @Test
@@ -120,21 +143,8 @@ class AdmissionTest extends LeaderFixture {
   }
 
   @Test
-  void takesOnlyTheDronesThatItLacksFromAYoungerRun() {
-    Message.Status preparing = status("b", State.PREPARING, "younger");
-    assertThat(hear("b", preparing)).isEmpty();
-    passWhileIdle(2, "a");
-    assertThat(hear("b", preparing)).isEmpty();
-
-    hear("a", status("a", State.RUNNING, "another"));
-
-    assertThat(sent(hear("b", preparing), Message.Invitation.class)).hasSize(1);
-    assertThat(hear("c", status("c", State.PREPARING, "younger"))).isEmpty();
-  }
-
-  @Test
   void countsRestartedDroneOnce() {
-    leader = leader(2, 2);
+    leader = reserving(2, 2);
     passWhileIdle(2, "a");
 
     assertThat(hear("new a", status("a", State.IDLE, ""))).isEmpty();
@@ -147,7 +157,7 @@ class AdmissionTest extends LeaderFixture {
   void leavesDroneThatRefusedAndRestartedToOtherRunsForAWhile() {
     idle("a");
     getsPlace("a");
-    hear("a", new Message.Refuse("a", "too fast", false));
+    hear("a", new Message.Refuse("a", "too fast", RefusalKind.OTHER));
     pass(30);
     assertThat(hear("new a", idleFor(5, "a"))).isEmpty();
 
@@ -197,31 +207,12 @@ class AdmissionTest extends LeaderFixture {
   }
 
   @Test
-  void waitsForMoreDronesWithoutHoldingTheOneThatAcceptsThePlan() {
-    leader = leader(2, 2);
-    idle("b");
-    refuseForLimits("a");
-    assertThat(getsPlace("b")).isTrue();
-
-    assertThat(sent(join("b"), Message.Acknowledgement.class))
-        .map(Message.Acknowledgement::view)
-        .containsExactly(Membership.NOT_YET);
-    for (int second = 0; second < 50; second++) {
-      hear("new a", status("a", State.IDLE, ""));
-      assertThat(idle("b")).as("invitations").isEmpty();
-      pass(1);
-    }
-    assertThat(leader.failure()).isEmpty();
-  }
-
-  @Test
   void doesNotAskARestartedDroneThatOvertookItsOwnRefusal() {
     idle("a");
     getsPlace("a");
     hear("new a", status("a", State.IDLE, ""));
 
-    List<Effect> effects =
-        hear("a", new Message.OverLimits(new Message.Refuse("a", "too fast", false)));
+    List<Effect> effects = hear("a", new Message.Refuse("a", "too fast", RefusalKind.OVER_LIMITS));
 
     assertThat(sent(effects, Message.Invitation.class)).isEmpty();
     assertThat(hear("new a", idleFor(5, "a"))).isEmpty();
@@ -240,7 +231,7 @@ class AdmissionTest extends LeaderFixture {
   private void refuseForLimits(String drone) {
     idle(drone);
     getsPlace(drone);
-    hear(drone, new Message.OverLimits(new Message.Refuse(drone, "too fast", false)));
+    hear(drone, new Message.Refuse(drone, "too fast", RefusalKind.OVER_LIMITS));
   }
 
   @Test
@@ -252,37 +243,10 @@ class AdmissionTest extends LeaderFixture {
     assertThat(hear("new a", idleFor(5, "a"))).hasSize(1);
   }
 
-  @Test
-  void holdsNoDroneWhileItWaitsForOneThatHasRefused() {
-    leader = leader(2, 2);
-    idle("b");
-    refuseAndLetExpire("a");
-
-    hear("new a", status("a", State.READY, "younger"));
-
-    assertThat(idle("b")).isEmpty();
-  }
-
-  @Test
-  void takesNoDroneFromAYoungerRunUntilTheOneThatRefusedHasJoined() {
-    leader = leader(2, 2);
-    idle("b");
-    refuseAndLetExpire("a");
-    hear("new a", idleFor(5, "a"));
-    Message.Status preparing = status("b", State.PREPARING, "younger");
-    hear("b", preparing);
-    assertThat(getsPlace("new a")).isTrue();
-    assertThat(hear("b", preparing)).isEmpty();
-
-    join("new a");
-
-    assertThat(sent(hear("b", preparing), Message.Invitation.class)).hasSize(1);
-  }
-
   private void refuseAndLetExpire(String drone) {
     idle(drone);
     getsPlace(drone);
-    hear(drone, new Message.Refuse(drone, "test not found", false));
+    hear(drone, new Message.Refuse(drone, "test not found", RefusalKind.OTHER));
     pass(31);
   }
 
@@ -335,7 +299,10 @@ class AdmissionTest extends LeaderFixture {
   void endsAtOnceWithTheReasonOfADroneThatMustExit() {
     running("a");
 
-    List<Effect> effects = hear("a", new Message.Refuse("a", "the test called System.exit", true));
+    List<Effect> effects =
+        hear(
+            "a",
+            new Message.Refuse("a", "the test called System.exit", RefusalKind.PREPARE_FAILED));
 
     assertThat(leader.failure()).contains("drone name of a was lost: the test called System.exit");
     assertThat(only(effects, Effect.Over.class)).hasSize(1);

@@ -202,7 +202,8 @@ class CodecTest {
   @Test
   void readsJournalEntriesAboveTransportLimit() throws Exception {
     Envelope refusal =
-        new Envelope(HEADER, new Message.Refuse("a", "x".repeat(Codec.MAX_BYTES), false));
+        new Envelope(
+            HEADER, new Message.Refuse("a", "x".repeat(Codec.MAX_BYTES), RefusalKind.OTHER));
 
     assertThat(codec.decodeEntry(codec.encode(new JournalEntry.LoggedMessage(refusal))))
         .isEqualTo(new JournalEntry.LoggedMessage(refusal));

@@ -49,7 +49,7 @@ class DownloadTest extends LeaderFixture {
   private void begin(Map<String, byte[]> attachments, int places) {
     LeaderSettings role =
         LeaderSettingsBuilder.builder(role(LEADER, 1, places, 0)).attachments(attachments).build();
-    leader = new LeaderStateMachine(role, times.now());
+    leader = setUp(role);
     drone =
         new DroneStateMachine("d", "north", "", Times.SWARM, CHANNELS, new Codec(), times.now());
     onTheWay.clear();

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import static io.orcastrike.core.internal.protocol.Times.LEADER;
 import static io.orcastrike.core.internal.protocol.Times.RUN;
 import static io.orcastrike.core.internal.protocol.Times.only;
 import static io.orcastrike.core.internal.protocol.Times.sent;
@@ -26,31 +25,71 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   @Test
-  void switchesToOlderRun() {
+  void switchesToOlderRunOnceItsLeaderLetsItGo() {
+    reserved(Membership.RESERVED);
+    run = OLDER;
+    assertThat(invited()).isEmpty();
+    run = RUN;
+    assertThat(sent(passAlone(1), Message.Reserve.class))
+        .containsExactly(new Message.Reserve(true));
+
+    answered(Membership.NOT_YET, 1);
+
+    run = OLDER;
+    assertThat(only(tickAndAdmit(), Effect.Prepare.class))
+        .map(Effect.Prepare::run)
+        .containsExactly(OLDER);
+  }
+
+  @Test
+  void staysWithARunThatIsSetUp() {
     joined();
     run = OLDER;
-    leader = "older-leader";
-    List<Effect> effects = invited();
-    assertThat(only(effects, Effect.Release.class)).hasSize(1);
-    assertThat(only(effects, Effect.Prepare.class))
-        .singleElement()
-        .matches(prepare -> prepare.run().equals(OLDER));
-    assertThat(effects.indexOf(only(effects, Effect.Release.class).getFirst()))
-        .isLessThan(effects.indexOf(only(effects, Effect.Prepare.class).getFirst()));
-    // Later it may join the younger one after all.
-    answered(Membership.NOT_NEEDED, 1);
-    drone.prepared(Times.PREPARED, times.now());
-    answered(Membership.NOT_NEEDED, 1);
-    run = RUN;
-    leader = LEADER;
+    assertThat(invited()).isEmpty();
+  }
+
+  @Test
+  void asksToLeaveWhenItShutsDownUnlessSetUpHasBegun() {
+    reserved(Membership.RESERVED);
+    drone.drain();
+    assertThat(sent(tick(), Message.Reserve.class)).containsExactly(new Message.Reserve(true));
+
+    assertThat(sent(pass(1), Message.Reserve.class)).containsExactly(new Message.Reserve(false));
     assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 
   @Test
-  void switchesToOlderRunWhilePreparing() {
-    invited();
-    run = OLDER;
-    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
+  void leavesALeaderThatDiesInSetUp() {
+    reserved(Membership.WELCOME);
+
+    assertThat(only(passAlone(29), Effect.Release.class)).isEmpty();
+    assertThat(only(passAlone(1), Effect.Release.class)).hasSize(1);
+  }
+
+  @Test
+  void allowsAnHourFromSetUpHoweverLongItWasReserved() {
+    reserved(Membership.RESERVED);
+    times.pass(3_590_000);
+
+    assertThat(only(pass(3_600), Effect.Release.class)).isEmpty();
+    assertThat(only(pass(1), Effect.Release.class)).hasSize(1);
+  }
+
+  @Test
+  void tellsTheLeaderIfItExitsDuringTearDown() {
+    running();
+    drone.ended(Slices.of(0, 1, 5), Slices.last(Slices.sums()), times.now());
+    answered(3);
+
+    assertThat(sent(drone.exit(times.now()), Message.DroneHeartbeat.class))
+        .map(Message.DroneHeartbeat::phase)
+        .containsExactly(Phase.RELEASED);
+  }
+
+  private void reserved(Membership view) {
+    hear(new Message.Offer(times.now().nanos()));
+    tick();
+    answered(view, 1);
   }
 
   @Test

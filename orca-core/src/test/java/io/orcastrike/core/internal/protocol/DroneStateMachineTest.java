@@ -285,25 +285,25 @@ class DroneStateMachineTest extends DroneFixture {
     invited();
     assertThat(only(order(Order.RELEASE, 0), Effect.Release.class)).hasSize(1);
     assertThat(drone.prepared(Times.PREPARED, times.now())).isEmpty();
-    assertThat(drone.refused("too late", true, times.now())).isEmpty();
+    assertThat(drone.refused("too late", RefusalKind.PREPARE_FAILED, times.now())).isEmpty();
   }
 
   @Test
   void reportsRefusalReasonAndBecomesIdle() {
     invited();
-    List<Effect> effects = drone.refused("policy", true, times.now());
+    List<Effect> effects = drone.refused("policy", RefusalKind.PREPARE_FAILED, times.now());
     assertThat(sent(effects, Message.Refuse.class))
-        .containsExactly(new Message.Refuse("north", "policy", true));
+        .containsExactly(new Message.Refuse("north", "policy", RefusalKind.PREPARE_FAILED));
     assertThat(only(effects, Effect.Release.class)).hasSize(1);
   }
 
   @Test
   void repeatsRefusalAtEachRollCall() {
     invited();
-    drone.refused("policy", true, times.now());
+    drone.refused("policy", RefusalKind.PREPARE_FAILED, times.now());
     assertThat(invited()).isEmpty();
     assertThat(sent(callRoll(), Message.Refuse.class))
-        .containsExactly(new Message.Refuse("north", "policy", true));
+        .containsExactly(new Message.Refuse("north", "policy", RefusalKind.PREPARE_FAILED));
     run = "another run";
     assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }

@@ -74,6 +74,7 @@ final class HostileRun {
   private final HostileDrone hostile;
   private final List<Honest> honest = new ArrayList<>();
   private final LeaderStateMachine leader;
+  private final LeaderSettings role;
   private @Nullable RunAggregator aggregation;
   private @Nullable WriteHistory history;
   private final List<String> stored = new ArrayList<>();
@@ -179,22 +180,22 @@ final class HostileRun {
     }
     Message.Invitation invitation = Times.invitation(HONEST + 1, HONEST + 1);
     LossPolicy losses = LossPolicy.carryOn(0.5);
-    leader =
-        new LeaderStateMachine(
-            LeaderSettingsBuilder.builder()
-                .run(RUN)
-                .process(LEADER)
-                .invitation(invitation)
-                .canonical(PLAN)
-                .losses(losses)
-                .timing(Times.SWARM)
-                .channels(CHANNELS)
-                .build(),
-            times.now());
+    role =
+        LeaderSettingsBuilder.builder()
+            .run(RUN)
+            .process(LEADER)
+            .invitation(invitation)
+            .canonical(PLAN)
+            .losses(losses)
+            .timing(Times.SWARM)
+            .channels(CHANNELS)
+            .build();
+    leader = new LeaderStateMachine(role, times.now());
   }
 
   /** Lets the run come to its end, and returns whether the hostile drone was in its team. */
   boolean run() {
+    perform(leader.prepare(role, times.now()));
     for (long millis = 0; leader.state() != State.OVER; millis += STEP_MILLIS) {
       assertThat(millis / 1_000).as("seconds to the end").isLessThan(MAX_SECONDS);
       times.pass(STEP_MILLIS);
@@ -205,6 +206,9 @@ final class HostileRun {
         beHostile();
       }
       endOverdue();
+      if (leader.state() == State.HOLDING) {
+        perform(leader.release(times.now()));
+      }
     }
     boolean went = !team.isEmpty();
     if (went) {

@@ -19,6 +19,7 @@ public abstract class LeaderFixture {
   final List<Envelope> journal = new ArrayList<>();
   public LossPolicy losses = LossPolicy.STOP;
   boolean transportWorks = true;
+  boolean tearsDownAtOnce = true;
   public LeaderStateMachine leader = leader(2, 2);
   long number;
 
@@ -27,7 +28,22 @@ public abstract class LeaderFixture {
   }
 
   LeaderStateMachine leader(int min, int max, int everyone) {
-    return new LeaderStateMachine(role(LEADER, min, max, everyone), times.now());
+    return setUp(role(LEADER, min, max, everyone));
+  }
+
+  LeaderStateMachine reserving(int min, int max) {
+    return new LeaderStateMachine(role(LEADER, min, max, 0), times.now());
+  }
+
+  Message.Membership reserve(String process) {
+    return answerTo(process, new Message.Reserve(false)).view();
+  }
+
+  /** Returns a leader whose test is set up, and whose places are all free. */
+  LeaderStateMachine setUp(LeaderSettings role) {
+    LeaderStateMachine machine = new LeaderStateMachine(role, times.now());
+    machine.prepare(role, times.now());
+    return machine;
   }
 
   LeaderSettings role(String process, int min, int max, int everyone) {
@@ -60,6 +76,9 @@ public abstract class LeaderFixture {
           && transportWorks) {
         all.addAll(done(leader.receive(send.envelope(), times.now())));
       }
+    }
+    if (tearsDownAtOnce && leader.state() == LeaderStateMachine.State.HOLDING) {
+      all.addAll(done(leader.release(times.now())));
     }
     return all;
   }

@@ -135,6 +135,7 @@ class LeaderStateMachineTest extends LeaderFixture {
 
   @Test
   void journalsCommandsAndEnd() {
+    running();
     List<Effect> effects = leader.order(Order.ABORT, "by hand", times.now());
     assertThat(logged(effects, Message.LeaderHeartbeat.class).getFirst().reason())
         .isEqualTo("by hand");
@@ -201,7 +202,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void doesNotSendGoPrematurely() {
     started("a", "b");
-    List<Effect> effects = leader.order(Order.ABORT, "by hand", times.now());
+    List<Effect> effects = done(leader.order(Order.ABORT, "by hand", times.now()));
     assertThat(sent(effects, Message.LeaderHeartbeat.class))
         .isNotEmpty()
         .allMatch(heartbeat -> heartbeat.go() == null && heartbeat.order() == Order.RELEASE);
@@ -211,7 +212,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void reportsJoinedAndRefusingDronesWithReasons() {
     leader = leader(3, 3);
-    hear("a", new Message.Refuse("north", "policy forbids shop", false));
+    hear("a", new Message.Refuse("north", "policy forbids shop", RefusalKind.OTHER));
     hear("b", new Message.Join("south", PlanDigest.of(List.of("plan other")), List.of()));
     pass(58);
     join("c");
@@ -251,7 +252,7 @@ class LeaderStateMachineTest extends LeaderFixture {
         LeaderSettingsBuilder.builder(role(LEADER, 1, 1, 1))
             .timing(ProtocolTiming.IN_PROCESS)
             .build();
-    leader = new LeaderStateMachine(local, times.now());
+    leader = setUp(local);
     for (int i = 0; i < 5 && leader.state() == LeaderStateMachine.State.ANNOUNCING; i++) {
       long t0 = started("a");
       times.pass(300);
@@ -279,16 +280,16 @@ class LeaderStateMachineTest extends LeaderFixture {
 
   @Test
   void keepsWaitingDespiteRefusalsWhileOthersMayJoin() {
-    hear("a", new Message.Refuse("a", "policy", false));
-    hear("b", new Message.Refuse("b", "policy", false));
-    hear("c", new Message.Refuse("c", "policy", false));
+    hear("a", new Message.Refuse("a", "policy", RefusalKind.OTHER));
+    hear("b", new Message.Refuse("b", "policy", RefusalKind.OTHER));
+    hear("c", new Message.Refuse("c", "policy", RefusalKind.OTHER));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
   }
 
   @Test
   void givesUpWhenTooManyDronesRefuse() {
     leader = leader(2, 2, 3);
-    hear("a", new Message.Refuse("a", "policy", false));
+    hear("a", new Message.Refuse("a", "policy", RefusalKind.OTHER));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
     hear("b", new Message.Join("b", PlanDigest.of(List.of("plan other")), List.of()));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
@@ -299,7 +300,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   void releasesJoinedDronesWhenGivingUp() {
     leader = leader(2, 2, 2);
     join("a");
-    List<Effect> effects = hear("b", new Message.Refuse("b", "policy", false));
+    List<Effect> effects = hear("b", new Message.Refuse("b", "policy", RefusalKind.OTHER));
     assertThat(sent(effects, Message.LeaderHeartbeat.class).getFirst().order())
         .isEqualTo(Order.RELEASE);
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
@@ -310,14 +311,14 @@ class LeaderStateMachineTest extends LeaderFixture {
 
   @Test
   void countsRefusalWithoutReason() {
-    hear("a", new Message.Refuse("a", "", false));
+    hear("a", new Message.Refuse("a", "", RefusalKind.OTHER));
     join("b");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
   }
 
   @Test
   void reportsPrepareFailure() {
-    hear("a", new Message.Refuse("a", "prepare failed: no target", true));
+    hear("a", new Message.Refuse("a", "prepare failed: no target", RefusalKind.PREPARE_FAILED));
     assertThat(leader.prepareFailed()).isTrue();
   }
 
@@ -407,7 +408,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void recoversFromJoinFlood() {
     for (int i = 0; i < 3_000; i++) {
-      hear("flood-" + i, new Message.Refuse("x".repeat(200), "no", false));
+      hear("flood-" + i, new Message.Refuse("x".repeat(200), "no", RefusalKind.OTHER));
     }
     assertThat(sent(join("a"), Message.Acknowledgement.class).getFirst().nextBatch()).isEqualTo(1);
     join("b");

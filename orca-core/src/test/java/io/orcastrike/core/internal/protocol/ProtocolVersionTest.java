@@ -38,7 +38,8 @@ class ProtocolVersionTest {
           entry(23, "665fc7476ff4de5a"),
           entry(24, "beeb592e44381671"),
           entry(25, "302c1bc62625eb17"),
-          entry(26, "a63b3c2c3e07ce21"));
+          entry(26, "a63b3c2c3e07ce21"),
+          entry(27, "92b4a9ade4ae105a"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
@@ -64,7 +65,8 @@ class ProtocolVersionTest {
             "{leader: String, number: long, run: String, sender: String, sentAt: long,"
                 + " version: int}");
     assertThat(format.shape(Message.Refuse.class))
-        .isEqualTo("refuse{name: String, prepareFailed: boolean, reason: String}");
+        .isEqualTo(
+            "refuse{kind: {OTHER, OVER_LIMITS, PREPARE_FAILED}, name: String, reason: String}");
   }
 
   @Test

@@ -14,10 +14,9 @@ import org.junit.jupiter.api.Test;
 
 /** When a leader holds drones, and what it says while it waits for them. */
 class QuorumTest extends LeaderFixture {
-  private static final Message JOIN = new Message.Join("a", PlanDigest.of(Times.PLAN), List.of());
-
   @Test
   void invitesNobodyUntilEnoughDronesHaveAnswered() {
+    leader = reserving(2, 2);
     assertThat(idle("a")).isEmpty();
 
     List<Effect> effects = hear("b", busy("b", 60));
@@ -25,7 +24,7 @@ class QuorumTest extends LeaderFixture {
     assertThat(only(effects, Effect.Send.class))
         .map(Effect.Send::channel)
         .containsExactly(Times.CHANNELS.drone("a"), Times.CHANNELS.drone("b"));
-    assertThat(sent(effects, Message.Invitation.class)).allMatch(each -> each.nonce() == 77);
+    assertThat(sent(effects, Message.Offer.class)).allMatch(each -> each.nonce() == 77);
   }
 
   @Test
@@ -37,27 +36,29 @@ class QuorumTest extends LeaderFixture {
 
   @Test
   void releasesItsDronesWhenAnotherFallsSilentAndGoesOnAnnouncing() {
+    leader = reserving(2, 2);
     idle("a", "b");
     pass(15);
-    assertThat(answerTo("a", JOIN).view()).isEqualTo(Membership.WELCOME);
+    assertThat(reserve("a")).isEqualTo(Membership.RESERVED);
 
     pass(1);
 
-    assertThat(answerTo("a", JOIN).view()).isEqualTo(Membership.NOT_YET);
+    assertThat(reserve("a")).isEqualTo(Membership.NOT_YET);
     assertThat(sent(pass(3), Message.RollCall.class)).hasSize(3);
-    assertThat(sent(idle("a", "c"), Message.Invitation.class)).hasSize(2);
+    assertThat(sent(idle("a", "c"), Message.Offer.class)).hasSize(2);
   }
 
   @Test
   void doesNotCountDronesThatRefuseOrDrain() {
+    leader = reserving(2, 2);
     idle("a", "b", "c");
-    hear("b", new Message.Refuse("b", "policy", false));
+    hear("b", new Message.Refuse("b", "policy", RefusalKind.OTHER));
     idle("b");
-    assertThat(answerTo("a", JOIN).view()).isEqualTo(Membership.WELCOME);
+    assertThat(reserve("a")).isEqualTo(Membership.RESERVED);
 
     hear("c", StatusBuilder.builder(busy("c", 60)).draining(true).build());
 
-    assertThat(answerTo("a", JOIN).view()).isEqualTo(Membership.NOT_YET);
+    assertThat(reserve("a")).isEqualTo(Membership.NOT_YET);
   }
 
   @Test
@@ -65,7 +66,8 @@ class QuorumTest extends LeaderFixture {
     idle("a", "b");
     join("a");
 
-    List<Effect> effects = hear("a", new Message.Refuse("a", "prepare failed", true));
+    List<Effect> effects =
+        hear("a", new Message.Refuse("a", "prepare failed", RefusalKind.PREPARE_FAILED));
 
     assertThat(only(effects, Effect.Refused.class)).hasSize(1);
     assertThat(sent(join("b"), Message.Start.class)).isEmpty();
@@ -132,7 +134,7 @@ class QuorumTest extends LeaderFixture {
         LeaderSettingsBuilder.builder(role(Times.LEADER, 1, 1, 0))
             .timing(ProtocolTiming.IN_PROCESS)
             .build();
-    leader = new LeaderStateMachine(local, times.now());
+    leader = setUp(local);
     idle("a");
     hear("a", new Message.Preparing());
     Message.Status stuck =
@@ -163,7 +165,7 @@ class QuorumTest extends LeaderFixture {
                     .build())
             .owner(Optional.of("shop\n"))
             .build();
-    leader = new LeaderStateMachine(role, times.now());
+    leader = setUp(role);
 
     RunSummary run = Times.sent(pass(7), Message.RollCall.class).getLast().run();
 

@@ -58,7 +58,7 @@ class SharedDroneTest extends DroneFixture {
     run = OLDER;
     assertThat(status().location()).isEmpty();
 
-    drone.refused("policy", false, times.now());
+    drone.refused("policy", RefusalKind.OTHER, times.now());
     drone.cleanedUp();
     hear(invitation(times.now().nanos()));
     tick();
@@ -183,10 +183,12 @@ class SharedDroneTest extends DroneFixture {
     hear(recorded);
     assertThat(tick()).isEmpty();
 
-    joined();
+    hear(new Message.Offer(times.now().nanos()));
+    tick();
     run = OLDER;
     hear(recorded);
-    assertThat(only(tick(), Effect.Release.class)).isEmpty();
+    assertThat(Times.sent(passAlone(1), Message.Reserve.class))
+        .containsExactly(new Message.Reserve(false));
   }
 
   @Test
@@ -281,6 +283,7 @@ class SharedDroneTest extends DroneFixture {
 
     run = NEWER;
     pass(25);
+    order(Order.RELEASE, 0);
     run = RUN;
     assertThat(only(invited(), Effect.Prepare.class)).map(Effect.Prepare::run).containsExactly(RUN);
   }

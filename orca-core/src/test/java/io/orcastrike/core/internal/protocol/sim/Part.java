@@ -109,8 +109,8 @@ final class Part {
     }
     if (envelope.message() instanceof Message.DroneHeartbeat heartbeat) {
       long held = heartbeat.newestHeld() - heartbeat.oldestHeld() + 1;
-      // The final snapshot and the totals come on top of what was full.
-      truth.check(held <= 34, "buffers within budget", "%s holds %d batches", process, held);
+      // Two snapshots after the load and the totals come on top of the 32 of a full queue.
+      truth.check(held <= 35, "buffers within budget", "%s holds %d batches", process, held);
     }
   }
 

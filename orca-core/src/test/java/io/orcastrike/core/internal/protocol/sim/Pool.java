@@ -4,6 +4,7 @@ import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.RefusalKind;
 import io.orcastrike.core.internal.protocol.TeamMember;
 import java.time.Duration;
 import java.util.HashMap;
@@ -171,7 +172,10 @@ final class Pool {
           }
         }
         case Message.Preparing unused -> preparing.putIfAbsent(drone.process, rollCalls);
-        case Message.OverLimits unused when left.add(drone.process) && hasPlace -> {
+        case Message.Refuse refuse
+            when refuse.kind() == RefusalKind.OVER_LIMITS
+                && left.add(drone.process)
+                && hasPlace -> {
           firstOverLimits = overLimits.isEmpty() ? rollCalls : firstOverLimits;
           overLimits.add(drone.name);
         }
@@ -225,7 +229,10 @@ final class Pool {
     void ended(boolean went, String failure) {
       isOver = true;
       if (!went && !hasMissedTwoExits(failure)) {
-        check(!isSound, "every sound run gets its drones", failure);
+        // After its setUp, a run cannot wait long for others to replace the drones that refuse it.
+        boolean wasNotReplaced =
+            failure.contains(" refused: ") && failure.endsWith("only a minute for other drones");
+        check(!isSound || wasNotReplaced, "every sound run gets its drones", failure);
         check(
             !exceedsLimits
                 || (failure.contains("refused: " + TOO_FAST)

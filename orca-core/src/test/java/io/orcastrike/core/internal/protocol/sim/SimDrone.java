@@ -12,6 +12,7 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.PreparedTest;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
+import io.orcastrike.core.internal.protocol.RefusalKind;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.internal.DroneHealthData;
@@ -39,6 +40,12 @@ final class SimDrone extends Participant {
   private final Set<String> sentBefore = new HashSet<>();
   private String run = "";
   private boolean engaged;
+
+  /** The run that it has asked for a place, until it leaves. */
+  private String holder = "";
+
+  private long cutAllAt;
+  private boolean hasCutAll;
 
   /** By its own clock, when the drone must have left its run, or be rid of the test's threads. */
   private long freeBy = Long.MAX_VALUE;
@@ -94,7 +101,7 @@ final class SimDrone extends Participant {
 
   @Override
   long tickNanos() {
-    return engaged ? tickNanos : Math.max(tickNanos, SECOND);
+    return machine.isInRun() ? tickNanos : Math.max(tickNanos, SECOND);
   }
 
   Identity secret() {
@@ -102,7 +109,11 @@ final class SimDrone extends Participant {
   }
 
   boolean isFree() {
-    return !engaged && !hasStuckThread;
+    return !machine.isInRun() && !hasStuckThread;
+  }
+
+  boolean isIn(String id) {
+    return holder.equals(id);
   }
 
   boolean isLoading() {
@@ -214,16 +225,46 @@ final class SimDrone extends Participant {
     }
     if (load.isOver() && overAt == 0) {
       overAt = world.now() + random.nextLong(SECOND) + world.situations.cleanupDelay();
+      cutAllAt = world.now() + SECOND / 5;
     }
     int second = (int) Math.max(0, (clock.nanos() - t0) / SECOND);
     if (overAt != 0 && world.now() >= overAt) {
-      MetricsSnapshot snapshot = snapshot(Math.max(cut + 1, second));
+      MetricsSnapshot snapshot = cutRest(second);
       Message.FinalReport last = last();
       load = null;
       perform(machine.ended(snapshot, last, clock.now()));
+    } else if (overAt != 0 && !hasCutAll && world.now() >= cutAllAt && machine.hasRoom()) {
+      // The last seconds, and then a snapshot after the load, do not wait for a slow cleanup.
+      List.of(cutRest(second), cutRest(second))
+          .forEach(snapshot -> perform(machine.recorded(snapshot, clock.now())));
     } else if (overAt == 0 && second > cut && machine.hasRoom()) {
       perform(machine.recorded(snapshot(second), clock.now()));
     }
+  }
+
+  private MetricsSnapshot cutRest(int second) {
+    int to = hasCutAll ? cut : Math.max(cut + 1, second);
+    hasCutAll = true;
+    return snapshot(to);
+  }
+
+  private void leave(String reason) {
+    SimLeader leader = world.leader(holder);
+    boolean isAtLimit = reason.endsWith("after its latest end");
+    world.counts.heldTooLong += isAtLimit && load == null ? 1 : 0;
+    world
+        .truth(holder)
+        .check(
+            !world.isFaultless()
+                || !leader.needs(process)
+                || isAtLimit
+                || reason.equals("the drone refused it"),
+            "a run keeps its drones from setUp to tearDown",
+            "%s left: %s",
+            process,
+            reason);
+    leader.left(process);
+    holder = "";
   }
 
   private void advance() {
@@ -235,7 +276,7 @@ final class SimDrone extends Participant {
   }
 
   private MetricsSnapshot snapshot(int to) {
-    writer.beforeCut(to);
+    writer.beforeCut();
     MetricsSnapshot snapshot =
         overAt == 0
             ? recorder.cut(to, DroneHealthData.UNKNOWN, 0, 0, 0)
@@ -271,12 +312,10 @@ final class SimDrone extends Participant {
           }
         }
         case Effect.Release release -> {
-          if (load != null && release.reason().endsWith("has waited longer")) {
-            throw new Violation("a drone is in one team at a time", process + " deserts " + run);
-          }
+          leave(release.reason());
           needsNewJvm |= restarts && engaged;
+          hasStuckThread = engaged && world.trait(run) == World.Trait.IGNORES_INTERRUPTS;
           engaged = false;
-          hasStuckThread = world.trait(run) == World.Trait.IGNORES_INTERRUPTS;
           freeBy = hasStuckThread ? clock.nanos() + 120 * SECOND : Long.MAX_VALUE;
           load = null;
           preparedAt = Long.MAX_VALUE;
@@ -295,6 +334,12 @@ final class SimDrone extends Participant {
 
   private void send(Effect.Send send) {
     Envelope envelope = send.envelope();
+    if (holder.isEmpty()
+        && (envelope.message() instanceof Message.Reserve
+            || envelope.message() instanceof Message.Preparing)) {
+      holder = envelope.header().run();
+      freeBy = clock.nanos() + 7_200 * SECOND;
+    }
     if (envelope.message() instanceof Message.DroneHeartbeat heartbeat) {
       if (heartbeat.phase() != Message.Phase.RELEASED) {
         dataSentAt = world.now();
@@ -315,6 +360,7 @@ final class SimDrone extends Participant {
   private void prepare(Effect.Prepare prepare) {
     world.truth(prepare.run()).check(!engaged, "a drone is in one team at a time", "%s", process);
     run = prepare.run();
+    world.truth(run).check(world.leader(run).isSetUp(), "prepare follows setUp", "%s", process);
     spec = world.spec(run);
     engaged = true;
     preparedAt = world.now() + random.nextLong(random.nextBoolean() ? SECOND / 10 : 2 * SECOND);
@@ -344,6 +390,7 @@ final class SimDrone extends Participant {
     t0 = begin.t0();
     overAt = 0;
     cut = 0;
+    hasCutAll = false;
     writer = truth.ledger.new Writer(begin.number());
     recorder =
         new MetricsRecorder(
@@ -383,15 +430,13 @@ final class SimDrone extends Participant {
   private List<Effect> answer() {
     return switch (world.pool.run(run).answer(name)) {
       case JOINS -> prepared();
-      case OVER_LIMITS -> machine.overLimits(Pool.TOO_FAST, clock.now());
-      case REFUSES, REFUSES_ONCE -> machine.refused("test not found", false, clock.now());
+      case OVER_LIMITS -> machine.refused(Pool.TOO_FAST, RefusalKind.OVER_LIMITS, clock.now());
+      case REFUSES, REFUSES_ONCE ->
+          machine.refused("test not found", RefusalKind.OTHER, clock.now());
     };
   }
 
   private List<Effect> refuse() {
-    int kind = random.nextInt(3);
-    return kind == 0
-        ? machine.overLimits("policy", clock.now())
-        : machine.refused("policy", kind == 1, clock.now());
+    return machine.refused("policy", RefusalKind.values()[random.nextInt(3)], clock.now());
   }
 }

@@ -17,9 +17,11 @@ import io.orcastrike.core.internal.protocol.ProtocolTimingBuilder;
 import io.orcastrike.core.internal.protocol.TeamMember;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
@@ -50,6 +52,13 @@ final class SimLeader extends Participant {
   private boolean ordered;
   private boolean overdue;
   private boolean wentSeen;
+
+  /** When {@code setUp} or {@code tearDown} returns; 0 until it is called. */
+  private long setUpUntil;
+
+  private long tearDownUntil;
+  private String outcome = "";
+  private final Set<String> placed = new HashSet<>();
   boolean gone;
   boolean over;
 
@@ -113,7 +122,7 @@ final class SimLeader extends Participant {
 
   /** Tells whether a team is chosen and T0 is still ahead. */
   boolean isStarting() {
-    return machine.state() != LeaderStateMachine.State.ANNOUNCING && elapsed() <= 0;
+    return machine.state().compareTo(LeaderStateMachine.State.ANNOUNCING) > 0 && elapsed() <= 0;
   }
 
   /** Returns the nanoseconds since T0; 0 until the team goes. */
@@ -190,10 +199,66 @@ final class SimLeader extends Participant {
       effects.addAll(machine.order(Order.ABORT, "the run did not end in time", clock.now()));
     }
     perform(effects);
+    if (alive) {
+      callTest();
+    }
+  }
+
+  /** Sets up and tears down, which takes time. */
+  private void callTest() {
+    if (machine.state() == LeaderStateMachine.State.SETTING_UP) {
+      if (setUpUntil == 0) {
+        long held = world.living().stream().filter(drone -> drone.isIn(spec.run())).count();
+        truth.check(
+            !world.isFaultless() || held >= spec.min(),
+            "only a run that has its drones is set up",
+            "%d of %d",
+            held,
+            spec.min());
+        setUpUntil = world.now() + world.situations.leaderDelay();
+        world.changed(setUpUntil);
+      }
+      if (world.now() >= setUpUntil) {
+        perform(machine.prepare(role, clock.now()));
+      }
+    } else if (machine.state() == LeaderStateMachine.State.HOLDING) {
+      if (tearDownUntil == 0) {
+        tearDownUntil = world.now() + (setUpUntil == 0 ? 0 : world.situations.leaderDelay());
+        world.changed(tearDownUntil);
+        outcome = outcome();
+      }
+      if (world.now() >= tearDownUntil) {
+        truth.check(outcome.equals(outcome()), "a hold changes no outcome", "%s", outcome);
+        perform(machine.release(clock.now()));
+      }
+    }
+  }
+
+  private String outcome() {
+    return "%s %s %s".formatted(machine.failure(), machine.losses(), nextBatch);
+  }
+
+  void left(String process) {
+    placed.remove(process);
+  }
+
+  boolean isSetUp() {
+    return setUpUntil != 0 && world.now() >= setUpUntil;
+  }
+
+  /**
+   * Tells whether the run is between its {@code setUp} and the end of its {@code tearDown}, and
+   * needs a drone.
+   */
+  boolean needs(String process) {
+    return alive
+        && setUpUntil != 0
+        && (tearDownUntil == 0 || world.now() < tearDownUntil)
+        && (wentSeen ? place(process) >= 0 : placed.contains(process));
   }
 
   void order(Order order) {
-    if (alive && machine.state() != LeaderStateMachine.State.RELEASING) {
+    if (alive && !machine.hasEnded()) {
       ordered = true;
       world.counts.ordered++;
       perform(machine.order(order, "by hand", clock.now()));
@@ -328,6 +393,12 @@ final class SimLeader extends Participant {
     if (envelope.message() instanceof Message.Acknowledgement answer) {
       String process = send.channel().substring(send.channel().lastIndexOf(':') + 1);
       truth.part(process).acknowledged(answer.nextBatch());
+      if (answer.view() == Message.Membership.WELCOME
+          || answer.view() == Message.Membership.RESERVED) {
+        placed.add(process);
+      } else if (machine.state() == LeaderStateMachine.State.RESERVING) {
+        placed.remove(process);
+      }
     } else if (envelope.message() instanceof Message.Lost lost) {
       truth.said(lost.loss());
     } else if (envelope.message() instanceof Message.LeaderHeartbeat) {

@@ -35,8 +35,8 @@ final class SimLedger {
   private final List<Write> writes = new ArrayList<>();
   private final List<String> invented = new ArrayList<>();
 
-  /** By drone, the end of the last snapshot that the leader has merged. */
-  private final Map<Integer, Integer> mergedTo = new HashMap<>();
+  /** By drone, how many snapshots the leader has merged. */
+  private final Map<Integer, Integer> merged = new HashMap<>();
 
   private WriteHistory history;
 
@@ -49,7 +49,7 @@ final class SimLedger {
     boolean wasResent;
     int copies;
 
-    /** The end of the first snapshot that was cut after the write had ended. */
+    /** The number of the first snapshot that was cut after the write had ended. */
     int reportedAt = NEVER;
 
     int timesSent() {
@@ -75,6 +75,7 @@ final class SimLedger {
     final WriteRecorder recorder;
     private final int drone;
     private final List<Write> open = new ArrayList<>();
+    private int cuts;
 
     Writer(int drone) {
       this.drone = drone;
@@ -97,14 +98,15 @@ final class SimLedger {
       open.add(write);
     }
 
-    /** Ends the writes that are due, just before the snapshot up to this second is cut. */
-    void beforeCut(int to) {
+    /** Ends the writes that are due, just before a snapshot is cut. */
+    void beforeCut() {
+      cuts++;
       for (Write write : open) {
         if (write.endsAt <= world.now()) {
           boolean isAcknowledged =
               write.isAcknowledged || world.mistake == Mistake.ACKNOWLEDGES_FAILED_WRITES;
           recorder.log(NAME).end(write.counter, isAcknowledged, write.wasResent);
-          write.reportedAt = to;
+          write.reportedAt = cuts;
         }
       }
       open.removeIf(write -> write.reportedAt != NEVER);
@@ -125,13 +127,13 @@ final class SimLedger {
   /** The leader merges a snapshot. */
   void merge(int drone, MetricsSnapshot snapshot) {
     history().add(drone, snapshot.writes());
-    mergedTo.put(drone, snapshot.to());
+    merged.merge(drone, 1, Integer::sum);
   }
 
   /** The leader has died, and only its journal is left. */
   void forget() {
     history = null;
-    mergedTo.clear();
+    merged.clear();
   }
 
   private WriteHistory history() {
@@ -154,8 +156,7 @@ final class SimLedger {
     invented.forEach(reading);
     LedgerResult result = reading.result(1);
 
-    Predicate<Write> isReported =
-        write -> write.reportedAt <= mergedTo.getOrDefault(write.drone, 0);
+    Predicate<Write> isReported = write -> write.reportedAt <= merged.getOrDefault(write.drone, 0);
     Predicate<Write> isDuplicated = write -> write.copies > write.timesSent();
     boolean hasAll = IntStream.range(0, truth.team().size()).allMatch(isComplete);
     compare(

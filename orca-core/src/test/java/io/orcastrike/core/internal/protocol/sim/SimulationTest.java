@@ -41,6 +41,7 @@ class SimulationTest {
     assertThat(counts.ordered).isGreaterThan(SEEDS / 25);
     assertThat(counts.joinedSlices).isGreaterThan(SEEDS / 50);
     assertThat(counts.unfit).isGreaterThan(SEEDS / 50);
+    assertThat(counts.heldTooLong).isPositive();
     assertThat(counts.paused).isGreaterThan(SEEDS / 10);
     assertThat(counts.faultyStores).isGreaterThan(SEEDS / 10);
     assertThat(counts.unreportedWrites).isGreaterThan(SEEDS / 25);

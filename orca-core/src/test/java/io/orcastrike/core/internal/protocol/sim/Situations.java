@@ -19,7 +19,8 @@ final class Situations {
     STALLS_OVER_WARM_UP,
     OLD_STARTS,
     EQUAL_NAMES,
-    SLOW_CLEANUP
+    SLOW_CLEANUP,
+    SLOW_LEADER
   }
 
   private final World world;
@@ -33,6 +34,7 @@ final class Situations {
           case 1, 9 -> Kind.STALLS_OVER_WARM_UP;
           case 5, 13 -> Kind.OLD_STARTS;
           case 4 -> Kind.SLOW_CLEANUP; // calm worlds, whose runs must succeed
+          case 0, 3 -> seed == 0 ? Kind.NONE : Kind.SLOW_LEADER;
           case 6 -> Kind.EQUAL_NAMES;
           default -> Kind.NONE;
         };
@@ -51,6 +53,11 @@ final class Situations {
   long cleanupDelay() {
     boolean isSlow = kind == Kind.SLOW_CLEANUP && random.nextBoolean();
     return isSlow ? ProtocolTiming.MAX_CLEANUP.toNanos() : 0;
+  }
+
+  /** Returns how long a leader takes to set up, or to verify and tear down, in nanoseconds. */
+  long leaderDelay() {
+    return random.nextLong(kind == Kind.SLOW_LEADER ? 600 * SECOND : SECOND);
   }
 
   /** A team was formed: one of it that is not heard for a while has it formed anew. */

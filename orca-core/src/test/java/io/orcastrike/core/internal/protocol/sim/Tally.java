@@ -15,6 +15,7 @@ final class Tally {
   int joinedSlices;
   int paused;
   int unfit;
+  int heldTooLong;
   int faultyStores;
   int unreportedWrites;
   int restarts;

@@ -244,12 +244,20 @@ final class World {
         .toList();
   }
 
+  /** Tells whether no process is ever paused or cut off. */
+  boolean isFaultless() {
+    return calm && pauses == null;
+  }
+
   SkewedClock leaderClock(String run) {
+    return leader(run).clock;
+  }
+
+  SimLeader leader(String run) {
     return leaders.stream()
         .filter(leader -> leader.spec.run().equals(run))
         .findFirst()
-        .orElseThrow()
-        .clock;
+        .orElseThrow();
   }
 
   /** Tells whether there was no trouble, or all of it is forgotten. */

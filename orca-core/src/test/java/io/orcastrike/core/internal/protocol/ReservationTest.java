@@ -1,0 +1,109 @@
+package io.orcastrike.core.internal.protocol;
+
+import static io.orcastrike.core.internal.protocol.Times.only;
+import static io.orcastrike.core.internal.protocol.Times.sent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.internal.protocol.LeaderStateMachine.State;
+import io.orcastrike.core.internal.protocol.Message.Membership;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How a leader holds its drones, from before {@code setUp} until after {@code tearDown}. */
+class ReservationTest extends LeaderFixture {
+  private final LeaderSettings role =
+      LeaderSettingsBuilder.builder(role(Times.LEADER, 2, 2, 0))
+          .timing(
+              ProtocolTimingBuilder.builder(Times.SWARM)
+                  .quorumWithin(Duration.ofMinutes(5))
+                  .build())
+          .build();
+
+  @BeforeEach
+  void reserveOneOfTwoDrones() {
+    leader = new LeaderStateMachine(role, times.now());
+    tearsDownAtOnce = false;
+    idle("a", "b");
+    reserve("a");
+  }
+
+  @Test
+  void doesNotCountOnADroneThatItHasLetGo() {
+    assertThat(answerTo("a", new Message.Reserve(true)).view()).isEqualTo(Membership.NOT_YET);
+    reserve("b");
+    reserve("a");
+    assertThat(leader.state()).isEqualTo(State.RESERVING);
+
+    idle("a");
+    reserve("a");
+
+    assertThat(leader.state()).isEqualTo(State.SETTING_UP);
+  }
+
+  @Test
+  void keepsItsDronesThroughALongSetUp() {
+    reserve("b");
+    hold(600, "a", "b");
+
+    assertThat(answerTo("a", new Message.Reserve(true)).view()).isEqualTo(Membership.WELCOME);
+    assertThat(sent(leader.prepare(role, times.now()), Message.Invitation.class)).hasSize(2);
+    pass(1);
+    assertThat(leader.failure()).isEmpty();
+  }
+
+  @Test
+  void replacesADroneThatIsLostDuringSetUp() {
+    reserve("b");
+    hold(120, "a");
+
+    assertThat(sent(idle("c"), Message.Offer.class)).hasSize(1);
+    assertThat(reserve("c")).isEqualTo(Membership.WELCOME);
+  }
+
+  @Test
+  void waitsOneMinuteForAReplacement() {
+    reserve("b");
+    hold(20, "a");
+    leader.prepare(role, times.now());
+    hold(60, "a");
+    assertThat(leader.failure()).isEmpty();
+
+    hold(1, "a");
+
+    assertThat(leader.failure().orElseThrow()).endsWith("only a minute for other drones");
+  }
+
+  @Test
+  void keepsTheDronesOfARunThatIsCancelledInSetUpUntilItIsTornDown() {
+    reserve("b");
+    leader.order(Message.Order.ABORT, "cancelled", times.now());
+    pass(100);
+
+    assertThat(reserve("a")).isEqualTo(Membership.WELCOME);
+    assertThat(only(leader.release(times.now()), Effect.Send.class))
+        .map(Effect.Send::channel)
+        .contains(Times.CHANNELS.drone("a"), Times.CHANNELS.drone("b"));
+  }
+
+  @Test
+  void losesNoDroneAfterTheLoad() {
+    running();
+    hear("a", lastBatch(1, 1));
+    hear("b", lastBatch(1, 1));
+
+    hear("a", new Message.DroneHeartbeat(Message.Phase.RELEASED, 0, 0, 0, List.of()));
+    pass(600);
+
+    assertThat(leader.state()).isEqualTo(State.HOLDING);
+    assertThat(leader.losses()).isEmpty();
+  }
+
+  private void hold(int seconds, String... drones) {
+    for (int i = 0; i < seconds; i++) {
+      List.of(drones).forEach(this::reserve);
+      pass(1);
+    }
+  }
+}
