@@ -105,7 +105,7 @@ public final class Drone implements Runnable, AutoCloseable {
         inbox.next(TICK).ifPresent(bytes -> receive(bytes, false));
         answerRollCalls();
         tick();
-        busy = !isIdle();
+        busy = preparing != null || prepared != null; // a reservation may come to nothing
       }
       isExpectedBack = needsNewJvm() && machine.mayBeInvitedBack();
       if (abortReason == null) {
@@ -208,7 +208,7 @@ public final class Drone implements Runnable, AutoCloseable {
     draining = true;
   }
 
-  /** Tells whether it takes part in a run, from its reservation to its release. */
+  /** Tells whether it takes part in a run, from its preparation to its release. */
   public boolean isBusy() {
     return busy;
   }
