@@ -276,7 +276,9 @@ final class SimDrone extends Participant {
   }
 
   private MetricsSnapshot snapshot(int to) {
-    writer.beforeCut();
+    if (to > cut) { // no write ends after the load
+      writer.beforeCut();
+    }
     MetricsSnapshot snapshot =
         overAt == 0
             ? recorder.cut(to, DroneHealthData.UNKNOWN, 0, 0, 0)
