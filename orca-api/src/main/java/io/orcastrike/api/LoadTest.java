@@ -14,8 +14,11 @@ import java.util.Map;
 public interface LoadTest {
 
   /**
-   * Returns the plan to run. This must be a pure function: the leader and every drone call it with
-   * the same parameters and must get the same plan; a drone whose plan differs is refused.
+   * Returns the plan to run. The leader and every drone call this with the same parameters and must
+   * get the same plan; a drone whose plan differs is refused.
+   *
+   * <p>It is called before the other methods, and may keep parameters in fields for them. It must
+   * have no other side effects.
    *
    * @throws InvalidPlanException from {@link Plan.Builder#build()}, naming every mistake
    * @throws ParameterException if a parameter is missing or has the wrong type
