@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * <p>The run has one place for each drone that it can use, and only a drone with a place prepares
  * the test. A free place goes to the first drone that asks, until preparations have failed too
  * often. Once the run is committed, which it is from its {@code setUp} on, it keeps its drones. It
- * then waits only briefly for others, so that two runs never wait for each other.
+ * then waits long only for drones that are sure to become free, so that two runs never wait for
+ * each other.
  *
  * <p>Used by one thread at a time.
  */
@@ -181,11 +182,21 @@ final class Candidates {
   }
 
   /**
-   * Counts a roll call if the run lacks drones. One that has refused before is no replacement yet.
+   * Counts a roll call if the run lacks more drones than other runs are sure to release. One that
+   * has refused before is no replacement yet.
    */
   void countShortage() {
     long willing = places.stream().filter(each -> !refusals.contains(nameOf(each))).count();
-    shortRollCalls += willing < quorum && !hasFailedTooOften() ? 1 : 0;
+    // Another run can be waiting for this one only before its load, and if this one holds a drone.
+    long expected =
+        statuses()
+            .filter(each -> isBusy(each) && couldJoin(each) && (willing == 0 || hasStarted(each)))
+            .count();
+    shortRollCalls += willing + expected < quorum && !hasFailedTooOften() ? 1 : 0;
+  }
+
+  private static boolean hasStarted(Message.Status status) {
+    return status.state() == DroneInfo.State.RUNNING || status.state() == DroneInfo.State.FINISHING;
   }
 
   /** Tells whether the run lacks drones, and the time for replacing them is over. */

@@ -4,6 +4,7 @@ import static io.orcastrike.core.internal.protocol.Times.only;
 import static io.orcastrike.core.internal.protocol.Times.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine.State;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import java.time.Duration;
@@ -73,6 +74,45 @@ class ReservationTest extends LeaderFixture {
     hold(1, "a");
 
     assertThat(leader.failure().orElseThrow()).endsWith("only a minute for other drones");
+  }
+
+  @Test
+  void waitsLongerForAReplacementThatGeneratesLoad() {
+    refuseAfterSetUp("b");
+    holdWhileOthersAre(DroneInfo.State.RUNNING, "a");
+
+    assertThat(sent(idle("c"), Message.Invitation.class)).isNotEmpty();
+  }
+
+  @Test
+  void waitsLongerForAnyBusyDronesIfItHoldsNone() {
+    refuseAfterSetUp("a", "b");
+    holdWhileOthersAre(DroneInfo.State.RESERVED);
+
+    assertThat(sent(idle("c"), Message.Invitation.class)).isNotEmpty();
+  }
+
+  @Test
+  void doesNotWaitLongerForARunThatMayBeWaitingForIt() {
+    refuseAfterSetUp("b");
+    holdWhileOthersAre(DroneInfo.State.READY, "a");
+
+    assertThat(leader.failure().orElseThrow()).endsWith("only a minute for other drones");
+  }
+
+  private void refuseAfterSetUp(String... drones) {
+    reserve("b");
+    leader.prepare(role, times.now());
+    for (String drone : drones) {
+      hear(drone, new Message.Refuse(drone, "too fast", RefusalKind.OVER_LIMITS));
+    }
+  }
+
+  private void holdWhileOthersAre(DroneInfo.State state, String... held) {
+    for (int second = 0; second < 200; second++) {
+      List.of("c", "d").forEach(drone -> hear(drone, status(drone, state, "another")));
+      hold(1, held);
+    }
   }
 
   @Test
