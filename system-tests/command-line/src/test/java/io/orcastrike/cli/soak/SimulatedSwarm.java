@@ -1,11 +1,13 @@
 package io.orcastrike.cli.soak;
 
 import com.example.SoakPlan;
+import io.orcastrike.core.config.DroneInfo.State;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.fixtures.ManualClock;
 import io.orcastrike.spi.Transport;
@@ -15,12 +17,14 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
  * A transport with simulated drones behind it. Whenever the leader would wait for them, the clock
- * jumps to the end of their next second. Everything runs on the leader's thread.
+ * jumps to the end of their next second. It stands still while the leader sets up or tears down, and
+ * another thread answers the drones.
  */
 final class SimulatedSwarm implements Transport {
   private static final long SECOND = 1_000_000_000L;
@@ -60,7 +64,12 @@ final class SimulatedSwarm implements Transport {
     Envelope received = decode(bytes);
     leader = received.header();
     switch (received.message()) {
-      case Message.RollCall unused -> join();
+      case Message.RollCall unused when drones.isEmpty() -> appear();
+      case Message.Offer unused -> send(droneOf(channel), new Message.Reserve(false));
+      case Message.Invitation unused -> {
+        int drone = droneOf(channel);
+        send(drone, new Message.Join("drone-" + drone, digest, List.of()));
+      }
       case Message.Start start -> {
         if (start.place() == 0) {
           allSend(drone -> new Message.Confirm(start.t0()));
@@ -85,21 +94,29 @@ final class SimulatedSwarm implements Transport {
     }
   }
 
-  private void join() {
+  private static int droneOf(String channel) {
+    return IntStream.range(0, SoakPlan.DRONES).filter(drone -> channel.endsWith(new Identity("d" + drone).process())).findFirst().orElseThrow();
+  }
+
+  private void appear() {
     drones =
         IntStream.range(0, SoakPlan.DRONES)
             .mapToObj(index -> new SimulatedDrone(leader.run(), index, steps))
             .toList();
-    allSend(drone -> new Message.Join("drone-" + drone, digest, List.of()));
+    allSend(drone -> new Message.Status("drone-" + drone, "", State.IDLE, "", "", 0, 0, false, 0));
   }
 
   private void allSend(IntFunction<Message> messages) {
     for (int i = 0; i < drones.size(); i++) {
-      Header header =
+      send(i, messages.apply(i));
+}
+}
+
+private void send(int drone, Message message) {
+Header header =
           new Header(
-              Header.VERSION, leader.run(), leader.leader(), "d" + i, ++sent, clock.wallNanos());
-      toLeader.add(codec.encode(new Envelope(header, messages.apply(i))));
-    }
+              Header.VERSION, leader.run(), leader.leader(), "d" + drone, ++sent, clock.wallNanos());
+      toLeader.add(codec.encode(new Envelope(header, message)));
   }
 
   private void pass(Duration timeout) {
@@ -119,11 +136,16 @@ final class SimulatedSwarm implements Transport {
   @Override
   public Subscription subscribe(String... channels) {
     Queue<byte[]> queue = Channels.isOfDrones(channels[0]) ? toLeader : echoes;
+    Thread leaderThread = Thread.currentThread();
     return new Subscription() {
       @Override
       public Optional<byte[]> next(Duration timeout) {
         if (queue.isEmpty() && timeout.isPositive()) {
-          pass(timeout);
+if (Thread.currentThread().equals(leaderThread)) {
+pass(timeout);
+} else {
+LockSupport.parkNanos(timeout.toNanos());
+}
         }
         return Optional.ofNullable(queue.poll());
       }
