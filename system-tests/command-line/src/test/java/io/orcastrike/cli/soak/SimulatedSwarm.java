@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 
 /**
  * A transport with simulated drones behind it. Whenever the leader would wait for them, the clock
- * jumps to the end of their next second. It stands still while the leader sets up or tears down, and
- * another thread answers the drones.
+ * jumps to the end of their next second. It stands still while the leader sets up or tears down,
+ * and another thread answers the drones.
  */
 final class SimulatedSwarm implements Transport {
   private static final long SECOND = 1_000_000_000L;
@@ -95,7 +95,10 @@ final class SimulatedSwarm implements Transport {
   }
 
   private static int droneOf(String channel) {
-    return IntStream.range(0, SoakPlan.DRONES).filter(drone -> channel.endsWith(new Identity("d" + drone).process())).findFirst().orElseThrow();
+    return IntStream.range(0, SoakPlan.DRONES)
+        .filter(drone -> channel.endsWith(new Identity("d" + drone).process()))
+        .findFirst()
+        .orElseThrow();
   }
 
   private void appear() {
@@ -109,14 +112,14 @@ final class SimulatedSwarm implements Transport {
   private void allSend(IntFunction<Message> messages) {
     for (int i = 0; i < drones.size(); i++) {
       send(i, messages.apply(i));
-}
-}
+    }
+  }
 
-private void send(int drone, Message message) {
-Header header =
-          new Header(
-              Header.VERSION, leader.run(), leader.leader(), "d" + drone, ++sent, clock.wallNanos());
-      toLeader.add(codec.encode(new Envelope(header, message)));
+  private void send(int drone, Message message) {
+    Header header =
+        new Header(
+            Header.VERSION, leader.run(), leader.leader(), "d" + drone, ++sent, clock.wallNanos());
+    toLeader.add(codec.encode(new Envelope(header, message)));
   }
 
   private void pass(Duration timeout) {
@@ -141,11 +144,11 @@ Header header =
       @Override
       public Optional<byte[]> next(Duration timeout) {
         if (queue.isEmpty() && timeout.isPositive()) {
-if (Thread.currentThread().equals(leaderThread)) {
-pass(timeout);
-} else {
-LockSupport.parkNanos(timeout.toNanos());
-}
+          if (Thread.currentThread().equals(leaderThread)) {
+            pass(timeout);
+          } else {
+            LockSupport.parkNanos(timeout.toNanos());
+          }
         }
         return Optional.ofNullable(queue.poll());
       }

@@ -233,6 +233,7 @@ final class Pool {
         boolean wasNotReplaced =
             failure.contains(" refused: ") && failure.endsWith("only a minute for other drones");
         check(!isSound || wasNotReplaced, "every sound run gets its drones", failure);
+        world.counts.notReplaced += isSound ? 1 : 0;
         check(
             !exceedsLimits
                 || (failure.contains("refused: " + TOO_FAST)

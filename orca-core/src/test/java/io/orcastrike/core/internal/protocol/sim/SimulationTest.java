@@ -54,9 +54,10 @@ class SimulationTest {
 
     assertThat(counts.went).isGreaterThan(POOLS);
     assertThat(counts.restarts).isGreaterThan(5 * POOLS);
-    assertThat(counts.askedAgain).isGreaterThan(POOLS / 4); // only within a minute of setUp
+    assertThat(counts.askedAgain).isGreaterThan(POOLS / 2);
     assertThat(counts.overLimits).isGreaterThan(POOLS / 5);
     assertThat(counts.missedExits).isLessThan(counts.runs / 20);
+    assertThat(counts.notReplaced).isLessThan(counts.runs / 50);
   }
 
   /**

@@ -16,6 +16,7 @@ final class Tally {
   int paused;
   int unfit;
   int heldTooLong;
+  int notReplaced;
   int faultyStores;
   int unreportedWrites;
   int restarts;
