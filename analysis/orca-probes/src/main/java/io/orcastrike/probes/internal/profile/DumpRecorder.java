@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.profile;
 
 import java.time.Duration;
 import java.time.Instant;
+import javax.management.MBeanServerConnection;
 
 /**
  * Takes the thread dumps of one JVM. Times are by the leader's wall clock, and nothing before the
@@ -18,4 +19,9 @@ public interface DumpRecorder {
 
   /** Records where a virtual thread kept its carrier while it waited, and for how long. */
   void pinned(Instant time, Site site, Duration duration);
+
+  /** Returns the connection over which to take dumps. Tests wrap it to record what a JVM sends. */
+  default MBeanServerConnection connect(MBeanServerConnection server, int processors) {
+    return server;
+  }
 }

@@ -91,8 +91,9 @@ public final class Sampler {
   }
 
   /** Samples until the latch opens, or a call fails. */
-  public void run(MBeanServerConnection server, int processors, CountDownLatch end)
+  public void run(MBeanServerConnection target, int processors, CountDownLatch end)
       throws IOException, JMException, InterruptedException {
+    MBeanServerConnection server = dumps.connect(target, processors);
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(server, ThreadMXBean.class);
     Instant previous = Instant.now();
     long rest;

@@ -1,0 +1,118 @@
+package io.orcastrike.probes.incidents;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.result.Answer;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Diagnoses recordings of real services, whose faults the README beside them describes. {@code
+ * -Dincidents=FOLDER} makes {@link #matchesTextBesideRecording} read other recordings.
+ */
+@Tag("slow")
+class IncidentsTest {
+  private static final Path FOLDER =
+      Path.of(System.getProperty("incidents", "src/test/resources/incidents"));
+  private static final Map<String, RunReport> REPORTS = new ConcurrentHashMap<>();
+
+  @TempDir Path temporary;
+
+  static List<String> all() throws IOException {
+    try (Stream<Path> files = Files.list(FOLDER)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.endsWith(Incident.SUFFIX))
+          .map(name -> name.replace(Incident.SUFFIX, ""))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private RunReport report(String name) throws Exception {
+    if (!REPORTS.containsKey(name)) {
+      REPORTS.put(
+          name, Replay.report(Incident.read(FOLDER.resolve(name + Incident.SUFFIX)), temporary));
+    }
+    return REPORTS.get(name);
+  }
+
+  private String cause(String name) throws Exception {
+    return text(report(name).answer().cause());
+  }
+
+  private String next(String name) throws Exception {
+    return text(report(name).answer().next());
+  }
+
+  private static String text(List<Answer.Line> lines) {
+    return lines.stream().map(Answer.Line::text).collect(joining("\n"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("all")
+  void matchesTextBesideRecording(String name) throws Exception {
+    RunReport report = report(name);
+    String text =
+        report.verdict()
+            + "\n"
+            + section("Cause", cause(name).lines())
+            + section("Next", next(name).lines().filter(any -> report.verdict() == Verdict.FAILED))
+            + section(
+                "Findings",
+                report.findings().stream()
+                    .map(it -> it.kind() + ": " + it.text().replace("\n", "\n  ")))
+            + section(
+                "Delayed requests",
+                report.requestLocations().stream()
+                    .map(it -> String.format(Locale.ROOT, "%5.1f %s", it.requests(), it.place())))
+            + section("Warnings", report.warnings().stream());
+
+    Path file = FOLDER.resolve(name + ".txt");
+    if ("write".equals(System.getProperty("golden"))) {
+      Files.writeString(file, text);
+    }
+    assertThat(text)
+        .as("%s; -Dgolden=write writes it anew", file)
+        .isEqualTo(Files.readString(file));
+  }
+
+  private static String section(String title, Stream<String> lines) {
+    String body = lines.collect(joining("\n")).indent(2);
+    return body.isEmpty() ? "" : "\n" + title + "\n" + body;
+  }
+
+  @ParameterizedTest
+  @MethodSource("all")
+  void recordingIsSmallAndHasNoPaths(String name) throws IOException {
+    Path file = FOLDER.resolve(name + Incident.SUFFIX);
+
+    assertThat(Files.size(file)).isLessThan(100_000);
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+      assertThat(
+              Pattern.compile("/(home|Users|root|tmp|var|opt|usr)/[\\w/]*")
+                  .matcher(new String(in.readAllBytes(), UTF_8))
+                  .results()
+                  .map(MatchResult::group))
+          .isEmpty();
+    }
+  }
+}
