@@ -112,7 +112,7 @@ final class PageRecorder {
               .formatted(String.join(", ", names)));
     } else if (!sawSeries) {
       recorder.warn(
-          "the page has none of Micrometer's well-known series; name others with --metrics-series"
+          "the page has none of the well-known series; name others with --metrics-series"
               + " (in code: series)");
     }
   }

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 
-/**
- * The values that one page gives: Micrometer's well-known series, queues, and then the author's.
- */
+/** The values that one page gives: the well-known series, queues, and then the author's. */
 final class Readings {
   private static final String START_TIME = "process_start_time_seconds";
   private static final String PROCESS_CPU = "process_cpu_usage";
+  private static final String CPU_TIME = "process_cpu_seconds_total";
+  private static final String RESIDENT = "process_resident_memory_bytes";
   private static final String SYSTEM_CPU = "system_cpu_usage";
   private static final String MEMORY = "jvm_memory_used_bytes";
   private static final String GC_PAUSE = "jvm_gc_pause_seconds_sum";
@@ -38,6 +38,8 @@ final class Readings {
       Set.of(
           START_TIME,
           PROCESS_CPU,
+          CPU_TIME,
+          RESIDENT,
           SYSTEM_CPU,
           MEMORY,
           GC_PAUSE,
@@ -69,6 +71,9 @@ final class Readings {
   /** Beyond this, the calls to all hosts are one series. */
   private static final int MAX_HOSTS = 10;
 
+  /** A page may list many worker processes, which must leave room for its other series. */
+  private static final int MAX_PROCESSES = 8;
+
   /** How many gauges of queues one page gives, and how many timers. */
   private static final int MAX_QUEUES = 12;
 
@@ -91,6 +96,7 @@ final class Readings {
   static Readings of(String source, MetricsPage page, List<SeriesSelector> named) {
     Readings readings = new Readings(source, page);
     readings.addProcess();
+    readings.addStandardProcess();
     readings.addGcPauses();
     readings.addQueues();
     readings.addHttpCalls();
@@ -141,6 +147,21 @@ final class Readings {
       var used = new TargetMetric(source, HEAP.text(), Kind.BYTES, "heap used");
       add(used.withCause(Finding.Kind.HEAP), values(heap).sum());
     }
+  }
+
+  /**
+   * Adds what most Prometheus clients offer. It is neither a cause nor a cost: the process may be a
+   * mere exporter, or a JVM that another probe measures too.
+   */
+  private void addStandardProcess() {
+    if (page.series(PROCESS_CPU).isEmpty()) {
+      page.series(CPU_TIME).stream()
+          .limit(MAX_PROCESSES)
+          .forEach(time -> addRate(metric(time, Kind.NUMBER, "processors in use"), List.of(time)));
+    }
+    page.series(RESIDENT).stream()
+        .limit(MAX_PROCESSES)
+        .forEach(size -> addKnown(metric(size, Kind.BYTES, "resident memory"), page.value(size)));
   }
 
   private void addCpu(SeriesName cpu, String description) {

@@ -298,6 +298,19 @@ class ReadingsTest {
         .record(Duration.ofSeconds(seconds));
   }
 
+  @Test
+  void readsTheStandardCpuTimeUnlessMicrometerHasTheUsage() {
+    String before = "process_resident_memory_bytes 5e7\nprocess_cpu_seconds_total 10\n";
+    String after = "process_resident_memory_bytes 6e7\nprocess_cpu_seconds_total 16\n";
+    String usage = "process_cpu_usage 0.75\n";
+
+    assertThat(values(before, after))
+        .isEqualTo(Map.of("process_resident_memory_bytes", 6e7, "process_cpu_seconds_total", 1.5))
+        .isEqualTo(values(before, after, "process_cpu_seconds_total"));
+    assertThat(values(before + usage, after + usage))
+        .containsOnlyKeys("process_resident_memory_bytes", "process_cpu_usage");
+  }
+
   private void pause(String action, String gc, int millis) {
     registry.timer("jvm.gc.pause", "action", action, "gc", gc).record(millis, MILLISECONDS);
   }
