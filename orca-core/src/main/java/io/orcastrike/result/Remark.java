@@ -5,6 +5,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a reader should know about the result of a threshold, besides its figures and faults. Later
@@ -91,9 +92,13 @@ public sealed interface Remark {
   @Experimental
   record AfterLoad(long count, long total) implements Remark {}
 
-  /** A probe has data for only some of the measured seconds. */
+  /**
+   * A probe has data for only some of the measured seconds.
+   *
+   * @param source whose data is missing; empty if that of all sources is
+   */
   @Experimental
-  record ProbeGap(int covered, int seconds) implements Remark {}
+  record ProbeGap(int covered, int seconds, Optional<String> source) implements Remark {}
 
   /** A probe knows the cost of only a share of the iterations, from 0 to 1. */
   @Experimental

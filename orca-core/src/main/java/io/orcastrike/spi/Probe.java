@@ -120,13 +120,21 @@ public interface Probe {
     /**
      * Returns a new recorder for one of several replicas that the probe watches. It has limits of
      * its own, so the probe must limit the number of replicas. Equal warnings of replicas become
-     * one that names them all. If a replica records nothing, the run's costs are unknown.
+     * one that names them all. If a replica records nothing, the run's costs are unknown, and
+     * thresholds on the series of the others cannot pass. It counts as {@linkplain #present
+     * present} from now on.
      *
      * @param name such as its address
      */
     default Recorder replica(String name) {
       return this;
     }
+
+    /**
+     * Notes whether this replica is a part of the target from now on. Thresholds expect no data
+     * from it while it is not.
+     */
+    default void present(boolean isPresent) {}
 
     /**
      * Notes that a part of the target was not watched for the whole run, so that the run's costs

@@ -122,6 +122,7 @@ public final class RunResults {
   /** Adds what the probes hand over at the end. */
   public void add(ProbeTotals totals) {
     probed = totals;
+    target.add(totals);
   }
 
   /** Returns the first threshold that demands the run to end now. */

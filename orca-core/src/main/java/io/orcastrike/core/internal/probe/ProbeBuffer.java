@@ -128,7 +128,12 @@ public final class ProbeBuffer {
                 .toList(),
             analyses,
             largest,
-            probes.stream().anyMatch(OfProbe::missedReplica));
+            probes.stream().anyMatch(OfProbe::missedReplica),
+            probes.stream()
+                .flatMap(OfProbe::withReplicas)
+                .filter(one -> one.hasData || one.replicas.isEmpty())
+                .map(OfProbe::instance)
+                .toList());
 
     methods.clear();
     return taken;
@@ -158,9 +163,17 @@ public final class ProbeBuffer {
     private final List<OfProbe> replicas = new ArrayList<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<String> misses = new LinkedHashSet<>();
+    private final Set<String> sources = new HashSet<>();
     private boolean hasData;
     private int metrics;
     private boolean sawInfinity;
+    private boolean isPresent = true;
+
+    /** The measured seconds up to the last call of {@link #present}. */
+    private double elapsed = measuredSeconds();
+
+    /** Those of them in which it was absent. */
+    private double absent = elapsed;
 
     OfProbe(String probe, String replica, String type, List<String> secrets) {
       this.credentials = SecretMask.of(secrets);
@@ -321,7 +334,9 @@ public final class ProbeBuffer {
       int number = before == null ? known.size() : before.number();
       Series next = new Series(number, metric.kind(), description);
       known.put(key, next);
-      changed.put(number, new Definition(number, harmless(metric), isSum));
+      TargetMetric shown = harmless(metric);
+      sources.add(shown.source());
+      changed.put(number, new Definition(number, shown, isSum));
       return next;
     }
 
@@ -377,6 +392,25 @@ public final class ProbeBuffer {
       }
     }
 
+    @Override
+    public void present(boolean isPresent) {
+      synchronized (ProbeBuffer.this) {
+        double now = measuredSeconds();
+        absent += this.isPresent ? 0 : now - elapsed;
+        elapsed = now;
+        this.isPresent = isPresent;
+      }
+    }
+
+    ProbeTotals.Instance instance() {
+      present(isPresent); // counts the time since the last call
+      return new ProbeTotals.Instance(
+          mask.apply(nameWith(List.of(replica))),
+          new ProbeResult(type, hasData),
+          Set.copyOf(sources),
+          (int) Math.ceil(absent));
+    }
+
     Stream<OfProbe> withReplicas() {
       return Stream.concat(Stream.of(this), replicas.stream().flatMap(OfProbe::withReplicas));
     }
@@ -402,6 +436,12 @@ public final class ProbeBuffer {
       String at = names.stream().filter(name -> !name.isEmpty()).collect(Collectors.joining(", "));
       return at.isEmpty() ? probe : probe + " at " + at;
     }
+  }
+
+  /** Returns for how long the load has run since the warm-up. */
+  private double measuredSeconds() {
+    double now = start == null ? 0 : seconds(start, Instant.EPOCH.plusNanos(clock.wallNanos()));
+    return Math.max(0, Math.min(now, loadTo) - measuredFrom);
   }
 
   private static List<String> key(TargetMetric metric) {

@@ -4,6 +4,7 @@ import io.orcastrike.result.CostResult;
 import io.orcastrike.result.ProbeResult;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What the probes hand over only at the end of a run, since it is too large for the journal.
@@ -11,15 +12,26 @@ import java.util.Map;
  * @param analyses with what the probes have stored in them
  * @param methods that account for a cost, by the cost's name
  * @param missedReplica whether a replica was not watched for the whole run
+ * @param instances what the probes were asked to watch
  */
 public record ProbeTotals(
     List<ProbeResult> probes,
     Analyses analyses,
     Map<String, List<CostResult.Method>> methods,
-    boolean missedReplica) {
+    boolean missedReplica,
+    List<Instance> instances) {
+  /**
+   * A replica, or the target of a probe without replicas.
+   *
+   * @param probe the type of its probe, and whether that recorded anything of this instance
+   * @param sources of its series
+   * @param absentSeconds after the warm-up, before it came or after it left
+   */
+  public record Instance(String name, ProbeResult probe, Set<String> sources, int absentSeconds) {}
+
   /** Returns the totals of a run without probes, or one that was recovered from its journal. */
   public static ProbeTotals none() {
-    return new ProbeTotals(List.of(), new Analyses(), Map.of(), false);
+    return new ProbeTotals(List.of(), new Analyses(), Map.of(), false, List.of());
   }
 
   /**

@@ -52,6 +52,7 @@ public final class TargetHistory {
   private int end;
 
   private int lastStart;
+  private List<ProbeTotals.Instance> instances = List.of();
 
   /** The seconds in a slot, a power of two. */
   private int grain = 1;
@@ -118,6 +119,16 @@ public final class TargetHistory {
         }
       }
     }
+  }
+
+  /** Adds what the probes hand over at the end. */
+  public void add(ProbeTotals totals) {
+    instances = totals.instances();
+  }
+
+  /** Returns what the probes were asked to watch; nothing until they have stopped. */
+  public List<ProbeTotals.Instance> instances() {
+    return instances;
   }
 
   /** Returns the seconds of the run so far. */

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.probe.ProbeTotals.Instance;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
@@ -10,10 +11,13 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -21,7 +25,10 @@ import java.util.function.Predicate;
  * without warm-up.
  */
 record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
-  /** The share of the measured seconds that a series must cover to pass. */
+  /**
+   * The share of the measured seconds that a series must cover to pass. Those in which its replica
+   * was absent count as covered.
+   */
   private static final double MIN_COVERED = 0.8;
 
   /** A probe may miss the first and the last second. */
@@ -52,15 +59,38 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
       }
       return result.build();
     }
-    int measured = run.target().seconds() - from;
-    int covered = all.stream().mapToInt(TargetEvaluator::seconds).min().orElseThrow();
-    if (covered + EDGES < MIN_COVERED * measured) {
-      return result
-          .state(State.INCONCLUSIVE)
-          .remark(new Remark.ProbeGap(covered, measured))
-          .build();
-    }
+    gap(all, run.target().instances(), run.target().seconds() - from)
+        .ifPresent(gap -> result.state(State.INCONCLUSIVE).remark(gap));
     return result.build();
+  }
+
+  /** Returns a gap that is too long: in all series together, in one, or of an unread instance. */
+  private static Optional<Remark> gap(
+      List<TargetSeries> all, List<Instance> instances, int measured) {
+    double needed = MIN_COVERED * measured;
+    BitSet covered = new BitSet();
+    all.forEach(each -> each.points().forEach(it -> covered.set(it.fromSecond(), it.toSecond())));
+    if (covered.cardinality() + EDGES < needed) {
+      return Optional.of(new Remark.ProbeGap(covered.cardinality(), measured, Optional.empty()));
+    }
+    Set<String> probes = new HashSet<>();
+    for (TargetSeries series : all) {
+      String source = series.metric().source();
+      Optional<Instance> owner =
+          instances.stream().filter(each -> each.sources().contains(source)).findFirst();
+      owner.ifPresent(it -> probes.add(it.probe().type()));
+      int absent = owner.map(Instance::absentSeconds).orElse(0);
+      if (seconds(series) + absent + EDGES < needed) {
+        return Optional.of(
+            new Remark.ProbeGap(seconds(series), measured - absent, Optional.of(source)));
+      }
+    }
+    // An unread JMX port says nothing about the series of a metrics page.
+    return instances.stream()
+        .filter(each -> !each.probe().hasData() && probes.contains(each.probe().type()))
+        .filter(each -> each.absentSeconds() < needed)
+        .findFirst()
+        .map(it -> new Remark.ProbeGap(0, measured - it.absentSeconds(), Optional.of(it.name())));
   }
 
   @Override

@@ -143,8 +143,13 @@ public final class ThresholdWording {
           "%s of %s ended after the load, which a throughput leaves out"
               .formatted(count(it.count()), count(it.total()));
       case Remark.ProbeGap it ->
-          "the probe has data for only %s of %s s"
-              .formatted(count(it.covered()), count(it.seconds()));
+          "the probe has %s%s"
+              .formatted(
+                  it.covered() == 0
+                      ? "no data"
+                      : "data for only %s of %s s"
+                          .formatted(count(it.covered()), count(it.seconds())),
+                  it.source().map(" from "::concat).orElse(""));
       case Remark.CostGap it ->
           "the probe has data for only " + Formats.percent(it.covered()) + " of the iterations";
       case Remark.WorstSeries it -> "in " + it.name() + " of " + it.source();

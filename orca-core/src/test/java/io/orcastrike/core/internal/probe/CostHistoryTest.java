@@ -164,7 +164,9 @@ class CostHistoryTest {
           Map.of());
     }
     costs.end();
-    return costs.results(new ProbeTotals(probes, new Analyses(), Map.of(), false)).getFirst();
+    return costs
+        .results(new ProbeTotals(probes, new Analyses(), Map.of(), false, List.of()))
+        .getFirst();
   }
 
   private void warmUp(int seconds) {

@@ -8,12 +8,17 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.probe.ProbeBatch;
+import io.orcastrike.core.internal.probe.ProbeTotals;
 import io.orcastrike.result.FailurePeriod;
+import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +38,58 @@ class TargetEvaluatorTest {
     run.results()
         .add(new ProbeBatch(List.of(new ProbeBatch.Definition(0, cpu, false)), samples, List.of()));
     return run.result();
+  }
+
+  /** A replica that was read from one second until another, and absent for some seconds. */
+  private record Pod(String probe, int from, int to, int absent) {}
+
+  /** Returns the result of a run of 100 s, in which all that was read is within the limit. */
+  private static ThresholdResult resultOf(Pod... pods) {
+    ScriptedRun run =
+        ScriptedRun.of(LoadProfile.arrivalRate(Rate.perSecond(1)).hold(ofSeconds(100)), CPU)
+            .seconds(100, s -> s.iterations(1, 0, 10));
+    List<ProbeTotals.Instance> instances = new ArrayList<>();
+    for (int i = 0; i < pods.length; i++) {
+      Pod pod = pods[i];
+      String name = "pod" + i;
+      var cpu = new TargetMetric(name, "cpu", TargetMetric.Kind.SHARE, "cpu");
+      var sample = new ProbeBatch.Sample(i, pod.from, pod.to, 0.1, 1, 0.1);
+      run.results()
+          .add(
+              new ProbeBatch(
+                  List.of(new ProbeBatch.Definition(i, cpu, false)), List.of(sample), List.of()));
+      var probe = new ProbeResult(pod.probe, pod.to > pod.from);
+      instances.add(new ProbeTotals.Instance(name, probe, Set.of(name), pod.absent));
+    }
+    run.results()
+        .add(new ProbeTotals(List.of(), ProbeTotals.none().analyses(), Map.of(), false, instances));
+    return run.result();
+  }
+
+  @Test
+  void isInconclusiveIfAReplicaWasNeverRead() {
+    Pod read = new Pod("page", 0, 100, 0);
+
+    assertThat(resultOf(read, new Pod("page", 0, 0, 0)).explanation())
+        .contains("the probe has no data from pod1");
+    assertThat(resultOf(read, new Pod("page", 0, 0, 79)).state()).isEqualTo(State.INCONCLUSIVE);
+    assertThat(resultOf(read, new Pod("jvm", 0, 0, 0)).state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void passesDuringARollingDeployment() {
+    Pod old = new Pod("page", 0, 50, 40);
+    Pod successor = new Pod("page", 45, 100, 30);
+    Pod stillStarting = new Pod("page", 0, 0, 90);
+
+    assertThat(resultOf(old, successor, stillStarting).state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void isInconclusiveIfALateReplicaFellSilentOrWasTheOnlyOne() {
+    assertThat(resultOf(new Pod("page", 0, 100, 0), new Pod("page", 50, 60, 50)).explanation())
+        .contains("the probe has data for only 10 of 50 s from pod1");
+    assertThat(resultOf(new Pod("page", 50, 100, 50)).state()).isEqualTo(State.INCONCLUSIVE);
   }
 
   @Test
