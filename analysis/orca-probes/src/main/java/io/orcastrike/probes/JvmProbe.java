@@ -17,8 +17,8 @@ import java.util.Optional;
  * {@linkplain Cost bytes and processor time} of an iteration, unless the target is this JVM.
  * Nothing is installed in the target.
  *
- * <p>If the host of a JMX port has several addresses, each is watched as a replica, up to 16 in a
- * run.
+ * <p>An address is one JVM. With the prefix {@code dns+}, as in {@code dns+shop-pods:9010}, each IP
+ * address of the host is watched as a replica, up to 16 in a run.
  *
  * <p>Of the target's answers, it deserializes only the JDK's classes that JMX needs. That filter
  * applies to the probe's connections alone.
@@ -135,11 +135,10 @@ public final class JvmProbe implements Probe {
   @Override
   public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
     Replicas.Watcher watcher =
-        (replica, own) ->
-            Session.start(replica.map(target::at).orElse(target), samples, packages, own);
-    Optional<String> host = target.host();
+        (replica, own) -> Session.start(target.at(replica), samples, packages, own);
+    Optional<String> host = target.replicatedHost();
     return host.isPresent()
         ? Replicas.watch(host.get(), recorder, watcher)
-        : watcher.start(Optional.empty(), recorder);
+        : Session.start(target, samples, packages, recorder);
   }
 }

@@ -10,7 +10,6 @@ import io.orcastrike.probes.internal.prometheus.SeriesSelector;
 import io.orcastrike.probes.internal.replica.Replicas;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -26,13 +25,14 @@ import javax.net.ssl.SSLContext;
  * Orca.test(ShopTest::new).probe(PrometheusProbe.of("http://shop:8080/actuator/prometheus"))
  * }</pre>
  *
- * <p>It records Micrometer's series for CPU, heap, garbage collection and Tomcat, the queues and
- * calls of any library, plus those that thresholds or {@link #series} name. Counters are recorded
- * as rates per second, and as {@linkplain Cost costs} per iteration. A page may have 10 MB and take
- * 10 s; redirects are not followed. Failed scrapes cost one warning.
+ * <p>It records the process's CPU and memory, Micrometer's series for heap, garbage collection and
+ * Tomcat, the queues and calls of any library, plus those that thresholds or {@link #series} name.
+ * Counters are recorded as rates per second, and as {@linkplain Cost costs} per iteration. A page
+ * may have 10 MB and take 10 s; redirects are not followed. Failed scrapes cost one warning.
  *
- * <p>If the URL's host has several addresses, each is scraped as a replica, up to 16 in a run,
- * unless the page is read through a proxy.
+ * <p>A URL is one page. With the prefix {@code dns+}, as in {@code
+ * dns+http://shop-pods:8081/metrics}, each IP address of the host is scraped as a replica, without
+ * a proxy, up to 16 in a run.
  *
  * <p>Immutable: each setting returns a copy.
  */
@@ -125,15 +125,13 @@ public final class PrometheusProbe implements Probe {
 
   @Override
   public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
-    Optional<String> host = endpoint.host();
+    Optional<String> host = endpoint.replicatedHost();
     return host.isPresent()
-        ? Replicas.watch(host.get(), recorder, this::scrape)
-        : scrape(Optional.empty(), recorder);
+        ? Replicas.watch(host.get(), recorder, (replica, own) -> scrape(endpoint.at(replica), own))
+        : scrape(endpoint, recorder);
   }
 
-  private Scraper scrape(Optional<InetAddress> replica, Recorder recorder)
-      throws InterruptedException {
-    MetricsEndpoint page = replica.map(endpoint::at).orElse(endpoint);
+  private Scraper scrape(MetricsEndpoint page, Recorder recorder) throws InterruptedException {
     Scraper scraper = new Scraper(page, series, recorder, INTERVAL, TIMEOUT);
     scraper.start();
     return scraper;

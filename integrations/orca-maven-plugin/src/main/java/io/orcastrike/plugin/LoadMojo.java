@@ -26,7 +26,10 @@ abstract class LoadMojo extends OrcaMojo {
   @Parameter(property = "orca.out")
   private @Nullable String out;
 
-  /** The JVM to watch: its URL on this machine, its JMX port as HOST:PORT, or its process id. */
+  /**
+   * The JVM to watch: its URL on this machine, its JMX port as HOST:PORT, or its process id.
+   * dns+HOST:PORT watches each address of the host.
+   */
   @Parameter(property = "orca.jvm")
   private @Nullable String jvm;
 

@@ -4,6 +4,7 @@ import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.probes.internal.replica.Replicas;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -39,7 +40,7 @@ public final class JmxTarget {
   /** Where the JVM is. */
   private sealed interface Place {}
 
-  private record Jmx(JmxHost host, int port) implements Place {}
+  private record Jmx(JmxHost host, int port, boolean hasReplicas) implements Place {}
 
   private record Pid(long id) implements Place {}
 
@@ -58,7 +59,7 @@ public final class JmxTarget {
     this.requiresTls = requiresTls;
   }
 
-  /** Parses the URL of a service, {@code HOST:PORT} of JMX, or a process id. */
+  /** Parses the URL of a service, {@code [dns+]HOST:PORT} of JMX, or a process id. */
   public static JmxTarget parse(String text) {
     return new JmxTarget(place(text), List.of(), false);
   }
@@ -70,15 +71,18 @@ public final class JmxTarget {
     if (URL.matcher(text).matches()) {
       return new Service(Target.of(text));
     }
-    Matcher address = ADDRESS.matcher(text);
+    boolean hasReplicas = text.startsWith(Replicas.PREFIX);
+    Matcher address = ADDRESS.matcher(text.substring(hasReplicas ? Replicas.PREFIX.length() : 0));
     if (!address.matches() || Integer.parseInt(address.group(2)) > 65_535) {
       throw new IllegalArgumentException(
-          "the JVM must be a URL, HOST:PORT or a process id, "
+          (hasReplicas
+                  ? "the replicas of a JVM must be dns+HOST:PORT, "
+                  : "the JVM must be a URL, HOST:PORT or a process id, ")
               + (text.contains("@")
                   ? "without user and password"
                   : "was \"" + Addresses.rejected(text) + "\""));
     }
-    return new Jmx(new JmxHost(address.group(1)), Integer.parseInt(address.group(2)));
+    return new Jmx(new JmxHost(address.group(1)), Integer.parseInt(address.group(2)), hasReplicas);
   }
 
   /** Returns a copy that logs in. */
@@ -96,22 +100,24 @@ public final class JmxTarget {
     return new JmxTarget(place, login, true);
   }
 
-  /** Returns the host of a JMX port, which may stand for several replicas. */
-  public Optional<String> host() {
-    return place instanceof Jmx jmx ? Optional.of(jmx.host().name()) : Optional.empty();
+  /** Returns the host of a JMX port, if all its replicas were asked for. */
+  public Optional<String> replicatedHost() {
+    return place instanceof Jmx jmx && jmx.hasReplicas()
+        ? Optional.of(jmx.host().name())
+        : Optional.empty();
   }
 
-  /** Returns a copy for one address of the {@link #host}. */
+  /** Returns a copy for one address of the {@link #replicatedHost}. */
   public JmxTarget at(InetAddress replica) {
     Jmx all = (Jmx) place;
     JmxHost one = new JmxHost(all.host().name(), Optional.of(replica));
-    return new JmxTarget(new Jmx(one, all.port()), login, requiresTls);
+    return new JmxTarget(new Jmx(one, all.port(), false), login, requiresTls);
   }
 
   /** Returns {@code shop:9010} or {@code pid 4711}. A service has the host and port of its URL. */
   public String name() {
     return switch (place) {
-      case Jmx(JmxHost host, int port) -> host.shown() + ":" + port;
+      case Jmx jmx -> jmx.host().shown() + ":" + jmx.port();
       case Pid(long id) -> "pid " + id;
       case Service(Target address) -> address.toString();
     };

@@ -8,8 +8,6 @@ import io.orcastrike.probes.internal.replica.Replicas;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.Proxy;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -55,24 +53,35 @@ public final class MetricsEndpoint {
     }
   }
 
+  /** What the URL's host stands for. */
+  private enum Host {
+    TARGET,
+    ALL_REPLICAS,
+    ONE_REPLICA
+  }
+
   private final URI url;
   private final @Nullable String authorization;
   private final @Nullable SSLContext tls;
-  private final boolean isReplica;
+  private final Host host;
 
   private MetricsEndpoint(
-      URI url, @Nullable String authorization, @Nullable SSLContext tls, boolean isReplica) {
-    this.isReplica = isReplica;
+      URI url, @Nullable String authorization, @Nullable SSLContext tls, Host host) {
+    this.host = host;
     this.url = url;
     this.authorization = authorization;
     this.tls = tls;
   }
 
-  /** Parses a URL. Errors do not repeat it, since it may hold a password. */
+  /**
+   * Parses a URL, perhaps after {@code dns+}. Errors do not repeat it, since it may hold a
+   * password.
+   */
   public static MetricsEndpoint of(String text) {
+    boolean hasReplicas = text.startsWith(Replicas.PREFIX);
     URI url;
     try {
-      url = new URI(text);
+      url = new URI(text.substring(hasReplicas ? Replicas.PREFIX.length() : 0));
     } catch (URISyntaxException e) {
       throw invalid(e.getReason().toLowerCase(Locale.ROOT));
     }
@@ -86,7 +95,7 @@ public final class MetricsEndpoint {
     if (url.getHost() == null || url.getPort() > 65_535) {
       throw invalid("no valid host and port");
     }
-    return new MetricsEndpoint(url, null, null, false);
+    return new MetricsEndpoint(url, null, null, hasReplicas ? Host.ALL_REPLICAS : Host.TARGET);
   }
 
   private static IllegalArgumentException invalid(String reason) {
@@ -97,20 +106,17 @@ public final class MetricsEndpoint {
 
   /** Returns a copy that sends this Authorization header. */
   public MetricsEndpoint authorizedBy(String header) {
-    return new MetricsEndpoint(url, header, tls, isReplica);
+    return new MetricsEndpoint(url, header, tls, host);
   }
 
   /** Returns a copy that uses this context for HTTPS. */
   public MetricsEndpoint using(SSLContext context) {
-    return new MetricsEndpoint(url, authorization, context, isReplica);
+    return new MetricsEndpoint(url, authorization, context, host);
   }
 
-  /** Returns the URL's host, which may stand for several replicas, unless a proxy resolves it. */
-  public Optional<String> host() {
-    ProxySelector proxies = ProxySelector.getDefault();
-    boolean isDirect =
-        proxies == null || proxies.select(url).stream().allMatch(Proxy.NO_PROXY::equals);
-    return isDirect ? Optional.of(url.getHost()) : Optional.empty();
+  /** Returns the URL's host, if all its replicas were asked for. */
+  public Optional<String> replicatedHost() {
+    return host == Host.ALL_REPLICAS ? Optional.of(url.getHost()) : Optional.empty();
   }
 
   /** Returns a copy for one address of the host. A certificate must still name the host. */
@@ -119,7 +125,8 @@ public final class MetricsEndpoint {
     URI direct = URI.create(url.getScheme() + "://" + Replicas.literal(replica) + rest);
     try {
       SSLContext trusted = tls == null ? SSLContext.getDefault() : tls;
-      return new MetricsEndpoint(direct, authorization, NamedTls.of(trusted, url.getHost()), true);
+      return new MetricsEndpoint(
+          direct, authorization, NamedTls.of(trusted, url.getHost()), Host.ONE_REPLICA);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("cannot load the JVM's TLS settings", e);
     }
@@ -148,7 +155,7 @@ public final class MetricsEndpoint {
 
   HttpClient newClient() {
     HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    if (isReplica) {
+    if (host == Host.ONE_REPLICA) {
       client.proxy(HttpClient.Builder.NO_PROXY); // http.nonProxyHosts has the name, not the address
     }
     return (tls == null ? client : client.sslContext(tls)).build();

@@ -129,9 +129,10 @@ final class Rates {
     if (Math.abs(sample.startTime() - startTime) > START_SLACK) {
       double millis = sample.startTime() * 1_000 - (double) from.toEpochMilli();
       if (sample.startTime() < startTime || millis < -START_SLACK * 1_000) {
-        recorder.warn(
-            "different processes answered, so rates have gaps; unless the target"
-                + " restarted, use the address of each instance instead of a load balancer's");
+        recorder.missed(
+            "different processes answered, so rates have gaps and costs are unknown; unless the"
+                + " target restarted, use the address of each instance instead of a load"
+                + " balancer's, or dns+URL if the host has an address for each");
         return false;
       }
       recorder.warn("the target restarted");

@@ -6,27 +6,25 @@ import io.orcastrike.spi.Probe.Recorder;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Watches each address of a host name during one run, from when it appears until it disappears. As
- * long as the name has had only one address, it is watched by that name.
+ * Watches each address of a host name during one run, from when it appears until it disappears.
  *
  * <p>Safe for use by many threads.
  */
 public final class Replicas implements AutoCloseable {
+  /** Asks for all replicas of the address that follows, as in Thanos and Mimir. */
+  public static final String PREFIX = "dns+";
+
   /** In a whole run, since the result keeps the series of those that have left. */
   static final int MAX = 16;
 
@@ -36,9 +34,9 @@ public final class Replicas implements AutoCloseable {
   private static final String TOO_MANY =
       "only the first " + MAX + " replicas are watched, so costs per iteration are unknown";
 
-  /** Starts to watch one replica, or the host by its name if no address is given. */
+  /** Starts to watch one replica. */
   public interface Watcher {
-    AutoCloseable start(Optional<InetAddress> address, Recorder recorder)
+    AutoCloseable start(InetAddress address, Recorder recorder)
         throws IOException, InterruptedException;
   }
 
@@ -56,9 +54,11 @@ public final class Replicas implements AutoCloseable {
   private final Thread follower = daemon().unstarted(this::follow);
 
   // Guarded by this.
-  private final Set<InetAddress> seen = new HashSet<>();
   private final Map<InetAddress, Recorder> recorders = new HashMap<>();
   private final List<Watch> watches = new ArrayList<>();
+
+  /** Stands for all replicas beyond {@link #MAX}. */
+  private @Nullable Recorder unwatched;
 
   /**
    * Prepares to watch.
@@ -76,12 +76,11 @@ public final class Replicas implements AutoCloseable {
   /**
    * Returns when each present replica has been tried. Later ones are noticed when the JVM's DNS
    * cache expires, whose settings belong to the application.
-   *
-   * @throws IOException if the host has at most one address, and cannot be watched
    */
   public static Replicas watch(String host, Recorder recorder, Watcher watcher)
-      throws IOException, InterruptedException {
-    return new Replicas(host, Replicas::lookUp, Duration.ofSeconds(1), recorder, watcher).start();
+      throws InterruptedException {
+    Resolver dns = name -> List.of(InetAddress.getAllByName(name));
+    return new Replicas(host, dns, Duration.ofSeconds(1), recorder, watcher).start();
   }
 
   /** Returns an address as it is written before a port. */
@@ -90,24 +89,10 @@ public final class Replicas implements AutoCloseable {
     return address instanceof Inet6Address ? "[" + text + "]" : text;
   }
 
-  /** This machine's own name may have an address for each of its networks. */
-  private static List<InetAddress> lookUp(String host) throws IOException {
-    List<InetAddress> all = List.of(InetAddress.getAllByName(host));
-    for (InetAddress address : all) {
-      if (all.size() == 1 || NetworkInterface.getByInetAddress(address) == null) {
-        return all;
-      }
-    }
-    return List.of(all.getFirst());
-  }
-
-  Replicas start() throws IOException, InterruptedException {
+  Replicas start() throws InterruptedException {
     List<InetAddress> found = resolve(host);
-    if (found.size() <= 1) {
-      AutoCloseable session = watcher.start(Optional.empty(), recorder);
-      synchronized (this) {
-        begin(new Watch(Optional.empty(), recorder, () -> session));
-      }
+    if (found.isEmpty()) {
+      recorder.warn("the host had no address at the start; check that the leader can resolve it");
     }
     try {
       for (Watch watch : update(found, false)) {
@@ -127,7 +112,7 @@ public final class Replicas implements AutoCloseable {
       List<InetAddress> all = resolver.addresses(name);
       return all.stream().filter(one -> one.getClass() == all.getFirst().getClass()).toList();
     } catch (IOException e) {
-      return List.of(); // if the host is really unknown, its watcher says so
+      return List.of();
     }
   }
 
@@ -144,48 +129,43 @@ public final class Replicas implements AutoCloseable {
   }
 
   private synchronized void noteUnseen(List<InetAddress> found) {
-    List<InetAddress> unseen = found.stream().filter(one -> !seen.contains(one)).toList();
-    if (unseen.isEmpty() || seen.size() + unseen.size() == 1) {
-      return;
-    }
-    if (seen.size() < MAX) {
-      recorder.replica(literal(unseen.getFirst())).missed(CHANGED);
-    } else {
-      recorder.missed(TOO_MANY);
-    }
+    found.stream()
+        .filter(address -> unwatched == null && !recorders.containsKey(address))
+        .findFirst()
+        .ifPresent(address -> recorder.replica(literal(address)).missed(CHANGED));
   }
 
   /** Starts and stops watches to match a lookup, unless that has failed, and returns them. */
   private synchronized List<Watch> update(List<InetAddress> found, boolean isLate) {
-    found.stream().takeWhile(any -> seen.size() < MAX).forEach(seen::add);
-    if (seen.size() > 1 && !found.isEmpty() && closing.getCount() > 0) {
+    if (!found.isEmpty() && closing.getCount() > 0) {
       watches.removeIf(watch -> !watch.thread.isAlive());
-      for (Watch watch : watches) {
-        if (watch.address.filter(found::contains).isEmpty()) {
-          watch.leave();
-        }
-      }
+      watches.stream().filter(watch -> !found.contains(watch.address)).forEach(Watch::leave);
       for (InetAddress address : found) {
-        if (!seen.contains(address)) {
-          recorder.missed(TOO_MANY);
-        } else if (watches.stream()
-            .noneMatch(watch -> watch.address.equals(Optional.of(address)))) {
+        if (watches.stream().noneMatch(watch -> watch.address.equals(address))) {
           add(address, isLate);
         }
+      }
+      recorders.forEach((address, own) -> own.present(found.contains(address)));
+      if (unwatched != null) {
+        unwatched.present(!recorders.keySet().containsAll(found));
       }
     }
     return List.copyOf(watches);
   }
 
   private void add(InetAddress address, boolean isLate) {
+    if (recorders.size() == MAX && !recorders.containsKey(address)) {
+      if (unwatched == null) {
+        unwatched = recorder.replica("further addresses");
+        unwatched.missed(TOO_MANY);
+      }
+      return;
+    }
     Recorder own = recorders.computeIfAbsent(address, any -> recorder.replica(literal(address)));
     if (isLate) {
       own.missed(CHANGED);
     }
-    begin(new Watch(Optional.of(address), own, () -> watcher.start(Optional.of(address), own)));
-  }
-
-  private void begin(Watch watch) {
+    Watch watch = new Watch(address, own);
     watches.add(watch);
     watch.thread.start();
   }
@@ -219,18 +199,16 @@ public final class Replicas implements AutoCloseable {
 
   /** One replica, on a thread of its own, so that a frozen one holds up no other. */
   private final class Watch {
-    final Optional<InetAddress> address;
+    final InetAddress address;
     final Recorder own;
-    final Callable<AutoCloseable> session;
     final CountDownLatch tried = new CountDownLatch(1);
     final CountDownLatch over = new CountDownLatch(1);
     final Thread thread = daemon().unstarted(this::run);
     volatile boolean hasLeft;
 
-    Watch(Optional<InetAddress> address, Recorder own, Callable<AutoCloseable> session) {
+    Watch(InetAddress address, Recorder own) {
       this.address = address;
       this.own = own;
-      this.session = session;
     }
 
     void leave() {
@@ -258,7 +236,7 @@ public final class Replicas implements AutoCloseable {
 
     @SuppressWarnings("try") // the session is only closed
     private boolean attempt(boolean isLate) throws InterruptedException {
-      try (AutoCloseable started = session.call()) {
+      try (AutoCloseable started = watcher.start(address, own)) {
         if (isLate) {
           own.missed(CHANGED);
         }

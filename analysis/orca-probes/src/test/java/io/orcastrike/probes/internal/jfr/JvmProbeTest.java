@@ -64,6 +64,14 @@ class JvmProbeTest {
   }
 
   @Test
+  void hasReplicasOnlyIfAsked() {
+    assertThat(JmxTarget.parse("shop:9010").replicatedHost()).isEmpty();
+    assertThat(JmxTarget.parse("dns+shop:9010").withTls().replicatedHost()).contains("shop");
+    assertThatThrownBy(() -> JvmProbe.of("dns+http://shop:8080"))
+        .hasMessageContaining("must be dns+HOST:PORT");
+  }
+
+  @Test
   void rejectsPatternForPackage() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> JvmProbe.of(4711).packages("com.acme", "org.acme.*"))

@@ -197,6 +197,7 @@ class ScraperTest {
   @ValueSource(
       strings = {
         "http://me:s3cret@shop/",
+        "dns+http://me:s3cret@shop/",
         "me:s3cret@shop",
         "http://me:s3cret^@shop",
         "http://me:s3cret/x@shop"

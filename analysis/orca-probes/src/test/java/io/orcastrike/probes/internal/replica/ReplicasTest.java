@@ -12,7 +12,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,26 +53,41 @@ class ReplicasTest {
   }
 
   @Test
-  void watchesDualStackHostByItsName() throws Exception {
+  void watchesDualStackHostOnce() throws Exception {
     start(A, "::1");
-    assertThat(watched).containsExactly("shop");
+    assertThat(watched).containsExactly(A);
     assertThat(warnings()).isEmpty();
   }
 
   @Test
-  void keepsTheNameIfItsFirstAddressComesLate() throws Exception {
+  void watchesAFirstAddressThatComesLate() throws Exception {
     start();
     resolveTo(A);
-    assertThat(watched).containsExactly("shop");
-    assertThat(warnings()).isEmpty();
+    awaitWatched(A);
+    assertThat(warnings())
+        .containsExactly(
+            "shop:80: the host had no address at the start; check that the leader can resolve it",
+            "shop:80 at 127.0.0.1" + CHANGED);
   }
 
   @Test
-  void namesBothReplicasOnceThereIsASecond() throws Exception {
+  void notesWhichReplicasWereAbsent() throws Exception {
+    start(A, B);
+    run.begin(Clock.system().wallNanos());
+    resolveTo(A, C);
+    run.stop(() -> false);
+
+    assertThat(run.takeTotals().instances())
+        .extracting(each -> each.absentSeconds() > 0)
+        .containsExactly(false, true, true);
+  }
+
+  @Test
+  void keepsWatchingTheFirstReplicaWhenASecondComes() throws Exception {
     start(A);
     resolveTo(A, B);
     awaitWatched(A, B);
-    assertThat(warnings()).containsExactly("shop:80 at 127.0.0.1, 127.0.0.2" + CHANGED);
+    assertThat(warnings()).containsExactly("shop:80 at 127.0.0.2" + CHANGED);
   }
 
   @Test
@@ -125,7 +139,7 @@ class ReplicasTest {
     start(A);
     uncached = List.of(A, B);
     assertThat(warnings())
-        .containsExactly("shop:80: scrapes failed", "shop:80 at 127.0.0.2" + CHANGED);
+        .containsExactly("shop:80 at 127.0.0.1: scrapes failed", "shop:80 at 127.0.0.2" + CHANGED);
   }
 
   @Test
@@ -133,6 +147,8 @@ class ReplicasTest {
     start(IntStream.rangeClosed(1, 17).mapToObj(n -> "127.0.0." + n).toArray(String[]::new));
     assertThat(watched).hasSize(16);
     assertThat(warnings()).singleElement().asString().contains("only the first 16 replicas");
+    assertThat(run.takeTotals().instances().getLast().name())
+        .isEqualTo("shop:80 at further addresses");
   }
 
   private void start(String... addresses) throws InterruptedException {
@@ -180,9 +196,8 @@ class ReplicasTest {
       return found;
     }
 
-    private AutoCloseable watch(Optional<InetAddress> address, Recorder recorder)
-        throws IOException {
-      String name = address.map(Replicas::literal).orElse("shop");
+    private AutoCloseable watch(InetAddress address, Recorder recorder) throws IOException {
+      String name = Replicas.literal(address);
       if (refusing.contains(name)) {
         throw new IOException("connection refused");
       }
