@@ -23,6 +23,13 @@ public interface Finding {
     return evidence().isEmpty() ? culprit() : culprit() + "\n" + String.join("\n", evidence());
   }
 
+  /**
+   * Returns what to do about it, if the evidence says more than its kind. The wording may change.
+   */
+  default Optional<String> remedy() {
+    return Optional.empty();
+  }
+
   /** Returns what the requests spent their time on. */
   Kind kind();
 

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 public record FindingData(
     String culprit,
     List<String> evidence,
+    Optional<String> remedy,
     Finding.Kind kind,
     Optional<String> method,
     OptionalLong line,
@@ -39,6 +40,7 @@ public record FindingData(
     return new FindingData(
         it.culprit(),
         it.evidence(),
+        it.remedy(),
         it.kind(),
         it.method(),
         it.line(),

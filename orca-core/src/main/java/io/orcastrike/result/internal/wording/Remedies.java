@@ -5,13 +5,18 @@ import io.orcastrike.result.Finding;
 import java.util.List;
 import java.util.Optional;
 
-/** What to do about each kind of finding. The guide to diagnosis says more about each. */
+/**
+ * What to do about each kind of finding, unless it has its own remedy. The guide to diagnosis says
+ * more about each.
+ */
 public final class Remedies {
   private Remedies() {}
 
   /** Returns the step against the first of some findings, if there is one. */
   public static Optional<List<Line>> of(List<Finding> findings) {
-    return findings.stream().findFirst().map(it -> NextSteps.say(of(it)));
+    return findings.stream()
+        .findFirst()
+        .map(it -> NextSteps.say(it.remedy().orElseGet(() -> of(it))));
   }
 
   private static String of(Finding finding) {

@@ -25,9 +25,6 @@ final class Accounting {
   /** What fewer dumps show may be chance, however many threads they have. */
   static final int MIN_SAMPLES = 3;
 
-  private static final String IN_FRONT =
-      ", either in the service or in front of it, for example at a proxy's rate limit";
-
   private final double delayed;
   private final RequestLines lines;
   private final Queues queues;
@@ -107,18 +104,13 @@ final class Accounting {
             || pool.filter(each -> each.threads().activity() == Activity.HTTP).isPresent();
     double behind =
         hasLimit ? unseen + (ofLimit.isPresent() ? queued : 0) + (delaysCalls ? calling : 0) : 0;
-    String rest =
-        ofLimit
-            .map(Queues.Queue::text)
-            .orElse(Suspect.were(behind, "request") + " waiting without a thread");
+    Link rest =
+        ofLimit.map(Queues.Queue::link).orElse(new Link.Threadless(behind, lines.stoodStill()));
 
     List<Suspect> suspects = new ArrayList<>(lines.suspects());
-    boolean mayBeInFront = lines.stoodStill() && ofLimit.isEmpty();
-    lines
-        .atLimit(behind)
-        .ifPresent(it -> suspects.add(it.and(mayBeInFront ? rest + IN_FRONT : rest)));
+    lines.atLimit(behind).ifPresent(it -> suspects.add(it.delaying(rest)));
     pool.map(it -> lines.follow(it, workers() + behind))
-        .ifPresent(it -> suspects.add(hasLimit ? it.and(rest) : it));
+        .ifPresent(it -> suspects.add(hasLimit ? it.delaying(rest) : it));
     if (ofLimit.isEmpty()) {
       // A full queue turns the other requests away, or makes them wait in front of it.
       queue
@@ -143,11 +135,11 @@ final class Accounting {
 
   /** Returns the calls to another service, if they are a cause, with any notable queue. */
   Optional<Suspect> slowCalls() {
-    Optional<String> before =
-        queue.filter(any -> queued >= NOTABLE * delayed).map(Queues.Queue::text);
+    Optional<Link> before =
+        queue.filter(any -> queued >= NOTABLE * delayed).map(Queues.Queue::link);
     return calls
         .map(it -> queues.suspect(it, calling / delayed))
         .filter(it -> it.share() >= HALF)
-        .map(it -> before.map(it::and).orElse(it));
+        .map(it -> before.map(it::delaying).orElse(it));
   }
 }

@@ -5,7 +5,6 @@ import static io.orcastrike.probes.internal.diagnosis.Accounting.MIN_SAMPLES;
 import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
 import static java.util.stream.Collectors.groupingBy;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.probes.internal.profile.ThreadDump.Pool;
@@ -90,12 +89,5 @@ record BusyPool(String source, String pool, long limit, Threads threads) {
   /** Tells whether the pool's threads mostly wait for yet other threads. */
   boolean passesOn() {
     return threads.activity() == Activity.THREAD;
-  }
-
-  /** Returns {@code kept mailer at its limit of 2 threads}. */
-  String action() {
-    return limit == 0
-        ? "kept threads of %s busy".formatted(pool)
-        : "kept %s at its limit of %s".formatted(pool, Formats.plural(limit, "thread"));
   }
 }

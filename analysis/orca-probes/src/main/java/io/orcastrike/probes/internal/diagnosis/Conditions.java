@@ -3,7 +3,7 @@ package io.orcastrike.probes.internal.diagnosis;
 import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
 import static java.util.Comparator.comparingDouble;
 
-import io.orcastrike.api.internal.Formats;
+import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.Profile;
@@ -57,8 +57,44 @@ final class Conditions {
                     .thenComparingDouble(one -> -one.share()))
             .filter(one -> mentioned.add(one.blame().kind()))
             .toList();
-    List<String> lines = all.stream().flatMap(one -> one.lines().stream()).toList();
-    return all.stream().findFirst().map(first -> first.with(lines, first.blame()));
+    return all.stream().reduce((first, next) -> first.noting(next.chain().getLast()));
+  }
+
+  /**
+   * Notes a lack of memory behind a full pool or queue, or a lack of processors unless the chain
+   * ends at threads that need none.
+   */
+  static Suspect withShortage(
+      Suspect cause, List<TargetSeries> series, List<Evidence> evidence, SlowSeconds seconds) {
+    if (!cause.isPoolOrQueue()) {
+      return cause;
+    }
+    boolean mayCompute =
+        cause
+            .lastThreads()
+            .map(it -> it.activity() == Activity.RUNNING || it.activity() == Activity.QUEUE)
+            .orElse(true);
+    Stream<Link> lacking =
+        evidence.stream()
+            .filter(
+                one ->
+                    switch (one.metric().cause()) {
+                      case GARBAGE_COLLECTION -> matters(one, seconds);
+                      case CPU_THROTTLING -> mayCompute && one.slow() >= Accounting.NOTABLE;
+                      case CPU ->
+                          mayCompute
+                              && one.metric().kind() == TargetMetric.Kind.SHARE
+                              && one.slow() >= FULL;
+                      default -> false;
+                    })
+            .filter(one -> one.metric().source().equals(cause.metric().source()))
+            .sorted(Comparator.comparing(one -> one.metric().cause() == Kind.CPU))
+            .map(one -> new Link.Measured(one.metric(), one.slow()));
+    return fullHeap(series, seconds)
+        .map(heap -> heap.chain().getLast())
+        .or(lacking::findFirst)
+        .map(cause::noting)
+        .orElse(cause);
   }
 
   /** Tells whether a finding is about throttling that explains too little of the slowness. */
@@ -79,10 +115,7 @@ final class Conditions {
 
   private static Suspect suspect(Evidence one, List<Evidence> all) {
     return one.metric().cause() == Kind.CPU_CONTENTION
-        ? new Suspect(
-            one.metric(),
-            "the target had to share its machine's CPU with other processes",
-            one.slow())
+        ? new Suspect(new Link.Measured(one.metric(), one.slow()), one.slow())
         : one.suspect(Math.min(1, one.slow()), all);
   }
 
@@ -123,11 +156,9 @@ final class Conditions {
         .map(
             heap -> {
               double used = fullness(heap, end);
-              String text =
-                  "the heap was still %s full after garbage collection"
-                      .formatted(Formats.percent(used));
+              Link full = new Link.Measured(heap.metric(), used);
               Suspect.Blame blame = new Suspect.Blame(Kind.HEAP, "");
-              return new Suspect(heap.metric(), List.of(text), used, blame).on(bySource);
+              return new Suspect(heap.metric(), List.of(full), used, blame).on(bySource);
             });
   }
 

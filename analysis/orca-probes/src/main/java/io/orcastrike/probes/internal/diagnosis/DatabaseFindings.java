@@ -3,162 +3,209 @@ package io.orcastrike.probes.internal.diagnosis;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
 
-import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.probes.internal.diagnosis.Suspect.Blame;
+import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.State;
-import io.orcastrike.probes.internal.profile.DatabaseRecorder.Usage;
 import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.TargetMetric;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
- * Names the statement that was running in the slow seconds, or waiting for a lock. If another
- * finding already shows requests waiting for the database, the statement is added to that finding.
+ * Continues a chain that ends in a watched database, to the statement or lock that took the time.
  */
 final class DatabaseFindings {
   /** More sessions than a single background job has. */
   private static final double SEVERAL = 1.5;
 
-  /** A statement that runs this often for each request is probably in a loop. */
-  private static final int MANY_CALLS = 10;
-
-  private static final int MAX_STATEMENT = 200;
+  /** Code that sends statements, and turns their rows into objects. */
+  private static final Pattern CLIENT =
+      Pattern.compile(
+          "org\\.(postgresql|hibernate(?!\\.validator)|jooq|springframework\\.jdbc)\\.");
 
   /**
    * What sessions spent their time on.
    *
-   * @param lines the evidence as clauses, the culprit first
+   * @param end their statement with its figures, if it has any and is not blocked; else the
+   *     sessions
    * @param share of the delayed requests that it could account for, 0 to 1
-   * @param ofConnections the share of the connections that it occupied
    * @param fillsPool whether it occupied most connections, so that requests may queue for one
    * @param isNotable whether it stands out from the database's usual work
    */
   private record Cause(
       String source,
-      State state,
-      String statement,
-      List<String> lines,
+      Link.Sessions sessions,
+      Link end,
       double share,
-      double ofConnections,
       boolean fillsPool,
       boolean isNotable) {}
 
-  private DatabaseFindings() {}
+  private final SlowSeconds seconds;
+  private final List<DatabaseHistory> databases;
+  private final Optional<Cause> busiest;
+  private final Optional<Link.Statement> wasteful;
+
+  private DatabaseFindings(SlowSeconds seconds, List<DatabaseHistory> databases) {
+    this.seconds = seconds;
+    this.databases = databases;
+    Optional<Cause> cause = cause(seconds, databases);
+    busiest =
+        cause.filter(Cause::isNotable).isEmpty() && seconds.neverFast()
+            ? cause(seconds.withoutFast(), databases)
+            : cause;
+    wasteful =
+        databases.stream()
+            .flatMap(each -> new StatementFlaws(each, seconds).mostWasteful().stream())
+            .findFirst();
+  }
 
   /** Returns the suspects with what the databases add to them, the most important first. */
   static List<Suspect> addTo(
       List<Suspect> others, SlowSeconds seconds, List<DatabaseHistory> databases) {
-    Optional<Cause> cause = cause(seconds, databases);
-    if (cause.filter(Cause::isNotable).isEmpty() && seconds.neverFast()) {
-      cause = cause(seconds.withoutFast(), databases);
-    }
-    return cause.map(one -> addTo(others, one)).orElse(others).stream()
-        .map(
-            one ->
-                databases.stream()
-                    .flatMap(each -> habit(one.blame(), seconds, each).stream())
-                    .findFirst()
-                    .map(one::and)
-                    .orElse(one))
-        .toList();
+    return new DatabaseFindings(seconds, databases).continueOneOf(others);
   }
 
-  /** Returns what wastes a database's time or connections, although no statement is slow. */
-  private static Optional<String> habit(
-      Blame blame, SlowSeconds seconds, DatabaseHistory database) {
-    if (blame.kind() == Kind.CONNECTION_POOL && blame.site().isEmpty()) {
-      Map<Session, Double> sessions = mean(database, seconds.isSlow());
-      double all = sum(sessions);
-      sessions.keySet().removeIf(session -> session.state() != State.IDLE_IN_TRANSACTION);
-      return Optional.of(sessions)
-          .filter(idle -> sum(idle) > Math.max(SEVERAL, Accounting.HALF * all))
-          .map(
-              idle ->
-                  "in the database, %s idle in a transaction after %s"
-                      .formatted(
-                          Suspect.were(sum(idle), "session"),
-                          shown(largest(by(idle, Session::statement)))));
-    }
-    double requests =
-        SlowSeconds.mean(
-            seconds.slow(), second -> 1.0 * second.slot().requests() / second.slot().seconds());
-    return database.rates(seconds.isSlow(), Usage::calls).entrySet().stream()
-        .filter(
-            any ->
-                blame.kind() == Kind.STATEMENT
-                    || blame.resource().equals(DatabaseRecorder.POSTGRESQL))
-        .filter(calls -> !known(calls.getKey()).isEmpty())
-        .filter(calls -> requests > 0 && calls.getValue() >= MANY_CALLS * requests)
-        .max(Map.Entry.comparingByValue())
-        .map(
-            calls ->
-                "the database ran %s about %s times for each request"
-                    .formatted(
-                        shown(calls.getKey()),
-                        Formats.count(Math.round(calls.getValue() / requests))));
-  }
-
-  private static List<Suspect> addTo(List<Suspect> others, Cause cause) {
+  private List<Suspect> continueOneOf(List<Suspect> others) {
     List<Suspect> all = new ArrayList<>(others);
     // If statements occupy most connections, those connections have not leaked.
-    all.removeIf(each -> each.blame().kind() == Kind.CONNECTION_LEAK && cause.fillsPool);
-    List<Suspect> symptoms = all.stream().filter(each -> leadsTo(each.blame(), cause)).toList();
-    Optional<Suspect> start =
-        symptoms.stream().min(comparing(each -> each.blame().site().isEmpty()));
-    if (start.isEmpty() && (!cause.isNotable || cause.share < Accounting.HALF)) {
-      return others;
-    }
-    Kind kind = cause.state == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT;
-    Blame blame = new Blame(kind, known(cause.statement));
-    TargetMetric metric = DatabaseHistory.metric(cause.source, cause.state);
-    Suspect alone = new Suspect(metric, cause.lines, cause.share, blame);
-    // Rank the statement below any finding that names an unrelated method. The dumps show the
-    // requests there, while the statement may come from another client of the database.
-    Predicate<Suspect> comesLater =
+    all.removeIf(
         each ->
-            symptoms.contains(each)
-                || (start.isEmpty() && each.blame().site().isEmpty() && each.share() < cause.share);
-    int place = (int) all.stream().takeWhile(comesLater.negate()).count();
-    all.add(place, start.map(its -> join(its, alone)).orElse(alone));
-    start.ifPresent(all::remove);
+            each.blame().kind() == Kind.CONNECTION_LEAK
+                && busiest.filter(Cause::fillsPool).isPresent());
+    List<Suspect> symptoms = all.stream().filter(each -> end(each).isPresent()).toList();
+    if (symptoms.isEmpty()) {
+      busiest
+          .filter(it -> it.isNotable && it.share >= Accounting.HALF)
+          .ifPresent(it -> addAlone(it, all));
+    } else {
+      Suspect start = Collections.min(symptoms, comparing(each -> each.blame().site().isEmpty()));
+      int place = all.indexOf(symptoms.getFirst());
+      all.remove(start);
+      all.add(place, continued(start, end(start).orElseThrow()));
+    }
+    all.replaceAll(each -> idleTransactions(each).map(each::noting).orElse(each));
     return all;
   }
 
-  private static Suspect join(Suspect start, Suspect end) {
-    Blame blame = start.blame();
-    // A pool that is simply too small is also full of running statements. So the pool keeps the
-    // blame, unless the statements wait for a lock. The same holds for any other limit.
-    if (blame.kind() != Kind.NETWORK_IO && end.blame().kind() != Kind.DATABASE_LOCK) {
-      return start.with(Suspect.concat(start.lines(), end.lines()), blame);
+  /**
+   * Ranks a statement below any method in which requests were seen, since it may be another
+   * client's.
+   */
+  private static void addAlone(Cause cause, List<Suspect> all) {
+    long place =
+        all.stream()
+            .takeWhile(each -> each.blame().site().isPresent() || each.share() >= cause.share)
+            .count();
+    TargetMetric metric = DatabaseHistory.metric(cause.source, cause.sessions.usual().state());
+    all.add((int) place, new Suspect(metric, List.of(cause.end), cause.share, blame(cause.end)));
+  }
+
+  /** Returns what a chain leads to in the database, if anything. */
+  private Optional<Link> end(Suspect start) {
+    Optional<Threads> threads = start.lastThreads();
+    if (threads.isEmpty()) {
+      return busiest
+          .filter(Cause::isNotable)
+          .map(Cause::end)
+          .or(() -> wasteful)
+          .filter(any -> start.blame().kind() == Kind.CONNECTION_POOL);
     }
-    return start.with(
-        Suspect.concat(end.lines(), start.lines()),
-        new Blame(end.blame().kind(), end.blame().resource(), blame.site(), blame.handler()));
+    if (!isUsedBy(threads.get())) {
+      // The rows may be what the threads compute with.
+      return wasteful
+          .filter(
+              it ->
+                  it.flaw() == Link.Flaw.RETURNS_TOO_MUCH
+                      && threads.get().activity() == Activity.RUNNING)
+          .map(Link.class::cast);
+    }
+    // Time inside the database points to a statement, and time outside it to round trips and rows.
+    double needed =
+        (wasteful.isPresent() ? Accounting.HALF : Accounting.NOTABLE) * threads.get().count();
+    return busiest
+        .filter(it -> it.sessions.count() >= needed)
+        .filter(it -> wasteful.isEmpty() || !it.sessions.usual().statement().startsWith("COMMIT"))
+        .map(Cause::end)
+        .or(() -> wasteful);
+  }
+
+  /** Tells whether most of the threads wait for PostgreSQL, or compute in its client. */
+  static boolean isUsedBy(Threads threads) {
+    return threads
+        .only(
+            thread ->
+                thread.resource().equals(DatabaseRecorder.POSTGRESQL)
+                    || (thread.activity() == Activity.RUNNING
+                        && thread.frames().stream()
+                            .anyMatch(at -> CLIENT.matcher(at.type()).lookingAt())))
+        .isMostOf(threads);
+  }
+
+  private static Suspect continued(Suspect start, Link end) {
+    Blame own = blame(end);
+    return own.kind() == Kind.DATABASE_LOCK || takesBlame(end, start)
+        ? start.leadingTo(
+            end,
+            new Blame(own.kind(), own.resource(), start.blame().site(), start.blame().handler()))
+        : start.noting(end);
   }
 
   /**
-   * Tells whether a finding is a symptom of the cause in the database. If the dumps show which
-   * method held the pool's connections, the cause must occupy a notable share of them.
+   * A pool that is simply too small is also full of statements, so only one with a flaw takes its
+   * blame.
    */
-  private static boolean leadsTo(Blame blame, Cause cause) {
-    return switch (blame.kind()) {
-      case NETWORK_IO, THREAD_POOL, EVENT_LOOP, CARRIER_THREAD ->
-          blame.resource().equals(DatabaseRecorder.POSTGRESQL);
-      case CONNECTION_POOL ->
-          cause.isNotable && (blame.site().isEmpty() || cause.ofConnections >= Accounting.NOTABLE);
-      default -> false;
+  private static boolean takesBlame(Link end, Suspect start) {
+    Kind kind = start.blame().kind();
+    if (!start.isPoolOrQueue() && kind != Kind.CPU) {
+      return kind == Kind.NETWORK_IO;
+    }
+    // A job may well go through many rows. And without dumps, it is unknown where the time went.
+    boolean delaysRequests =
+        start.lastThreads().filter(DatabaseFindings::isUsedBy).isPresent()
+            && !(start.chain().getLast() instanceof Link.Holding it && it.holders().areJobs());
+    return end instanceof Link.Statement statement
+        && switch (statement.flaw()) {
+          case NONE -> false;
+          case READS_TOO_MUCH -> true;
+          case REPEATED, RETURNS_TOO_MUCH -> delaysRequests;
+        };
+  }
+
+  private static Blame blame(Link end) {
+    return switch (end) {
+      case Link.Statement it -> new Blame(Kind.STATEMENT, it.text());
+      case Link.Sessions it ->
+          new Blame(
+              it.usual().state() == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT,
+              known(it.usual().statement()));
+      default -> throw new IllegalArgumentException("not in a database: " + end);
     };
+  }
+
+  /** Returns the sessions that waste most connections of a pool whose holders are unknown. */
+  private Optional<Link> idleTransactions(Suspect pool) {
+    if (pool.blame().kind() != Kind.CONNECTION_POOL || pool.blame().site().isPresent()) {
+      return Optional.empty();
+    }
+    for (DatabaseHistory database : databases) {
+      Map<Session, Double> sessions = mean(database, seconds.isSlow());
+      double all = sum(sessions);
+      sessions.keySet().removeIf(session -> session.state() != State.IDLE_IN_TRANSACTION);
+      if (sum(sessions) > Math.max(SEVERAL, Accounting.HALF * all)) {
+        return Optional.of(new Link.Sessions(largest(sessions), sum(sessions)));
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<Cause> cause(SlowSeconds seconds, List<DatabaseHistory> databases) {
@@ -200,14 +247,22 @@ final class DatabaseFindings {
             || (ofWaiting >= 0.5 && excess <= 1.5 * seconds.waiting());
     slow.keySet().removeIf(session -> !group(session).equals(group));
     String statement = largest(by(slow, Session::statement));
+    Session blocker =
+        largest(by(slow, session -> Optional.ofNullable(session.blocker()))).orElse(null);
+    Link.Sessions sessions =
+        new Link.Sessions(new Session(group.state(), statement, blocker), count);
+    Link end =
+        new StatementFlaws(database, seconds)
+            .of(statement)
+            .filter(any -> group.state() == State.RUNNING)
+            .map(Link.class::cast)
+            .orElse(sessions);
     return Optional.of(
         new Cause(
             database.source(),
-            group.state(),
-            statement,
-            describe(group.state(), statement, slow),
+            sessions,
+            end,
             Math.min(1, Math.max(ofWaiting, fillsPool ? ofConnections : 0)),
-            ofConnections,
             fillsPool,
             isNotable));
   }
@@ -222,41 +277,9 @@ final class DatabaseFindings {
         session.state(), session.state() == State.RUNNING ? session.statement() : "", null);
   }
 
-  private static List<String> describe(
-      State state, String statement, Map<Session, Double> sessions) {
-    String subject = "in the database, " + Suspect.were(sum(sessions), "session");
-    if (state == State.RUNNING) {
-      return List.of(subject + " running " + shown(statement));
-    }
-    String blocker = largest(by(sessions, DatabaseFindings::blocker));
-    String waiting = subject + " waiting for a lock in " + shown(statement);
-    return blocker.isEmpty() ? List.of(waiting) : List.of(blocker, waiting);
-  }
-
-  private static String blocker(Session session) {
-    Session blocker = session.blocker();
-    if (blocker == null) {
-      return "";
-    }
-    return "the holder of a database lock was "
-        + switch (blocker.state()) {
-          case RUNNING -> "running " + shown(blocker.statement());
-          case BLOCKED -> "in a deadlock, in " + shown(blocker.statement());
-          case IDLE_IN_TRANSACTION -> "idle in a transaction after " + shown(blocker.statement());
-          case IDLE -> "idle outside a transaction, as with an advisory lock";
-          case MAINTAINING -> "a process of the server, such as autovacuum";
-        };
-  }
-
   /** Returns an empty text for the entry that stands for many statements. */
   private static String known(String statement) {
     return statement.equals(StatementResult.OTHER) ? "" : statement;
-  }
-
-  private static String shown(String statement) {
-    return known(statement).isEmpty()
-        ? "a statement whose text is unknown"
-        : '"' + TextClipper.statement(statement, MAX_STATEMENT) + '"';
   }
 
   /**

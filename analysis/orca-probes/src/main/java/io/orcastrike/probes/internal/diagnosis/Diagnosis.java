@@ -51,54 +51,53 @@ record Diagnosis(
       return new Diagnosis(List.of(), List.of(), List.of(), List.of(), List.of());
     }
     SlowSeconds seconds = SlowSeconds.of(load, failed);
+    List<Evidence> evidence = Evidence.of(series, seconds);
+    Queues queues = new Queues(series, evidence, seconds);
     List<Profile> profiles =
-        dumps.stream().filter(DumpHistory::sawLoad).map(one -> profile(one, seconds)).toList();
-    List<Suspect> found =
+        dumps.stream()
+            .filter(DumpHistory::sawLoad)
+            .map(one -> profile(one, seconds, queues))
+            .toList();
+    List<Finding> found =
         new ArrayList<>(
             dumps.stream()
                 .flatMap(one -> RequestLines.deadlock(one).stream())
                 .limit(MAX_DEADLOCKS)
+                .map(Suspect::finding)
                 .toList());
     List<Fault> warnings = new ArrayList<>();
     Leaks.of(load, series)
         .forEach(text -> warnings.add(new Fault.Message(Fault.Topic.DIAGNOSIS, text)));
     if (seconds.slow().isEmpty()) {
-      return new Diagnosis(findings(found), List.of(), profiles, warnings, List.of());
+      return new Diagnosis(found, List.of(), profiles, warnings, List.of());
     }
 
-    List<Evidence> evidence = Evidence.of(series, seconds);
-    Queues queues = new Queues(series, evidence, seconds);
     SlownessCauses causes = new SlownessCauses(seconds, evidence, queues, dumps, databases);
     if (causes.list().isEmpty() && seconds.neverFast()) {
       SlownessCauses ofWholeRun =
           new SlownessCauses(seconds.withoutFast(), evidence, queues, dumps, databases);
       causes = ofWholeRun.list().isEmpty() ? causes : ofWholeRun;
     }
-    causes.list().forEach(one -> found.add(one.and(seconds.when())));
+    for (Suspect cause : causes.list()) {
+      found.add(Conditions.withShortage(cause, series, evidence, seconds).finding(seconds.when()));
+    }
     Optional<Suspect> conditions = Conditions.of(series, evidence, seconds);
     if (found.isEmpty() && conditions.filter(Conditions::isMildThrottling).isPresent()) {
-      conditions = Optional.of(conditions.get().and(causes.whyUnknown()));
+      found.add(conditions.get().finding(causes.whyUnknown(), seconds.when()));
+    } else {
+      conditions.ifPresent(one -> found.add(one.finding(seconds.when())));
     }
-    conditions.ifPresent(one -> found.add(one.and(seconds.when())));
     Set<String> silent = silent(series, evidence);
     List<String> unknown = tooFewDumps(dumps, seconds, silent);
     if (!silent.isEmpty()) {
       unknown.add("no data came from " + String.join(" or ", silent) + " " + seconds.when());
     } else if (unknown.isEmpty()
-        && found.stream().allMatch(one -> one.blame().kind() == Finding.Kind.CPU_CONTENTION)) {
+        && found.stream().allMatch(one -> one.kind() == Finding.Kind.CPU_CONTENTION)) {
       unknown.add(causes.whyUnknown());
     }
     unknown.stream().map(Fault.CauseUnknown::new).forEach(warnings::add);
     return new Diagnosis(
-        findings(found),
-        causes.locations(),
-        profiles,
-        warnings,
-        Conditions.disturbances(evidence, profiles));
-  }
-
-  private static List<Finding> findings(List<Suspect> suspects) {
-    return suspects.stream().map(Suspect::finding).toList();
+        found, causes.locations(), profiles, warnings, Conditions.disturbances(evidence, profiles));
   }
 
   /** Returns the sources that sent nothing in the slow seconds. */
@@ -127,12 +126,12 @@ record Diagnosis(
     return warnings;
   }
 
-  private static Profile profile(DumpHistory history, SlowSeconds seconds) {
+  private static Profile profile(DumpHistory history, SlowSeconds seconds, Queues queues) {
     int from = seconds.load().getFirst().fromSecond();
     int to = seconds.load().getLast().toSecond();
     IntPredicate slow = RequestLines.slowSeconds(history, seconds);
     IntPredicate fast =
         seconds.slow().isEmpty() ? second -> second >= from && second < to : seconds.isFast();
-    return history.profile(slow, fast, to, Places.of(history.of(slow), history.of(fast)));
+    return history.profile(slow, fast, to, Places.of(history.of(slow), history.of(fast), queues));
   }
 }

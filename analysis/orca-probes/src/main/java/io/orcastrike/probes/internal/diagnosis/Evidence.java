@@ -3,7 +3,6 @@ package io.orcastrike.probes.internal.diagnosis;
 import static io.orcastrike.probes.internal.diagnosis.SlowSeconds.mean;
 import static java.util.stream.Collectors.toMap;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
@@ -97,19 +96,8 @@ record Evidence(
 
   /** Returns a suspect that quotes this series, and names its source if there are several. */
   Suspect suspect(double share, List<Evidence> all) {
-    return new Suspect(metric, text(slow), share).on(inAllSources(all, Evidence::slow));
-  }
-
-  /** Describes a value of this series. */
-  String text(double value) {
-    String description = metric.description();
-    return switch (metric.kind()) {
-      case WAITING, RUNNING -> Suspect.threadsWere(value) + " " + description;
-      case PENDING -> Suspect.were(value, "call") + " " + description;
-      case PAUSED ->
-          "the target was " + description + " for " + Formats.percent(value) + " of the time";
-      default -> description + " was at " + Formats.percent(value);
-    };
+    return new Suspect(new Link.Measured(metric, slow), share)
+        .on(inAllSources(all, Evidence::slow));
   }
 
   private static List<Second> covered(List<Second> seconds, Map<Integer, Double> values) {

@@ -1,6 +1,5 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
@@ -12,9 +11,9 @@ import java.util.stream.DoubleStream;
 /**
  * A reason why requests could not get a thread.
  *
- * @param text a clause, such as {@code an event loop was blocked}
+ * @param threads the number at which the busy threads stood still; 0 for other limits
  */
-record Limit(Kind kind, String text) {
+record Limit(Kind kind, long threads) {
   /**
    * A number stands still if this share of its samples is within {@link #TOLERANCE} of the median.
    */
@@ -42,21 +41,20 @@ record Limit(Kind kind, String text) {
     }
 
     if (holdsIn(dumps, ThreadDump::blocksEventLoop, BLOCKED)) {
-      return Optional.of(new Limit(Kind.EVENT_LOOP, "an event loop was blocked"));
+      return Optional.of(new Limit(Kind.EVENT_LOOP, 0));
     }
     if (!mostHaveNoThread) {
       return Optional.empty();
     }
     if (holdsIn(dumps, ThreadDump::blocksCarriers, Accounting.HALF)) {
-      return Optional.of(new Limit(Kind.CARRIER_THREAD, "all carrier threads were busy"));
+      return Optional.of(new Limit(Kind.CARRIER_THREAD, 0));
     }
     long level =
         steadyLevel(
             dumps.stream().mapToDouble(dump -> Threads.of(List.of(dump)).only(selected).count()));
-    String text = "requests were limited to " + Formats.plural(level, "thread");
     boolean wasHigher = Threads.of(fast).only(selected).count() > (1 + TOLERANCE) * level;
     return level > 0 && !wasHigher
-        ? Optional.of(new Limit(Kind.THREAD_POOL, text))
+        ? Optional.of(new Limit(Kind.THREAD_POOL, level))
         : Optional.empty();
   }
 

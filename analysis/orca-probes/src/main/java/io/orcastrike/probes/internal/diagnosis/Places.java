@@ -21,12 +21,15 @@ final class Places {
   private Places() {}
 
   /** Returns the places with the most threads in the slow dumps of one JVM, the fullest first. */
-  static List<Place> of(List<ThreadDump> slow, List<ThreadDump> fast) {
+  static List<Place> of(List<ThreadDump> slow, List<ThreadDump> fast, Queues queues) {
     Map<Key, Threads> usual = byPlace(fast);
     return byPlace(slow).entrySet().stream()
         .sorted(Comparator.comparingDouble(each -> -each.getValue().count()))
         .limit(MAX_PLACES)
-        .map(each -> place(each.getKey(), each.getValue(), usual))
+        .map(
+            each ->
+                place(
+                    each.getKey(), each.getValue(), holders(each.getValue(), slow, queues), usual))
         .toList();
   }
 
@@ -48,8 +51,13 @@ final class Places {
         });
   }
 
-  private static Place place(Key key, Threads threads, Map<Key, Threads> usual) {
-    Threads holders = threads.blockers();
+  private static Threads holders(Threads waiting, List<ThreadDump> dumps, Queues queues) {
+    return waiting.activity().waitsForPool()
+        ? Holders.ofPool(waiting.resource(), dumps, queues.mostInUse(waiting, dumps)).all()
+        : waiting.blockers();
+  }
+
+  private static Place place(Key key, Threads threads, Threads holders, Map<Key, Threads> usual) {
     Optional<String> holder =
         holders.count() > 0 && !holders.site().label().equals(threads.site().label())
             ? Optional.of(holders.site().label())

@@ -2,9 +2,9 @@ package io.orcastrike.probes.internal.diagnosis;
 
 import static java.util.Comparator.comparingDouble;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
 import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -49,8 +50,8 @@ final class Queues {
       return fullest.metric().description();
     }
 
-    String text() {
-      return fullest.text(length);
+    Link link() {
+      return new Link.Measured(fullest.metric(), length);
     }
 
     boolean isForConnections() {
@@ -165,21 +166,21 @@ final class Queues {
 
   Suspect suspect(Queue queue, double share) {
     TargetMetric metric = queue.fullest.metric();
-    String users =
+    OptionalDouble users =
         evidence.stream()
             .filter(each -> countsUsers(each.metric(), metric.resource()))
             .filter(each -> each.metric().source().equals(metric.source()))
-            .map(each -> ", which had %s in use".formatted(Formats.count(Math.round(each.slow()))))
-            .findFirst()
-            .orElse("");
-    return new Suspect(metric, queue.text() + users, share).on(queue.bySource);
+            .mapToDouble(Evidence::slow)
+            .findFirst();
+    return new Suspect(new Link.Measured(metric, queue.length, users), share).on(queue.bySource);
   }
 
   /**
-   * Returns the most that a pool lent in any slow second; 0 if that is unknown. Threads wait only
-   * while the pool is at its peak, which an average would hide.
+   * Returns the most that the awaited pool lent in any slow second; 0 if that is unknown. Threads
+   * wait only while the pool is at its peak, which an average would hide.
    */
-  double mostInUse(String pool) {
+  double mostInUse(Threads waiting, List<ThreadDump> dumps) {
+    String pool = of(waiting, dumps).map(TargetMetric::resource).orElse(waiting.resource());
     IntPredicate isSlow = seconds.isSlow();
     return series.stream()
         .filter(one -> countsUsers(one.metric(), pool))
@@ -196,13 +197,28 @@ final class Queues {
         && metric.resource().equals(pool);
   }
 
-  /** Returns how the metrics describe the wait for a pool, which includes its size. */
-  Optional<String> description(String pool) {
-    return evidence.stream()
+  /**
+   * Returns the metric that counts the threads that wait for a pool. The dumps may know a
+   * database's pool only by its class, so the names may differ if each side shows a wait for just
+   * one pool.
+   */
+  Optional<TargetMetric> of(Threads waiting, List<ThreadDump> dumps) {
+    List<Evidence> pools =
+        evidence.stream()
+            .filter(each -> countsRequests(each.metric()))
+            .filter(each -> each.metric().cause() == Finding.Kind.CONNECTION_POOL)
+            .toList();
+    List<TargetMetric> awaited =
+        pools.stream().filter(each -> each.slow() >= MIN_GROWTH).map(Evidence::metric).toList();
+    boolean isOnlyPool =
+        waiting.activity() == Activity.POOL
+            && awaited.stream().map(TargetMetric::resource).distinct().count() == 1
+            && dumps.stream().flatMap(dump -> dump.users().keySet().stream()).distinct().count()
+                == 1;
+    return pools.stream()
         .map(Evidence::metric)
-        .filter(each -> countsRequests(each) && each.cause() == Finding.Kind.CONNECTION_POOL)
-        .filter(each -> each.resource().equals(pool))
-        .map(TargetMetric::description)
-        .findFirst();
+        .filter(each -> each.resource().equals(waiting.resource()))
+        .findFirst()
+        .or(() -> awaited.stream().filter(any -> isOnlyPool).findFirst());
   }
 }

@@ -2,10 +2,7 @@ package io.orcastrike.probes.internal.diagnosis;
 
 import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
 import static io.orcastrike.probes.internal.diagnosis.Accounting.MIN_SAMPLES;
-import static io.orcastrike.probes.internal.diagnosis.Suspect.threadsWere;
-import static java.util.stream.Collectors.joining;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.diagnosis.Suspect.Blame;
 import io.orcastrike.probes.internal.diagnosis.Trails.Trail;
 import io.orcastrike.probes.internal.profile.Activity;
@@ -237,7 +234,7 @@ final class RequestLines {
     Blame blame = new Blame(trail.kind(), trail.resource(), trail.site(), "");
     return new Suspect(
             ThreadDump.Pool.metric(pool.source()),
-            trail.lines(),
+            trail.links(),
             requests / seconds.delayed(),
             blame)
         .on(sources);
@@ -246,46 +243,26 @@ final class RequestLines {
   private Suspect suspect(Threads threads, double requests, Optional<Limit> reached) {
     Threads lead = threads.usual(SampledThread::activity);
     Trail trail = trails.follow(lead);
-    List<String> lines = new ArrayList<>(trail.lines());
-    Kind kind = trail.kind();
-    if (lines.isEmpty()) {
-      Site site = trail.site().orElseThrow();
-      boolean isOwn = site.method().equals(lead.inUsualMethod().site().method());
-      String library =
-          lead.libraryMethod().filter(any -> isOwn).map(name -> name + ", called from ").orElse("");
-      String subject =
-          reached.map(it -> it.text() + ", most often").orElse(threadsWere(lead.count()));
-      lines.add("%s %s in %s%s".formatted(subject, lead.description(), library, site.label()));
-      lines.addAll(isOwn ? lead.callers() : List.of());
-      threads.largeActivities().stream()
-          .skip(1)
-          .forEach(other -> lines.add(threadsWere(other.count()) + " " + other.doing()));
-      // More threads do not help if the processors are the limit.
-      kind = reached.isPresent() && kind != Kind.CPU ? reached.get().kind() : kind;
-    } else {
-      lines.add(threadsWere(lead.count()) + " " + waiting(lead));
-      reached.ifPresent(it -> lines.add(it.text()));
-    }
+    boolean endsHere = trail.links().isEmpty();
+    Link first =
+        endsHere
+            ? new Link.AtLine(threads, trail.site().orElseThrow(), reached)
+            : trails.waiting(lead, reached);
+    List<Link> chain = Suspect.concat(List.of(first), trail.links());
+    // More threads do not help if the processors are the limit.
+    Kind kind =
+        reached
+            .filter(any -> endsHere && trail.kind() != Kind.CPU)
+            .map(Limit::kind)
+            .orElse(trail.kind());
     // A leak, or a lack of carriers, holds up every handler alike.
     boolean holdsUpAll = kind == Kind.CONNECTION_LEAK || lead.activity() == Activity.CARRIER;
     Blame blame = new Blame(kind, trail.resource(), trail.site(), holdsUpAll ? "" : lead.handler());
     Map<String, Double> sources = new LinkedHashMap<>();
     bySource.forEach((source, all) -> sources.put(source, all.only(threads::contains).count()));
     String fullest = Collections.max(sources.entrySet(), Map.Entry.comparingByValue()).getKey();
-    return new Suspect(lead.activity().metric(fullest), lines, requests / seconds.delayed(), blame)
+    return new Suspect(lead.activity().metric(fullest), chain, requests / seconds.delayed(), blame)
         .on(sources);
-  }
-
-  /** Describes a wait whose holders are named elsewhere. */
-  private String waiting(Threads threads) {
-    if (!threads.activity().waitsForPool()) {
-      return threads.description();
-    }
-    long users = Math.round(trails.users(threads.resource()));
-    // A database's pool has a name. Any other is known only by the code that uses it.
-    return queues.description(threads.resource()).orElse(threads.description())
-        + (threads.activity() == Activity.POOL ? "" : " in " + threads.site().label())
-        + (users > 0 ? ", while %s using it".formatted(threadsWere((double) users)) : "");
   }
 
   /** Returns the threads that were deadlocked at the end, however fast the other requests were. */
@@ -296,17 +273,11 @@ final class RequestLines {
     if (stuck.count() == 0) {
       return Optional.empty();
     }
-    String sites =
-        stuck.ranked(thread -> thread.root().site().label()).stream()
-            .limit(3)
-            .map(same -> same.any().root().site().label())
-            .collect(joining(" and "));
-    String threads = Formats.plural(Math.round(stuck.count()), "request thread");
     Site site = stuck.usual(thread -> thread.root().site()).any().root().site();
     return Optional.of(
         new Suspect(
             Activity.DEADLOCK.metric(history.source()),
-            List.of("a deadlock blocked " + threads + " in " + sites),
+            List.of(new Link.Deadlocked(stuck)),
             stuck.count() / last.count(),
             new Blame(Kind.DEADLOCK, "", Optional.of(site), stuck.handler())));
   }

@@ -2,7 +2,6 @@ package io.orcastrike.probes.internal.diagnosis;
 
 import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
 import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
-import static io.orcastrike.probes.internal.diagnosis.Suspect.concat;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.api.internal.Formats;
@@ -41,11 +40,11 @@ final class SlownessCauses {
       fullCapacity().ifPresent(found::add);
       accounting.slowCalls().ifPresent(found::add);
     }
+    causes.addAll(DatabaseFindings.addTo(found, seconds, databases));
     // Threads that wait for a processor look like running ones.
     lacksProcessors =
-        found.removeIf(
+        causes.removeIf(
             each -> each.blame().kind() == Finding.Kind.CPU && isCrowded(each.metric().source()));
-    causes.addAll(DatabaseFindings.addTo(found, seconds, databases));
   }
 
   /** Each source counts for itself, since a busy replica is another process to its neighbor. */
@@ -82,10 +81,8 @@ final class SlownessCauses {
       return pause;
     }
     Threads usual = pinned.inUsualMethod();
-    List<String> culprit =
-        concat(List.of(usual.site().label() + " pinned virtual threads"), usual.callers());
-    return pause.with(
-        concat(culprit, pause.lines()),
+    return pause.leadingTo(
+        new Link.Pinned(usual),
         new Suspect.Blame(
             Finding.Kind.CARRIER_THREAD, "", Optional.of(usual.site()), usual.handler()));
   }

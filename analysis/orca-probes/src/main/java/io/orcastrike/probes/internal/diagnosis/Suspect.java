@@ -1,6 +1,5 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
@@ -15,12 +14,18 @@ import java.util.stream.Stream;
 /**
  * A candidate for a finding.
  *
- * @param lines the evidence as clauses, the culprit first
+ * @param chain the waits that lead from the delayed requests to the culprit, which comes last
+ * @param context what else was measured on the way, but is not blamed
+ * @param sources where it happened; none if only one source was watched
  * @param share of the delayed requests that it accounts for; above 1 if it has more threads
  */
-record Suspect(TargetMetric metric, List<String> lines, double share, Blame blame) {
-  private static final int MAX_NAMED = 2;
-
+record Suspect(
+    TargetMetric metric,
+    List<Link> chain,
+    List<Link> context,
+    List<String> sources,
+    double share,
+    Blame blame) {
   /** The fields of a {@link Finding}. A text is empty if it is unknown. */
   record Blame(Finding.Kind kind, String resource, Optional<Site> site, String handler) {
     Blame(Finding.Kind kind, String resource) {
@@ -28,18 +33,55 @@ record Suspect(TargetMetric metric, List<String> lines, double share, Blame blam
     }
   }
 
-  /** Creates a suspect of which only the metric is known. */
-  Suspect(TargetMetric metric, String text, double share) {
-    this(metric, List.of(text), share, new Blame(metric.cause(), metric.resource()));
+  Suspect(TargetMetric metric, List<Link> chain, double share, Blame blame) {
+    this(metric, chain, List.of(), List.of(), share, blame);
   }
 
-  Suspect with(List<String> otherLines, Blame otherBlame) {
-    return new Suspect(metric, otherLines, share, otherBlame);
+  /** Creates a suspect of which only a measurement is known. */
+  Suspect(Link.Measured link, double share) {
+    this(
+        link.metric(),
+        List.of(link),
+        share,
+        new Blame(link.metric().cause(), link.metric().resource()));
   }
 
-  /** Returns a copy with another line at the end. */
-  Suspect and(String line) {
-    return with(concat(lines, List.of(line)), blame);
+  /** Returns a copy whose chain begins with requests that wait behind it. */
+  Suspect delaying(Link first) {
+    return new Suspect(metric, concat(List.of(first), chain), context, sources, share, blame);
+  }
+
+  /** Returns a copy whose chain goes on to another culprit. */
+  Suspect leadingTo(Link end, Blame endBlame) {
+    return new Suspect(metric, concat(chain, List.of(end)), context, sources, share, endBlame);
+  }
+
+  /** Returns a copy with more context. */
+  Suspect noting(Link other) {
+    return new Suspect(metric, chain, concat(context, List.of(other)), sources, share, blame);
+  }
+
+  /** Returns the threads at the end of the chain, if it ends at threads. */
+  Optional<Threads> lastThreads() {
+    return chain.getLast() instanceof Link.OfThreads end
+        ? Optional.of(end.threads())
+        : Optional.empty();
+  }
+
+  /** Tells whether it blames something of which the service could simply be given more. */
+  boolean isPoolOrQueue() {
+    return switch (blame.kind) {
+      case CONNECTION_POOL, THREAD_POOL, SEMAPHORE, QUEUE -> true;
+      default -> false;
+    };
+  }
+
+  /** Returns the lack of processors or memory that was noted behind a pool or a queue. */
+  Optional<Link.Measured> shortage() {
+    return context.stream()
+        .filter(link -> isPoolOrQueue() && link instanceof Link.Measured)
+        .map(Link.Measured.class::cast)
+        .findFirst();
   }
 
   static <T> List<T> concat(List<T> first, List<T> second) {
@@ -49,12 +91,18 @@ record Suspect(TargetMetric metric, List<String> lines, double share, Blame blam
   /**
    * Returns its finding. Line breaks within a clause are removed, so that a name from the target
    * cannot forge a line.
+   *
+   * @param remarks clauses about the run, which end the evidence
    */
-  Finding finding() {
-    List<String> clauses = lines.stream().map(each -> each.replaceAll("\\R", " ")).toList();
+  Finding finding(String... remarks) {
+    List<String> clauses =
+        concat(Sentences.of(this), List.of(remarks)).stream()
+            .map(each -> each.replaceAll("\\R", " "))
+            .toList();
     int line = blame.site.map(Site::line).orElse(0);
     return FindingData.builder(clauses.getFirst(), metric, Math.min(1, share))
         .evidence(clauses.subList(1, clauses.size()))
+        .remedy(Advice.of(this))
         .kind(blame.kind)
         .method(blame.site.map(Site::method))
         .line(line > 0 ? OptionalLong.of(line) : OptionalLong.empty())
@@ -65,11 +113,11 @@ record Suspect(TargetMetric metric, List<String> lines, double share, Blame blam
 
   /** Returns a copy that also accounts for the requests of another suspect. */
   Suspect plus(Suspect other) {
-    return new Suspect(metric, lines, share + other.share, blame);
+    return new Suspect(metric, chain, context, sources, share + other.share, blame);
   }
 
   /**
-   * Returns a copy whose first line names where it happened, if several sources were watched.
+   * Returns a copy that knows where it happened, if several sources were watched.
    *
    * @param amounts how much of it each source had. Those with half of the largest amount are named
    */
@@ -83,23 +131,6 @@ record Suspect(TargetMetric metric, List<String> lines, double share, Blame blam
             .filter(source -> amounts.getOrDefault(source, 0.0) >= least)
             .sorted()
             .toList();
-    String where =
-        names.size() <= MAX_NAMED
-            ? String.join(" and ", names)
-            : "%s and %s others".formatted(names.getFirst(), names.size() - 1);
-    return with(
-        concat(List.of(lines.getFirst() + ", on " + where), lines.subList(1, lines.size())), blame);
-  }
-
-  /** Returns {@code 2 threads were}, in whole threads. */
-  static String threadsWere(double mean) {
-    return were(mean, "thread");
-  }
-
-  static String were(double mean, String noun) {
-    long number = Math.max(1, Math.round(mean));
-    return Formats.plural(number, noun)
-        + (number == 1 ? " was" : " were")
-        + (mean < 0.5 ? " sometimes" : "");
+    return new Suspect(metric, chain, context, names, share, blame);
   }
 }

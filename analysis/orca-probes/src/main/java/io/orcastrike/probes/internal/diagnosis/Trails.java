@@ -2,9 +2,6 @@ package io.orcastrike.probes.internal.diagnosis;
 
 import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
 import static io.orcastrike.probes.internal.diagnosis.Suspect.concat;
-import static java.util.stream.Collectors.averagingInt;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;
@@ -12,41 +9,35 @@ import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.TargetMetric;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Follows waits to other threads: the owner of a lock, a pool's users, or its workers. */
 final class Trails {
-  /**
-   * With fewer dumps than this, a method is named only if it has most of the holders. Otherwise the
-   * most frequent method may be chance.
-   */
-  private static final int DUMPS_TO_RANK = 10;
-
   private final Queues queues;
   private final List<BusyPool> pools = new ArrayList<>();
 
   /** The pools that the load keeps busy, also in the fast seconds. */
   private final List<BusyPool> loadedPools = new ArrayList<>();
 
-  /** How many threads used a pool while others waited for it, in the JVM with the most. */
-  private final Map<String, Double> users = new HashMap<>();
+  /** The dumps of the slow seconds, for each JVM. */
+  private final List<List<ThreadDump>> jvms = new ArrayList<>();
 
   private int slowDumps;
 
   /**
    * Where a wait leads.
    *
-   * @param lines the clauses that say so, the culprit first; none if it leads to no other thread
+   * @param links the culprit last; none if it leads to no other thread
    * @param site the place to blame
    */
-  record Trail(List<String> lines, Kind kind, String resource, Optional<Site> site) {}
+  record Trail(List<Link> links, Kind kind, String resource, Optional<Site> site) {}
 
   Trails(Queues queues) {
     this.queues = queues;
@@ -58,14 +49,35 @@ final class Trails {
     loadedPools.addAll(loaded);
     pools.addAll(fast.isEmpty() ? loaded : BusyPool.of(history.source(), dumps, fast));
     slowDumps = Math.max(slowDumps, dumps.size());
-    dumps.stream()
-        .flatMap(dump -> dump.users().entrySet().stream())
-        .collect(groupingBy(Map.Entry::getKey, averagingInt(Map.Entry::getValue)))
-        .forEach((pool, count) -> users.merge(pool, count, Math::max));
+    jvms.add(dumps);
   }
 
-  double users(String pool) {
-    return users.getOrDefault(pool, 0.0);
+  /** Returns the link for threads whose wait leads to other threads. */
+  Link waiting(Threads threads, Optional<Limit> limit) {
+    double users = threads.activity().waitsForPool() ? users(threads).all().count() : 0;
+    return new Link.Waiting(threads, queue(threads), users, limit);
+  }
+
+  private Optional<TargetMetric> queue(Threads waiting) {
+    return queues.of(waiting, dumpsOf(waiting)).filter(any -> waiting.activity().waitsForPool());
+  }
+
+  private Holders users(Threads waiting) {
+    List<ThreadDump> dumps = dumpsOf(waiting);
+    return Holders.ofPool(waiting.resource(), dumps, queues.mostInUse(waiting, dumps));
+  }
+
+  /** Returns the dumps of the JVM in which the threads' pool was most often waited for. */
+  private List<ThreadDump> dumpsOf(Threads waiting) {
+    String pool = waiting.resource();
+    return Collections.max(
+        jvms,
+        Comparator.comparingDouble(
+            dumps ->
+                dumps.stream()
+                    .mapToInt(dump -> dump.users().containsKey(pool) ? 1 : 0)
+                    .average()
+                    .orElse(0)));
   }
 
   /**
@@ -100,17 +112,8 @@ final class Trails {
 
   private Trail follow(Threads waiting, Set<String> visitedPools) {
     Activity activity = waiting.activity();
-    String resource = waiting.resource();
+    String resource = queue(waiting).map(TargetMetric::resource).orElse(waiting.resource());
     Site own = waiting.inUsualMethod().site();
-    if (activity.waitsForPool()
-        && users(resource) < Math.max(NOTABLE, queues.mostInUse(resource) / 2)) {
-      // A request can also keep a connection without its stack showing it, so no method is named.
-      String text =
-          "%s seen to use the %s, so they may have leaked, or be kept between calls"
-              .formatted(
-                  users(resource) < NOTABLE ? "no thread was" : "few threads were", lent(waiting));
-      return new Trail(List.of(text), Kind.CONNECTION_LEAK, resource, Optional.empty());
-    }
     Trail here = new Trail(List.of(), activity.cause(), resource, Optional.of(own));
     if (activity == Activity.THREAD) {
       return poolFor(waiting.count(), own.method())
@@ -118,77 +121,58 @@ final class Trails {
           .map(pool -> follow(pool, visitedPools))
           .orElse(here);
     }
-    Threads blockers = waiting.blockers();
-    if (blockers.count() < NOTABLE * waiting.count()) {
+    Holders holders =
+        activity.waitsForPool() ? users(waiting) : new Holders(waiting.blockers(), slowDumps);
+    Threads blockers = holders.all();
+    if (activity.waitsForPool()) {
+      if (blockers.count() < Math.max(NOTABLE, queues.mostInUse(waiting, dumpsOf(waiting)) / 2)) {
+        // A request can also keep a connection without its stack showing it, so no method is named.
+        Link unused = new Link.Unused(waiting, blockers.count());
+        return new Trail(List.of(unused), Kind.CONNECTION_LEAK, resource, Optional.empty());
+      }
+      if (!visitedPools.add(resource)) {
+        return here;
+      }
+    } else if (blockers.count() < NOTABLE * waiting.count()) {
       return here;
     }
     Trail next =
         activity == Activity.LOGGING
             ? follow(blockers.usual(SampledThread::activity), visitedPools)
-            : holders(holding(waiting), blockers, activity, visitedPools);
+            : through(new Link.Holding(waiting, holders), holders, activity, visitedPools);
     // If the carrier threads are all busy computing, the real shortage is CPU. Waiting for a
     // carrier, or for a thread that needs one, is only a symptom.
     boolean lacksCarrier = activity == Activity.CARRIER || blockers.activity() == Activity.CARRIER;
     Kind kind = lacksCarrier && next.kind() == Kind.CPU ? Kind.CPU : activity.cause();
-    return new Trail(next.lines(), kind, resource, next.site());
-  }
-
-  /** The frame in which threads wait for a lock tells what the lock guards, such as a cache. */
-  private static String holding(Threads waiting) {
-    return switch (waiting.activity()) {
-      case POOL, PERMIT -> "held the " + lent(waiting);
-      case CARRIER -> "held the carrier threads";
-      default -> "held a lock" + waiting.libraryMethod().map(name -> " in " + name).orElse("");
-    };
-  }
-
-  private static String lent(Threads waiting) {
-    if (waiting.activity() == Activity.POOL) {
-      return "database connections";
-    }
-    return waiting.resource().isEmpty()
-        ? "semaphore's permits"
-        : "connections or objects of " + waiting.resource();
+    return new Trail(next.links(), kind, resource, next.site());
   }
 
   private Trail follow(BusyPool pool, Set<String> visitedPools) {
     visitedPools.add(pool.pool());
-    Trail next = holders(pool.action(), pool.threads(), Activity.THREAD, visitedPools);
+    Holders workers = new Holders(pool.threads(), slowDumps);
+    Trail next = through(new Link.Working(pool, workers), workers, Activity.THREAD, visitedPools);
     boolean isVictim = next.kind() == Kind.CONNECTION_POOL || next.kind() == Kind.CONNECTION_LEAK;
     return pool.limit() > 0 && !isVictim
-        ? new Trail(next.lines(), Kind.THREAD_POOL, pool.pool(), next.site())
+        ? new Trail(next.links(), Kind.THREAD_POOL, pool.pool(), next.site())
         : next;
   }
 
   /**
-   * Describes the holders of something, and follows their own wait.
+   * Follows the wait of the threads that hold something.
    *
    * @param awaited the activity of those who wait for the holders
    */
-  private Trail holders(
-      String action, Threads holders, Activity awaited, Set<String> visitedPools) {
-    Threads inMethod = holders.inUsualMethod();
-    Threads usual = inMethod.usual(SampledThread::activity);
-    if (!inMethod.isMostOf(holders) && slowDumps < DUMPS_TO_RANK) {
-      return new Trail(
-          List.of("several methods " + action), holders.activity().cause(), "", Optional.empty());
+  private Trail through(Link link, Holders holders, Activity awaited, Set<String> visitedPools) {
+    if (!holders.haveMethod()) {
+      return new Trail(List.of(link), holders.all().activity().cause(), "", Optional.empty());
     }
-    boolean wantsSecond = awaited == Activity.POOL && usual.activity() == Activity.POOL;
-    String doing = inMethod.largeActivities().stream().map(Threads::doing).collect(joining(" or "));
-    String line =
-        (inMethod.isMostOf(holders)
-                ? "%s %s while %s"
-                : "several methods, most often %s, %s while %s")
-            .formatted(
-                usual.site().label(),
-                action,
-                wantsSecond ? "waiting for a second connection" : doing);
-    List<String> lines = concat(List.of(line), usual.callers());
+    Threads usual = holders.named().usual(SampledThread::activity);
     // The users of a pool need a carrier too, so following a carrier's holder to them is a circle.
-    if (wantsSecond || (awaited == Activity.CARRIER && usual.activity().waitsForPool())) {
-      return new Trail(lines, awaited.cause(), "", Optional.of(usual.site()));
+    if (awaited == Activity.CARRIER && usual.activity().waitsForPool()) {
+      return new Trail(List.of(link), awaited.cause(), "", Optional.of(usual.site()));
     }
     Trail next = follow(usual, visitedPools);
-    return new Trail(concat(next.lines(), lines), next.kind(), next.resource(), next.site());
+    return new Trail(
+        concat(List.of(link), next.links()), next.kind(), next.resource(), next.site());
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.profile;
 
 import io.orcastrike.probes.internal.profile.ThreadDump.Pool;
+import io.orcastrike.probes.internal.profile.ThreadDump.Users;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
@@ -79,7 +80,11 @@ public final class DumpHistory {
 
   private void keep(int second, ThreadDump dump, UnaryOperator<SampledThread> harmless) {
     ThreadDump kept = copy(dump, thread -> share(harmless.apply(thread)));
-    size += 2 + kept.threads().size() + kept.users().size();
+    size += 2 + kept.threads().size();
+    size +=
+        kept.users().values().stream()
+            .mapToInt(it -> 2 + it.shown().size() + it.past().size())
+            .sum();
     size += kept.pools().stream().mapToInt(pool -> 2 + pool.workers().size()).sum();
     dumps.add(new Timed(second, kept));
   }
@@ -89,8 +94,13 @@ public final class DumpHistory {
         dump.pools().stream()
             .map(pool -> new Pool(mask.apply(pool.name()), copy(pool.workers(), change)))
             .toList();
-    Map<String, Integer> users = new HashMap<>();
-    dump.users().forEach((pool, count) -> users.merge(mask.apply(pool), count, Integer::sum));
+    Map<String, Users> users = new HashMap<>();
+    dump.users()
+        .forEach(
+            (pool, its) ->
+                users.put(
+                    mask.apply(pool),
+                    new Users(copy(its.shown(), change), copy(its.past(), change))));
     return new ThreadDump(
         copy(dump.threads(), change), dump.blocksEventLoop(), dump.blocksCarriers(), users, pools);
   }

@@ -4,6 +4,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The request threads of a JVM at one instant, and the threads that may be working for them.
@@ -11,13 +12,13 @@ import java.util.Map;
  * @param threads the number of request threads with each stack
  * @param blocksEventLoop whether at least half of the request threads were event loops that waited
  * @param blocksCarriers whether requests have kept all carriers of virtual threads busy for a while
- * @param users for the name of each pool that threads waited for, how many were seen to use it
+ * @param users for the name of each pool that threads waited for, the threads that may be using it
  */
 public record ThreadDump(
     Map<SampledThread, Integer> threads,
     boolean blocksEventLoop,
     boolean blocksCarriers,
-    Map<String, Integer> users,
+    Map<String, Users> users,
     List<Pool> pools) {
 
   /**
@@ -31,6 +32,21 @@ public record ThreadDump(
       return new TargetMetric(
               source, "threads_working", TargetMetric.Kind.NUMBER, "busy threads outside requests")
           .withCause(Finding.Kind.THREAD_POOL);
+    }
+  }
+
+  /**
+   * The threads that may hold what a pool lends.
+   *
+   * @param shown those whose stacks show it
+   * @param past the others that have passed a line at which threads wait for the pool
+   */
+  public record Users(Map<SampledThread, Integer> shown, Map<SampledThread, Integer> past) {
+    /** Returns the number of both. */
+    public int count() {
+      return Stream.concat(shown.values().stream(), past.values().stream())
+          .mapToInt(Integer::intValue)
+          .sum();
     }
   }
 }

@@ -1,20 +1,21 @@
 package io.orcastrike.probes.internal.threads;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.probes.internal.profile.ThreadDump.Pool;
+import io.orcastrike.probes.internal.profile.ThreadDump.Users;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,17 @@ final class RequestThreads {
   private static final Pattern HOUSEKEEPER = Pattern.compile("(.+)[ :]housekeeper");
   private static final int MAX_CHAIN = 3;
   private static final int MAX_POOLS = 100;
+  private static final int MAX_WAITING_LINES = 50;
+
+  /** In how many of a waiter's innermost methods other threads can be past its wait. */
+  private static final int MAX_CALLERS = 4;
+
+  /** As in {@link Users}. */
+  private record Candidates(List<DumpedThread> shown, List<DumpedThread> past) {
+    List<DumpedThread> likeliest() {
+      return shown.isEmpty() ? past : shown;
+    }
+  }
 
   private final List<DumpedThread> all;
   private final List<DumpedThread> requests;
@@ -39,7 +51,7 @@ final class RequestThreads {
   private final Map<DumpedThread, Doing> activities = new HashMap<>();
 
   /** The threads that use each pool for which others wait, by its name. */
-  private final Map<String, List<DumpedThread>> users = new HashMap<>();
+  private final Map<String, Candidates> users = new HashMap<>();
 
   /** The requests that write to a log, and do not wait for their turn. */
   private final List<DumpedThread> logging;
@@ -112,25 +124,39 @@ final class RequestThreads {
   }
 
   /**
-   * Returns the threads that use a pool or a semaphore. No stack shows that, so they are the ones
-   * that have passed the line at which others wait. If that line is in a helper, its caller counts.
+   * Finds the threads that may use a pool or a semaphore. Stacks show only a database's
+   * connections.
    */
-  private List<DumpedThread> pastTheWait(Doing wait) {
-    Map<Boolean, List<DumpedThread>> waiting =
-        all.stream().collect(partitioningBy(thread -> onStack(thread).equals(wait)));
+  private Candidates candidates(Doing wait) {
+    boolean isDatabase = wait.activity() == Activity.POOL;
+    List<DumpedThread> shown = isDatabase ? borrowers() : List.of();
+    Set<DumpedThread> others = new LinkedHashSet<>(all);
+    shown.forEach(others::remove);
+    others.removeIf(thread -> onStack(thread).equals(wait));
+    Set<DumpedThread> past = new LinkedHashSet<>();
+    all.stream()
+        .filter(thread -> onStack(thread).equals(wait))
+        .map(thread -> thread.stack.ownCalls().stream().limit(MAX_CALLERS).toList())
+        .distinct()
+        .limit(MAX_WAITING_LINES)
+        .forEach(asking -> past.addAll(pastTheWait(asking, others)));
+    others.stream()
+        .filter(thread -> isDatabase && thread.stack.has(Role.RESPONSE))
+        .forEach(past::add);
+    return new Candidates(shown, List.copyOf(past));
+  }
+
+  /**
+   * Returns the threads that have passed the line at which another waits. If there are none, that
+   * line may be in a helper, so its callers count. Beyond the first caller, only a later line does,
+   * because unrelated requests may share the line.
+   */
+  private static List<DumpedThread> pastTheWait(List<Call> asking, Set<DumpedThread> others) {
     List<DumpedThread> found = List.of();
-    for (int depth = 0; depth < 2 && found.isEmpty(); depth++) {
-      Set<Call> asking = new HashSet<>();
-      for (DumpedThread thread : waiting.getOrDefault(true, List.of())) {
-        thread.stack.ownCalls().stream().skip(depth).findFirst().ifPresent(asking::add);
-      }
-      found =
-          waiting.getOrDefault(false, List.of()).stream()
-              .filter(
-                  thread ->
-                      thread.calls.stream()
-                          .anyMatch(call -> asking.stream().anyMatch(call::isAtOrAfter)))
-              .toList();
+    for (int depth = 0; depth < asking.size() && found.isEmpty(); depth++) {
+      Call line = asking.get(depth);
+      Predicate<Call> isPast = depth < 2 ? call -> call.isAtOrAfter(line) : line::isBefore;
+      found = others.stream().filter(thread -> thread.calls.stream().anyMatch(isPast)).toList();
     }
     return found;
   }
@@ -203,10 +229,13 @@ final class RequestThreads {
             .filter(pool -> !pool.workers().isEmpty())
             .limit(MAX_POOLS)
             .toList();
-    Map<String, Integer> counts = new HashMap<>();
-    users.forEach((pool, found) -> counts.put(pool, found.size()));
+    Map<String, Users> sampled = new HashMap<>();
+    // A user may wait for yet another pool, which sampling it adds to the map.
+    Map.copyOf(users)
+        .forEach(
+            (pool, its) -> sampled.put(pool, new Users(samples(its.shown), samples(its.past))));
     return new ThreadDump(
-        threads, onLoops > 0 && 2 * onLoops >= requests.size(), areCarriersBusy, counts, pools);
+        threads, onLoops > 0 && 2 * onLoops >= requests.size(), areCarriersBusy, sampled, pools);
   }
 
   private Pool pool(List<DumpedThread> threads) {
@@ -267,8 +296,8 @@ final class RequestThreads {
   private @Nullable DumpedThread blocker(DumpedThread thread, Doing doing) {
     return switch (doing.activity()) {
       case LOCK -> owners.get(thread.awaited);
-      case POOL -> inTurn(users.computeIfAbsent(doing.resource(), any -> borrowers()));
-      case PERMIT -> inTurn(users.computeIfAbsent(doing.resource(), any -> pastTheWait(doing)));
+      case POOL, PERMIT ->
+          inTurn(users.computeIfAbsent(doing.resource(), any -> candidates(doing)).likeliest());
       case LOGGING -> thread.awaited.isEmpty() ? null : inTurn(logging);
       case CARRIER -> inTurn(mounted);
       default -> null;

@@ -28,6 +28,8 @@ enum Role {
   FILTER,
   /** Its direct caller is an aspect, which only passes the call on. */
   PROCEED,
+  /** It writes the result of a handler that has returned. */
+  RESPONSE,
   EVENT_LOOP,
   DATA_SOURCE,
   /** A database's driver, which also has threads of its own. */

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.core.internal.probe.LoadSlotDataBuilder;
+import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.State;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Usage;
+import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Finding.Kind;
@@ -80,7 +82,7 @@ class DatabaseFindingsTest {
     assertThat(findings.getFirst().method()).contains("Pets.find");
     assertThat(findings.getFirst().text())
         .startsWith("in the database, 8 sessions")
-        .endsWith("\nthreads waited");
+        .endsWith("\n10 threads were waiting for PostgreSQL in Pets.find");
   }
 
   @Test
@@ -98,13 +100,13 @@ class DatabaseFindingsTest {
 
   @Test
   void keepsBlameOnPoolWhoseConnectionsRunStatement() {
-    assertThat(join(Map.of(SCAN, 2), suspect(Kind.CONNECTION_POOL, "main")))
+    assertThat(join(Map.of(SCAN, 10), suspect(Kind.CONNECTION_POOL, "main")))
         .singleElement()
         .returns(Kind.CONNECTION_POOL, Finding::kind)
         .returns(Optional.of("main"), Finding::resource)
         .extracting(Finding::text)
         .asString()
-        .endsWith("2 sessions were running \"select a from t\"");
+        .endsWith("10 sessions were running \"select a from t\"");
   }
 
   @Test
@@ -142,7 +144,7 @@ class DatabaseFindingsTest {
         .singleElement()
         .extracting(Finding::text)
         .asString()
-        .endsWith("60 sessions were running \"select a from t\"");
+        .endsWith("from t\" about 4 times for each iteration, and each call took 150 ms");
     assertThat(join(sessions, new Usage(20, 0, 0, 60_000))).isEmpty();
   }
 
@@ -169,7 +171,7 @@ class DatabaseFindingsTest {
     Suspect waiting = suspect(Kind.NETWORK_IO, "PostgreSQL");
 
     assertThat(join(Map.of(IDLE, 1), new Usage(30_000, 0, 0, 100), waiting).getFirst().text())
-        .endsWith("the database ran \"select a from t\" about 300 times for each request");
+        .startsWith("the database ran \"select a from t\" about 300 times for each iteration");
     assertThat(join(Map.of(IDLE, 1), new Usage(300, 0, 0, 100), waiting))
         .containsExactly(waiting.finding());
   }
@@ -197,7 +199,12 @@ class DatabaseFindingsTest {
     IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
     IntStream.range(0, 10).forEach(s -> database.add(s, s + 1, Map.of(SCAN.statement(), scan)));
     LoadSlot slot =
-        LoadSlotDataBuilder.builder().toSecond(10).requests(1_000).waited(1_000).build();
+        LoadSlotDataBuilder.builder()
+            .toSecond(10)
+            .started(1_000)
+            .requests(1_000)
+            .waited(1_000)
+            .build();
     SlowSeconds seconds =
         new SlowSeconds(
             List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
@@ -207,11 +214,31 @@ class DatabaseFindingsTest {
   }
 
   private static Suspect suspect(Kind kind, String resource) {
-    return suspect(new Suspect.Blame(kind, resource, Optional.of(new Site("Pets.find", "")), ""));
+    return suspect(
+        new Suspect.Blame(kind, resource, Optional.of(new Site("Pets.find", "Pets.find")), ""));
   }
 
   private static Suspect suspect(Suspect.Blame blame) {
     TargetMetric metric = new TargetMetric("jvm", "waits", TargetMetric.Kind.WAITING, "waiting");
-    return new Suspect(metric, List.of("threads waited"), 0.9, blame);
+    Threads threads = new Threads();
+    blame
+        .site()
+        .ifPresent(
+            site ->
+                threads.add(
+                    new SampledThread(
+                        List.of(),
+                        site,
+                        Activity.SOCKET,
+                        "waiting for PostgreSQL",
+                        "PostgreSQL",
+                        null),
+                    10));
+    Link link =
+        blame
+            .site()
+            .<Link>map(site -> new Link.AtLine(threads, site, Optional.empty()))
+            .orElse(new Link.Measured(metric, 90));
+    return new Suspect(metric, List.of(link), 0.9, blame);
   }
 }

@@ -35,7 +35,7 @@ class PlacesTest {
         Map.of(
             3, TargetModel.dump(Map.of(LIST, 1)),
             5, TargetModel.dump(Map.of(HASH, 1)),
-            20, new ThreadDump(requests, false, false, Map.of(), List.of(mailer)));
+            20, new ThreadDump(requests, false, false, TargetModel.dump(requests).users(), List.of(mailer)));
     target.dumps(dumps::get);
 
     Optional<String> none = Optional.empty();

@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
 
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.probe.LoadSlotData;
@@ -9,6 +10,7 @@ import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.probes.internal.profile.ThreadDump;
+import io.orcastrike.probes.internal.profile.ThreadDump.Users;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Finding;
@@ -109,7 +111,7 @@ final class TargetModel {
 
   /** Returns a dump without workers, in which those use a pool that block its waiters. */
   static ThreadDump dump(Map<SampledThread, Integer> threads) {
-    Map<String, Integer> users = new HashMap<>();
+    Map<String, Users> users = new HashMap<>();
     threads.keySet().stream()
         .filter(thread -> thread.activity().waitsForPool())
         .collect(groupingBy(SampledThread::resource))
@@ -117,12 +119,14 @@ final class TargetModel {
             (pool, waiters) ->
                 users.put(
                     pool,
-                    waiters.stream()
-                        .map(SampledThread::blocker)
-                        .filter(Objects::nonNull)
-                        .distinct()
-                        .mapToInt(holder -> threads.getOrDefault(holder, 1))
-                        .sum()));
+                    new Users(
+                        waiters.stream()
+                            .map(SampledThread::blocker)
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .collect(
+                                toMap(holder -> holder, holder -> threads.getOrDefault(holder, 1))),
+                        Map.of())));
     return new ThreadDump(threads, false, false, users, List.of());
   }
 

@@ -176,9 +176,18 @@ class TrailsTest {
   void ranksSeveralHoldersOnlyWithEnoughDumps() {
     Map<SampledThread, Integer> waiting =
         Map.of(
-            thread("Cart.add", POOL, RESERVE), 80,
-            thread("Cart.add", POOL, LIST), 60,
-            thread("Cart.add", POOL, JOB), 60);
+            thread("Cart.add", POOL, RESERVE),
+            80,
+            thread("Cart.add", POOL, LIST),
+            60,
+            thread("Cart.add", POOL, JOB),
+            60,
+            RESERVE,
+            4,
+            LIST,
+            3,
+            JOB,
+            3);
     IntFunction<Finding> withDumpEvery =
         seconds ->
             new TargetModel(start -> 2.5)

@@ -426,7 +426,7 @@ class RequestThreadsTest {
 
   private static int users(ThreadDump dump) {
     assertThat(dump.users()).hasSize(1);
-    return dump.users().values().iterator().next();
+    return dump.users().values().iterator().next().count();
   }
 
   private static SampledThread first(ThreadDump dump) {

@@ -1,0 +1,73 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import io.orcastrike.probes.internal.profile.Activity;
+import java.util.Optional;
+
+/** Chooses the remedy by the end of a chain, where that says more than the finding's kind. */
+final class Advice {
+  private Advice() {}
+
+  static Optional<String> of(Suspect suspect) {
+    return suspect.shortage().map(it -> against(it, suspect)).or(() -> ofEnd(suspect));
+  }
+
+  private static String against(Link.Measured shortage, Suspect suspect) {
+    String cheaper =
+        suspect.blame().site().isPresent()
+            ? "make the named method cheaper"
+            : "make the requests cheaper";
+    return switch (shortage.metric().cause()) {
+      case CPU ->
+          cheaper + ", or add processors. They are full, so doing more at once will not help";
+      case CPU_THROTTLING -> cheaper + ", or raise the container's CPU limit";
+      default -> "first give the service a larger heap, or find what fills it";
+    };
+  }
+
+  private static Optional<String> ofEnd(Suspect suspect) {
+    return switch (suspect.chain().getLast()) {
+      case Link.Statement it -> ofStatement(it);
+      case Link.Holding it when it.waiting().activity() == Activity.POOL ->
+          Optional.of(ofConnections(it, suspect));
+      case Link.Holding it
+          when it.waiting().activity() == Activity.LOCK && suspect.isPoolOrQueue() ->
+          Optional.of("move slow work out of the locked block, which keeps the pool occupied");
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<String> ofStatement(Link.Statement statement) {
+    return switch (statement.flaw()) {
+      case REPEATED ->
+          Optional.of(
+              "the statement is probably in a loop. Fetch the rows together, with a join or an"
+                  + " entity graph, or write them in one batch");
+      case RETURNS_TOO_MUCH ->
+          Optional.of("fetch fewer rows: let the statement filter, count or page them");
+      case NONE, READS_TOO_MUCH -> Optional.empty();
+    };
+  }
+
+  private static String ofConnections(Link.Holding holding, Suspect suspect) {
+    if (holding.wantsSecondConnection()) {
+      return "do not ask for a connection while holding one, as REQUIRES_NEW does inside a"
+          + " transaction";
+    }
+    if (holding.holders().areJobs()) {
+      return "run fewer of those background tasks at once, or give them a pool of their own";
+    }
+    if (holding.holders().areInferred()) {
+      return "release each connection before that slow work. With Spring and JPA, set"
+          + " spring.jpa.open-in-view=false";
+    }
+    Activity activity = holding.threads().activity();
+    if (activity != Activity.SOCKET && !DatabaseFindings.isUsedBy(holding.threads())) {
+      return "move that slow work out of the transaction, so that it holds no connection";
+    }
+    return suspect.context().stream().anyMatch(Link.Statement.class::isInstance)
+        ? "the pool may be too small. Enlarge it if the database has capacity to spare, or make the"
+            + " statement faster"
+        : "make fewer or faster calls while holding a connection. If they are already few and fast,"
+            + " enlarge the pool";
+  }
+}

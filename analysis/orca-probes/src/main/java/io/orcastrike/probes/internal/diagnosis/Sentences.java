@@ -1,0 +1,245 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static io.orcastrike.probes.internal.diagnosis.Suspect.concat;
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.StatementResult;
+import io.orcastrike.result.TargetMetric;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/** Words a chain of waits, from its end back to the requests. */
+final class Sentences {
+  private static final int MAX_SOURCES = 2;
+  private static final int MAX_DEADLOCK_SITES = 3;
+  private static final int MAX_STATEMENT = 200;
+
+  private static final String IN_FRONT =
+      ", either in the service or in front of it, for example at a proxy's rate limit";
+
+  private Sentences() {}
+
+  /** Returns the clauses of a finding, the culprit first. */
+  static List<String> of(Suspect suspect) {
+    List<String> clauses = new ArrayList<>();
+    concat(suspect.chain().reversed(), suspect.context()).forEach(link -> clauses.addAll(of(link)));
+    clauses.set(0, clauses.getFirst() + where(suspect.sources()));
+    return clauses;
+  }
+
+  private static List<String> of(Link link) {
+    return switch (link) {
+      case Link.Measured it -> List.of(measured(it.metric(), it.value()) + inUse(it.inUse()));
+      case Link.Threadless it ->
+          List.of(
+              were(it.requests(), "request")
+                  + " waiting without a thread"
+                  + (it.mayBeInFront() ? IN_FRONT : ""));
+      case Link.AtLine it -> atLine(it);
+      case Link.Waiting it ->
+          concat(List.of(waiting(it)), it.limit().map(Sentences::limit).stream().toList());
+      case Link.Holding it ->
+          holders(
+              it.holders(),
+              held(it.waiting()),
+              it.wantsSecondConnection() ? "waiting for a second connection" : doing(it.threads()));
+      case Link.Working it -> holders(it.workers(), kept(it.pool()), doing(it.threads()));
+      case Link.Unused it ->
+          List.of(
+              "%s seen to use the %s, so they may have leaked, or be kept between calls"
+                  .formatted(
+                      it.users() < Accounting.NOTABLE ? "no thread was" : "few threads were",
+                      lent(it.waiting())));
+      case Link.Pinned it ->
+          concat(
+              List.of(it.threads().site().label() + " pinned virtual threads"),
+              it.threads().callers());
+      case Link.Deadlocked it -> List.of(deadlock(it.threads()));
+      case Link.Sessions it -> sessions(it);
+      case Link.Statement it -> List.of(statement(it));
+    };
+  }
+
+  private static String where(List<String> sources) {
+    if (sources.size() > MAX_SOURCES) {
+      return ", on %s and %s others".formatted(sources.getFirst(), sources.size() - 1);
+    }
+    return sources.isEmpty() ? "" : ", on " + String.join(" and ", sources);
+  }
+
+  private static String measured(TargetMetric metric, double value) {
+    if (metric.cause() == Kind.CPU_CONTENTION) {
+      return "the target had to share its machine's CPU with other processes";
+    }
+    String description = metric.description();
+    return switch (metric.kind()) {
+      case WAITING, RUNNING -> were(value, "thread") + " " + description;
+      case PENDING -> were(value, "call") + " " + description;
+      case PAUSED ->
+          "the target was " + description + " for " + Formats.percent(value) + " of the time";
+      case RETAINED_SHARE ->
+          "the heap was still %s full after garbage collection".formatted(Formats.percent(value));
+      default -> description + " was at " + Formats.percent(value);
+    };
+  }
+
+  private static String inUse(OptionalDouble number) {
+    return number.isEmpty()
+        ? ""
+        : ", which had %s in use".formatted(Formats.count(Math.round(number.getAsDouble())));
+  }
+
+  private static String limit(Limit limit) {
+    return switch (limit.kind()) {
+      case EVENT_LOOP -> "an event loop was blocked";
+      case CARRIER_THREAD -> "all carrier threads were busy";
+      default -> "requests were limited to " + Formats.plural(limit.threads(), "thread");
+    };
+  }
+
+  private static List<String> atLine(Link.AtLine link) {
+    Threads lead = link.threads().usual(SampledThread::activity);
+    boolean isOwn = link.site().method().equals(lead.inUsualMethod().site().method());
+    String library =
+        lead.libraryMethod().filter(any -> isOwn).map(name -> name + ", called from ").orElse("");
+    String subject =
+        link.limit().map(it -> limit(it) + ", most often").orElse(were(lead.count(), "thread"));
+    List<String> clauses = new ArrayList<>();
+    clauses.add(
+        "%s %s in %s%s".formatted(subject, lead.description(), library, link.site().label()));
+    clauses.addAll(isOwn ? lead.callers() : List.of());
+    link.threads().largeActivities().stream()
+        .skip(1)
+        .forEach(other -> clauses.add(were(other.count(), "thread") + " " + other.doing()));
+    return clauses;
+  }
+
+  private static String waiting(Link.Waiting link) {
+    Threads threads = link.threads();
+    // A database's pool has a name. Any other is known only by the code that uses it.
+    return were(threads.count(), "thread")
+        + " "
+        + link.queue().map(TargetMetric::description).orElse(threads.description())
+        + (threads.activity() == Activity.PERMIT ? " in " + threads.site().label() : "")
+        + (link.users() >= 0.5
+            ? ", while %s using it".formatted(were(link.users(), "thread"))
+            : "");
+  }
+
+  private static List<String> holders(Holders holders, String action, String doing) {
+    if (!holders.haveMethod()) {
+      return List.of("several methods " + action);
+    }
+    Threads usual = holders.named().usual(SampledThread::activity);
+    String label = usual.site().label();
+    String subject =
+        holders.named().isMostOf(holders.all())
+            ? label
+            : "several methods, most often " + label + ",";
+    return concat(List.of("%s %s while %s".formatted(subject, action, doing)), usual.callers());
+  }
+
+  private static String doing(Threads threads) {
+    return threads.largeActivities().stream().map(Threads::doing).collect(joining(" or "));
+  }
+
+  /** The frame in which threads wait for a lock tells what the lock guards, such as a cache. */
+  private static String held(Threads waiting) {
+    return switch (waiting.activity()) {
+      case POOL, PERMIT -> "held the " + lent(waiting);
+      case CARRIER -> "held the carrier threads";
+      default -> "held a lock" + waiting.libraryMethod().map(name -> " in " + name).orElse("");
+    };
+  }
+
+  private static String lent(Threads waiting) {
+    if (waiting.activity() == Activity.POOL) {
+      return "database connections";
+    }
+    return waiting.resource().isEmpty()
+        ? "semaphore's permits"
+        : "connections or objects of " + waiting.resource();
+  }
+
+  private static String kept(BusyPool pool) {
+    return pool.limit() == 0
+        ? "kept threads of %s busy".formatted(pool.pool())
+        : "kept %s at its limit of %s"
+            .formatted(pool.pool(), Formats.plural(pool.limit(), "thread"));
+  }
+
+  private static String deadlock(Threads stuck) {
+    String sites =
+        stuck.ranked(thread -> thread.root().site().label()).stream()
+            .limit(MAX_DEADLOCK_SITES)
+            .map(same -> same.any().root().site().label())
+            .collect(joining(" and "));
+    return "a deadlock blocked %s in %s".formatted(rounded(stuck.count(), "request thread"), sites);
+  }
+
+  private static List<String> sessions(Link.Sessions link) {
+    String clause =
+        "in the database, %s %s"
+            .formatted(were(link.count(), "session"), state(link.usual(), "waiting for a lock"));
+    Session blocker = link.usual().blocker();
+    return blocker == null
+        ? List.of(clause)
+        : List.of("the holder of a database lock was " + state(blocker, "in a deadlock,"), clause);
+  }
+
+  private static String state(Session session, String ifBlocked) {
+    String statement = quoted(session.statement());
+    return switch (session.state()) {
+      case RUNNING -> "running " + statement;
+      case BLOCKED -> ifBlocked + " in " + statement;
+      case IDLE_IN_TRANSACTION -> "idle in a transaction after " + statement;
+      case IDLE -> "idle outside a transaction, as with an advisory lock";
+      case MAINTAINING -> "a process of the server, such as autovacuum";
+    };
+  }
+
+  private static String statement(Link.Statement it) {
+    String rows = rounded(it.rows(), "row");
+    String work =
+        switch (it.flaw()) {
+          case READS_TOO_MUCH ->
+              "read %s for %s and ".formatted(rounded(it.blocks(), "block"), rows);
+          case RETURNS_TOO_MUCH -> "returned %s and ".formatted(rows);
+          case NONE, REPEATED -> "";
+        };
+    String time = it.millis() < 1 ? "less than 1" : Formats.count(Math.round(it.millis()));
+    return "the database ran %s about %s, and each call %stook %s ms"
+        .formatted(quoted(it.text()), howOften(it.perIteration()), work, time);
+  }
+
+  private static String howOften(double perIteration) {
+    if (Math.round(1 / perIteration) > 1) {
+      return "once in " + rounded(1 / perIteration, "iteration");
+    }
+    return (perIteration < 1.5 ? "once" : rounded(perIteration, "time")) + " for each iteration";
+  }
+
+  private static String quoted(String statement) {
+    return statement.isEmpty() || statement.equals(StatementResult.OTHER)
+        ? "a statement whose text is unknown"
+        : '"' + TextClipper.statement(statement, MAX_STATEMENT) + '"';
+  }
+
+  private static String rounded(double mean, String noun) {
+    return Formats.plural(Math.round(mean), noun);
+  }
+
+  /** Returns {@code 2 threads were}, in whole threads. */
+  private static String were(double mean, String noun) {
+    return rounded(Math.max(1, mean), noun)
+        + (mean < 1.5 ? " was" : " were")
+        + (mean < 0.5 ? " sometimes" : "");
+  }
+}
