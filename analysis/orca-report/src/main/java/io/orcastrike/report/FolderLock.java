@@ -22,7 +22,7 @@ final class FolderLock implements Closeable {
   private final Path file;
   private final FileChannel channel;
 
-  private FolderLock(Path file, FileChannel channel) {
+  FolderLock(Path file, FileChannel channel) {
     this.file = file;
     this.channel = channel;
   }
@@ -72,7 +72,11 @@ final class FolderLock implements Closeable {
     try (channel) {
       Files.deleteIfExists(file);
       // Tells a process that has just opened the deleted file that its lock would be worthless.
-      channel.write(ByteBuffer.allocate(1));
+      try {
+        channel.write(ByteBuffer.allocate(1));
+      } catch (IOException e) {
+        // The disk is full. The folder is released all the same.
+      }
     } finally {
       HELD.remove(file);
       if (interrupted) {

@@ -2,7 +2,9 @@ package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.Disk;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.IntervalReader;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.CollapsedStacks;
@@ -16,6 +18,7 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -25,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A sink that writes all result files of a run: {@code result.json}, {@code report.html}, {@code
@@ -45,6 +49,10 @@ public final class ResultFiles implements OutcomeSink {
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final Optional<Baseline> baseline;
   private volatile Optional<BaselineResult> compared = Optional.empty();
+  private volatile Optional<String> deletion = Optional.empty();
+
+  /** Unlimited until the run has ended, since other sinks may still read the intervals. */
+  private volatile Disk disk = () -> Long.MAX_VALUE;
 
   private ResultFiles(Function<String, Path> folders, Optional<Baseline> baseline) {
     this.baseline = baseline;
@@ -95,10 +103,13 @@ public final class ResultFiles implements OutcomeSink {
    */
   @Override
   public void ended(RunReport report, Deliveries deliveries) throws IOException {
+    ended(report, deliveries, Disk.of(folder(report.info().runId()).resolve(ResultJson.NAME)));
+  }
+
+  void ended(RunReport report, Deliveries deliveries, Disk disk) throws IOException {
+    this.disk = disk;
     Path folder = folder(report.info().runId());
     written.clear(); // an early save is no result: it may lack the comparison
-    Path intervals = folder.resolve(IntervalReader.NAME);
-    makeRoom(Conclusion.of(report, deliveries), intervals, Disk.of(intervals));
     compared =
         baseline.flatMap(
             it ->
@@ -106,30 +117,32 @@ public final class ResultFiles implements OutcomeSink {
     writeAll(report, deliveries);
   }
 
-  /** Deletes the intervals if {@code result.json} fits only without them. Sinks have read them. */
-  static void makeRoom(Conclusion run, Path intervals, Disk disk) {
+  /**
+   * Writes a file, and deletes the intervals if it fits only without them. A run that still has its
+   * journal keeps them, since it can be recovered on another disk.
+   */
+  private void save(Path file, String text) throws IOException {
+    Path intervals = file.resolveSibling(IntervalReader.NAME);
+    Path journal = PrivateFolder.in(file.resolveSibling("")).resolve(JournalFile.NAME);
     long free = disk.freeBytes();
-    if (free >= Disk.RESERVE || !Files.isRegularFile(intervals, LinkOption.NOFOLLOW_LINKS)) {
-      return;
-    }
-    long lacking = ResultJson.text(run).length() - free;
-    System.Logger log = System.getLogger(ResultFiles.class.getName());
-    try {
+    if (free < Disk.RESERVE
+        && Files.isRegularFile(intervals, LinkOption.NOFOLLOW_LINKS)
+        && AtomicFile.isVacant(journal)) {
+      long lacking = text.getBytes(StandardCharsets.UTF_8).length - free;
       if (lacking > 0 && lacking <= Files.size(intervals)) {
         Files.write(intervals, new byte[0]); // frees the space, although the leader has it open
         Files.delete(intervals);
-        log.log(System.Logger.Level.WARNING, "deleted {0} to make room for the result", intervals);
+        deletion =
+            Optional.of("deleted %s to make room for %s".formatted(intervals, file.getFileName()));
       }
-    } catch (IOException e) {
-      log.log(System.Logger.Level.WARNING, "cannot delete {0}: {1}", intervals, e);
     }
+    AtomicFile.write(file, text);
   }
 
   /** Tries {@code result.json}, since a run that fails for lack of it must not be stored. */
   private boolean saveDraft(Conclusion run) {
     try {
-      AtomicFile.write(
-          folder(run.report().info().runId()).resolve(ResultJson.NAME), ResultJson.text(run));
+      save(folder(run.report().info().runId()).resolve(ResultJson.NAME), ResultJson.text(run));
       return true;
     } catch (IOException e) {
       return false; // writeAll tries again, and warns
@@ -191,7 +204,7 @@ public final class ResultFiles implements OutcomeSink {
 
   private void write(Path file, String text) {
     try {
-      AtomicFile.write(file, text);
+      save(file, text);
       written.add(file);
     } catch (IOException e) {
       warnings.add("cannot write %s: %s".formatted(file, e));
@@ -204,9 +217,12 @@ public final class ResultFiles implements OutcomeSink {
     return List.copyOf(written);
   }
 
-  /** Returns a message for each file that the last call of {@link #ended} could not write. */
+  /**
+   * Returns a message for each file that the last call of {@link #ended} could not write, or
+   * deleted.
+   */
   @Experimental
   public List<String> warnings() {
-    return List.copyOf(warnings);
+    return Stream.concat(deletion.stream(), warnings.stream()).toList();
   }
 }

@@ -356,18 +356,4 @@ class EmbeddingTest {
   private static Orca.Builder test(Duration length) {
     return new Script().load(arrivalRate(perSecond(20)).hold(length), it -> {}).run();
   }
-
-  @Test
-  void deletesTheIntervalsOnlyIfThatMakesTheResultFit() throws Exception {
-    Conclusion run = Conclusion.of(SampleReports.passed(), Deliveries.NONE);
-    long needed = ResultJson.text(run).length();
-    Path intervals = Files.write(folder.resolve("journal-intervals"), new byte[100]);
-
-    ResultFiles.makeRoom(run, intervals, () -> needed);
-    ResultFiles.makeRoom(run, intervals, () -> needed - 101);
-    assertThat(intervals).hasSize(100);
-
-    ResultFiles.makeRoom(run, intervals, () -> needed - 100);
-    assertThat(intervals).doesNotExist();
-  }
 }

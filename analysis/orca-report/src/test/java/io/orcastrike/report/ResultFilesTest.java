@@ -3,14 +3,22 @@ package io.orcastrike.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ResultFilesTest {
   @Test
@@ -67,5 +75,38 @@ class ResultFilesTest {
 
     assertThat(files.warnings()).isEmpty();
     assertThat(files.isResultUnsaved()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"result.json", "report.html", "junit.xml"})
+  void deletesTheIntervalsOnlyIfThatMakesAFileFit(String name, @TempDir Path folder)
+      throws IOException {
+    RunReport report = SampleReports.passed();
+    ResultFiles files = ResultFiles.in(folder);
+    files.ended(report, Deliveries.NONE);
+    long needed = Files.size(folder.resolve(name));
+    Path intervals = Files.write(folder.resolve("journal-intervals"), new byte[2]);
+
+    files.ended(report, Deliveries.NONE, () -> needed);
+    files.ended(report, Deliveries.NONE, () -> needed - 3);
+    Path journal = Files.write(PrivateFolder.makeIn(folder).resolve(JournalFile.NAME), new byte[1]);
+    files.ended(report, Deliveries.NONE, () -> needed - 2);
+    assertThat(intervals).hasSize(2);
+
+    Files.write(journal, new byte[0]);
+    files.ended(report, Deliveries.NONE, () -> needed - 2);
+    assertThat(intervals).doesNotExist();
+    assertThat(files.warnings()).singleElement().asString().endsWith("to make room for " + name);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void releasesTheFolderOnAFullDisk(@TempDir Path folder) throws IOException {
+    Path file = Files.createFile(folder.resolve(".orca-lock"));
+    FolderLock lock =
+        new FolderLock(file, FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE));
+    lock.close();
+    assertThat(lock.isHeld()).isFalse();
+    assertThat(file).doesNotExist();
   }
 }

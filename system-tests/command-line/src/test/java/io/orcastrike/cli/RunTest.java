@@ -101,7 +101,12 @@ class RunTest {
   void namesAFullDiskAsTheCauseOfAnEmptyJournal() throws Exception {
     Files.createFile(PrivateFolder.makeIn(folder.resolve("out")).resolve(JournalFile.NAME));
     assertThat(console.run("report", "out")).isEqualTo(2);
-    assertThat(console.err()).contains("deleted its journal because the disk was full");
+    assertThat(console.err())
+        .contains("deleted its journal because the disk was full", "try: run the test again");
+
+    Files.createFile(folder.resolve("out/report.html"));
+    assertThat(console.run("report", "out")).isEqualTo(2);
+    assertThat(console.err()).contains("try: open the existing report", "report.html");
   }
 
   @Test

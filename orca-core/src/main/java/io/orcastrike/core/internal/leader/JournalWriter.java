@@ -73,7 +73,8 @@ public class JournalWriter implements AutoCloseable {
     Files.deleteIfExists(privateFolder.resolve(JournalFile.NAME));
     JournalFile journal = JournalFile.create(privateFolder.resolve(JournalFile.NAME));
     try {
-      return new JournalWriter(journal, beginIntervals(folder), Disk.of(journal.path()));
+      return new JournalWriter(
+          journal, recreate(folder.resolve(IntervalReader.NAME)), Disk.of(journal.path()));
     } catch (IOException e) {
       journal.close();
       throw e;
@@ -95,9 +96,9 @@ public class JournalWriter implements AutoCloseable {
     }
   }
 
-  /** Recreates only the interval file, which replaying the journal fills again. */
-  static JournalWriter ofRecovery(Path folder) throws IOException {
-    return new JournalWriter(null, beginIntervals(folder), () -> Long.MAX_VALUE);
+  /** Writes only the intervals, which replaying the journal yields again, to the given file. */
+  static JournalWriter ofRecovery(Path file) throws IOException {
+    return new JournalWriter(null, recreate(file), () -> Long.MAX_VALUE);
   }
 
   /**
@@ -115,9 +116,9 @@ public class JournalWriter implements AutoCloseable {
     }
   }
 
-  private static JournalFile beginIntervals(Path folder) throws IOException {
-    Files.deleteIfExists(folder.resolve(IntervalReader.NAME));
-    return JournalFile.create(folder.resolve(IntervalReader.NAME));
+  private static JournalFile recreate(Path file) throws IOException {
+    Files.deleteIfExists(file);
+    return JournalFile.create(file);
   }
 
   /** Returns the file from which sinks read the intervals. */
@@ -186,7 +187,10 @@ public class JournalWriter implements AutoCloseable {
     isJournalDropped = true;
     unwritten.clear();
     clear(journal);
-    warn("the journal was deleted, so the run can no longer be recovered after a crash", cause);
+    warnings.add(
+        "the journal was deleted, so the run can no longer be recovered after a crash (%s)"
+            .formatted(cause.getMessage()));
+    LOG.warn("{}", warnings.getLast());
     return true;
   }
 
@@ -217,7 +221,8 @@ public class JournalWriter implements AutoCloseable {
 
   private void stopIntervals(IOException cause) {
     intervalFailure = cause;
-    warn("the intervals for sinks could not be written", cause);
+    // The answer needs no warning: each sink that misses them reports that in its delivery.
+    LOG.warn("cannot save the run's intervals ({})", cause.getMessage());
   }
 
   /**
@@ -237,14 +242,9 @@ public class JournalWriter implements AutoCloseable {
     return Optional.ofNullable(intervalFailure);
   }
 
-  /** Returns a sentence for each file that was given up. */
+  /** Returns a sentence if the journal was given up. */
   List<String> warnings() {
     return List.copyOf(warnings);
-  }
-
-  private void warn(String what, IOException cause) {
-    warnings.add("%s (%s)".formatted(what, cause.getMessage()));
-    LOG.warn("{}", warnings.getLast());
   }
 
   private static IOException nearlyFull(JournalFile file) {

@@ -25,6 +25,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,9 @@ public final class RunRecovery implements AutoCloseable {
     ReportAssembler reports =
         new ReportAssembler(started.run(), test, Instant.EPOCH.plusNanos(clock.wallNanos()));
     LeaderStateMachine machine = new LeaderStateMachine(leaderSettings(), NOW);
-    try (JournalWriter intervals = JournalWriter.ofRecovery(folder)) {
+    // A recovery that fails must leave the intervals as it found them.
+    Path part = folder.resolve("." + IntervalReader.NAME + ".part");
+    try (JournalWriter intervals = JournalWriter.ofRecovery(part)) {
       for (JournalEntry entry = next(); entry != null; entry = next()) {
         if (entry instanceof JournalEntry.LoggedMessage logged) {
           replay(logged.envelope(), machine, test, intervals);
@@ -119,7 +122,11 @@ public final class RunRecovery implements AutoCloseable {
       if (failure.isPresent()) {
         throw failure.get();
       }
+    } catch (IOException | RuntimeException e) {
+      Files.deleteIfExists(part);
+      throw e;
     }
+    Files.move(part, folder.resolve(IntervalReader.NAME), StandardCopyOption.ATOMIC_MOVE);
     String reason =
         "recovered from the journal: the leader died, or could not save the whole result";
     reports.ending(StopReason.cutShort(reason));

@@ -371,7 +371,7 @@ class LeaderJournalTest {
       Delivery delivery = passWith(files);
       assertThat(delivery.complete()).isFalse();
       assertThat(delivery.text()).contains("intervals were lost", "the disk is nearly full");
-      assertThat(files.warnings()).hasSize(2);
+      assertThat(files.warnings()).singleElement().asString().startsWith("the journal was deleted");
     }
     // Windows may list a deleted file until it is closed.
     assertThat(IntervalReader.isIn(folder)).isFalse();

@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.core.ReportFaults.notices;
 import static io.orcastrike.core.ReportFaults.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Recovery;
@@ -13,6 +14,7 @@ import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.IntervalReader;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -253,6 +255,17 @@ class RecordSinkRunTest {
       assertThat(again.measured().count()).isPositive();
       assertThat(sink.order()).containsExactly("started", "recorded", "ended", "closed");
       assertThat(sink.intervals).containsExactlyElementsOf(record(copy));
+
+      // A recovery that fails halfway changes nothing.
+      Path intervals = Files.writeString(copy.resolve(IntervalReader.NAME), "as found");
+      try (JournalFile journal =
+          JournalFile.open(PrivateFolder.in(copy).resolve(JournalFile.NAME))) {
+        assertThat(journal.next()).isNotNull();
+        journal.append(new byte[] {-1});
+      }
+      assertThatThrownBy(Orca.recover(loader, copy)::report).isInstanceOf(IOException.class);
+      assertThat(intervals).hasContent("as found");
+      assertThat(copy).isDirectoryNotContaining("glob:**.part");
     }
   }
 

@@ -21,6 +21,7 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,13 +118,16 @@ public final class ReportCommand implements Callable<Integer> {
     if (thrown instanceof FileSystemException && !(thrown instanceof NoSuchFileException)) {
       return unwritable(folder, String.valueOf(thrown.getMessage()));
     }
+    Path page = folder.resolve(ReportPage.NAME);
+    String withoutJournal =
+        Files.isRegularFile(page) ? "open the existing report, " + page : "run the test again";
     return CliException.of(
         "cannot create the report: " + thrown.getMessage(),
         folder,
         thrown instanceof EOFException
             ? "the leader deleted its journal because the disk was full, or died before the load"
             : "the leader is still running, or the files are from another Orca version",
-        "ls " + folder);
+        thrown instanceof EOFException ? withoutJournal : "ls " + folder);
   }
 
   private static CliException unwritable(Path folder, String problem) {
