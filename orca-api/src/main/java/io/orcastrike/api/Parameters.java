@@ -129,7 +129,9 @@ public final class Parameters {
             .filter(value -> !value.isEmpty()) // "" cannot be masked
             .map(Secret::new)
             .orElseThrow(
-                () -> new ParameterException("secret \"%s\" is missing or empty".formatted(name)));
+                () ->
+                    ParameterException.ofMissingSecret(
+                        name, "secret \"%s\" is missing or empty".formatted(name)));
     revealed.updateAndGet(
         before -> Stream.concat(before.stream(), Stream.of(secret)).collect(toUnmodifiableSet()));
     return secret;
@@ -166,6 +168,9 @@ public final class Parameters {
 
   private static String format(Object value) {
     return switch (value) {
+      case Duration time
+          when time.isPositive() && time.equals(Duration.ofMinutes(time.toMinutes())) ->
+          time.toMinutesPart() == 0 ? time.toHours() + "h" : time.toMinutes() + "m";
       case Duration time -> Formats.argument(time);
       case Double number -> Formats.exact(number);
       default -> value.toString();

@@ -525,8 +525,8 @@ public final class Orca {
     /**
      * Returns the test's parameters and its planned load, for this builder's settings. It calls
      * only the test's constructor and {@code plan}, on this thread and with no time limit. A
-     * missing parameter is part of the description. Other mistakes, and a missing secret, throw as
-     * in {@link #start}.
+     * missing parameter or secret is part of the description. Other mistakes throw as in {@link
+     * #start}.
      *
      * @throws TestNotFoundException if there is no such test
      */
@@ -544,13 +544,21 @@ public final class Orca {
               new TestDescription.PlanSummary(
                   run.plan().name(), LoadDescription.of(run), run.duration());
           return new TestDescription(
-              found.address(), Planning.asked(given), Optional.empty(), Optional.of(summary));
+              found.address(),
+              Planning.asked(given),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.of(summary));
         } catch (ParameterException e) {
-          if (e.missing().isEmpty()) {
+          if (e.missing().isEmpty() && e.missingSecret().isEmpty()) {
             throw e;
           }
           return new TestDescription(
-              found.address(), Planning.asked(given), e.missing(), Optional.empty());
+              found.address(),
+              Planning.asked(given),
+              e.missing(),
+              e.missingSecret(),
+              Optional.empty());
         }
       }
     }

@@ -16,13 +16,16 @@ import java.util.Optional;
  *     are masked in defaults, as are the passwords in URLs.
  * @param missing the required parameter that stopped {@code plan}, which may read more once it is
  *     given
- * @param plan empty if a parameter is missing
+ * @param missingSecret the name of the secret that stopped {@code plan}. It cannot be given as a
+ *     parameter.
+ * @param plan empty if a parameter or secret is missing
  */
 @Experimental
 public record TestDescription(
     String address,
     List<ParameterInfo> parameters,
     Optional<String> missing,
+    Optional<String> missingSecret,
     Optional<PlanSummary> plan) {
 
   /** Copies the parameters. */

@@ -23,9 +23,10 @@ public interface TestBundle extends AutoCloseable {
   /**
    * Returns the address of each test in these files, without running test code. If the files
    * declare tests in {@code META-INF/services}, only those are listed. By default, and if the
-   * {@link #address} already names a class, that address is the only one.
+   * {@link #address} already names a class, that address is the only one. Maven coordinates keep
+   * the version that was asked for, such as {@code 1.0-SNAPSHOT}.
    *
-   * @throws TestNotFoundException if the files cannot be read
+   * @throws TestNotFoundException if the files cannot be read, or lack the named test
    */
   @Experimental
   default List<String> tests() throws TestNotFoundException {

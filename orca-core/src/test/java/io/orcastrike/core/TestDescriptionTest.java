@@ -11,8 +11,10 @@ import io.orcastrike.api.ParameterInfo.Type;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.TestDescription.PlanSummary;
+import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.JarLoader;
+import io.orcastrike.spi.TestBundle;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +59,8 @@ class TestDescriptionTest {
               given.text("tag", "");
               given.number("rate", 12_000);
               given.duration("hold", Duration.ofHours(1));
+              given.duration("long", Duration.ofMinutes(90));
+              given.duration("pause", Duration.ofMillis(60_500));
               given.flag("cache", true);
             });
 
@@ -65,7 +69,9 @@ class TestDescriptionTest {
     assertThat(described.parameters())
         .containsExactly(
             optional("cache", Type.FLAG, "true"),
-            optional("hold", Type.DURATION, "3600s"),
+            optional("hold", Type.DURATION, "1h"),
+            optional("long", Type.DURATION, "90m"),
+            optional("pause", Type.DURATION, "60.5s"),
             optional("rate", Type.NUMBER, "12000"),
             optional("tag", Type.TEXT, ""),
             optional("users", Type.INTEGER, "4"));
@@ -82,7 +88,11 @@ class TestDescriptionTest {
     assertThat(test.describe())
         .isEqualTo(
             new TestDescription(
-                test.address(), List.of(token), Optional.of("token"), Optional.empty()));
+                test.address(),
+                List.of(token),
+                Optional.of("token"),
+                Optional.empty(),
+                Optional.empty()));
     assertThat(test.parameter("token", "a").describe().parameters())
         .containsExactly(token, optional("users", Type.INTEGER, "4"));
   }
@@ -108,13 +118,18 @@ class TestDescriptionTest {
   }
 
   @Test
-  void throwsForWrongValueOrMissingSecret() {
+  void throwsForWrongValue() {
     assertThatThrownBy(reading(given -> {}).parameter("users", "many")::describe)
         .isInstanceOf(ParameterException.class)
         .hasMessageContaining("must be an integer");
-    assertThatThrownBy(reading(given -> given.secret("pin"))::describe)
-        .isInstanceOf(ParameterException.class)
-        .hasMessageContaining("secret \"pin\" is missing");
+  }
+
+  @Test
+  void namesTheSecretThatStoppedThePlan() throws Exception {
+    TestDescription described = reading(given -> given.secret("pin")).describe();
+    assertThat(described.missingSecret()).contains("pin");
+    assertThat(described.missing()).isEmpty();
+    assertThat(described.plan()).isEmpty();
   }
 
   @Test
@@ -154,5 +169,17 @@ class TestDescriptionTest {
     assertThat(Orca.tests(new JarLoader(), jar.toString()))
         .containsExactly(jar + "#Browse", jar + "#Pay");
     assertThat(Orca.tests(new JarLoader(), jar + "#Pay")).containsExactly(jar + "#Pay");
+    assertThatThrownBy(() -> Orca.tests(new JarLoader(), jar + "#Nope"))
+        .hasMessageContaining("class not found: Nope");
+
+    try (TestBundle snapshot =
+        TestFiles.of(List.of(jar), Optional.empty())
+            .askedAs("a:b:1-SNAPSHOT")
+            .find("a:b:1-20270101.100001-1")) {
+      assertThat(snapshot.address()).isEqualTo("a:b:1-20270101.100001-1");
+      assertThat(snapshot.tests()).containsExactly("a:b:1-SNAPSHOT#Browse", "a:b:1-SNAPSHOT#Pay");
+      assertThatThrownBy(snapshot::open)
+          .hasMessageContainingAll("where: a:b:1-SNAPSHOT", "try: a:b:1-SNAPSHOT#Browse");
+    }
   }
 }

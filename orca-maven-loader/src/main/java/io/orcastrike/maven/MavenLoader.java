@@ -53,6 +53,7 @@ public final class MavenLoader implements TestLoader {
     Resolved resolved = resolve(wanted);
     Coordinates exact = wanted.withVersion(resolved.version());
     return TestFiles.of(resolved.files(), wanted.className())
+        .askedAs(test)
         .found(exact.toString(), resolved.lock());
   }
 

@@ -198,6 +198,7 @@ class MavenLoaderTest {
         .hasMessageContaining("found 2 load tests; specify which one to run")
         .hasMessageEndingWith("try: com.acme:shop:1.2#com.acme.OtherTest");
     assertThatThrownBy(() -> loader.load("com.acme:shop:1.2#Typo"))
+        .hasMessageContaining("where: com.acme:shop:1.2#Typo")
         .hasMessageEndingWith("try: com.acme:shop:1.2#com.acme.OtherTest");
     assertThat(loader.find("com.acme:shop:1.2").tests())
         .containsExactly(

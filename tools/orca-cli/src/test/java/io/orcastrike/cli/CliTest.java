@@ -294,6 +294,16 @@ class CliTest {
   }
 
   @Test
+  void checkPrintsParametersBeforeAMissingSecret() throws Exception {
+    write(
+        "Pin.java",
+        Sources.test("Pin", "p.flag(\"login\", true); p.secret(\"pin\"); return null;"));
+    assertThat(console.run("check", "Pin.java")).isEqualTo(2);
+    assertThat(console.out()).contains("parameters so far", "login");
+    assertThat(console.err()).contains("ORCA_SECRET_PIN", "where: the secrets of Pin.java");
+  }
+
+  @Test
   void checkPrintsParametersAndLoad() throws Exception {
     String plan =
         """
@@ -304,9 +314,9 @@ class CliTest {
     write("Asks.java", Sources.test("Asks", plan));
     List<String> parameters =
         List.of(
-            "  db  text, default redis://***@db",
-            "  shop  text, required",
-            "  users  integer, default 4");
+            "  db     text      default redis://***@db",
+            "  shop   text      required",
+            "  users  integer   default 4");
 
     assertThat(console.run("check", "Asks.java")).isEqualTo(2);
     assertThat(console.out().lines()).contains("parameters so far").containsSequence(parameters);

@@ -101,7 +101,8 @@ public final class TestEnvironment implements Function<String, Optional<String>>
               .filter(path -> FILE_NAME.matcher(name).matches())
               .map(path -> "put it in " + path.resolve(name))
               .orElse("set %s_FILE to a file that contains it".formatted(variable));
-      throw new ParameterException(
+      throw ParameterException.ofMissingSecret(
+          name,
           "secret \"%s\" is missing or empty; set %s, or %s".formatted(name, variable, otherwise));
     }
     return found;

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
  *     their packages
  * @param data the files that such a source reads, by their names on its class path
  * @param className empty: the one public test in {@code main}
+ * @param coordinates as they were asked for, if the files came from a repository
  */
 public record TestFiles(
     Path main,
@@ -36,7 +37,8 @@ public record TestFiles(
     Map<String, byte[]> compiled,
     Map<String, Path> otherSources,
     Map<String, Path> data,
-    Optional<String> className) {
+    Optional<String> className,
+    Optional<String> coordinates) {
   /** Copies the collections. */
   public TestFiles {
     classPath = List.copyOf(classPath);
@@ -51,7 +53,8 @@ public record TestFiles(
    * @param classPath at least one; the test's class is in the first
    */
   public static TestFiles of(List<Path> classPath, Optional<String> className) {
-    return new TestFiles(classPath.get(0), classPath, Map.of(), Map.of(), Map.of(), className);
+    return new TestFiles(
+        classPath.get(0), classPath, Map.of(), Map.of(), Map.of(), className, Optional.empty());
   }
 
   /**
@@ -69,7 +72,16 @@ public record TestFiles(
       Map<String, Path> data,
       List<Path> libraries,
       Optional<String> className) {
-    return new TestFiles(source, libraries, classes, otherSources, data, className);
+    return new TestFiles(
+        source, libraries, classes, otherSources, data, className, Optional.empty());
+  }
+
+  /**
+   * Returns these files with coordinates that lists and messages use instead of the exact build.
+   */
+  public TestFiles askedAs(String asked) {
+    return new TestFiles(
+        main, classPath, compiled, otherSources, data, className, Optional.of(asked));
   }
 
   /**
@@ -105,11 +117,19 @@ public record TestFiles(
   }
 
   private List<String> tests(String address) throws TestNotFoundException {
-    if (className.isPresent()) {
-      return List.of(address);
-    }
+    ClassLoader host = LoadTest.class.getClassLoader();
     try (TestClassPath entries = openClassPath()) {
-      var scanner = new TestClassScanner(entries, compiled, LoadTest.class.getClassLoader());
+      var scanner = new TestClassScanner(entries, compiled, host);
+      if (className.isPresent()) {
+        TestClassLoader loader = new TestClassLoader(entries, compiled, main.toUri().toURL(), host);
+        try {
+          requireSupported(entries, scanner, loader);
+          new TestInstantiator(this, address, loader, scanner).requireClass();
+          return List.of(address);
+        } finally {
+          loader.close();
+        }
+      }
       return scanner.offered().stream().map(test -> addressOf(test, address)).toList();
     } catch (IOException e) {
       throw unreadable(e);
@@ -122,12 +142,9 @@ public record TestFiles(
       TestClassPath entries = openClassPath();
       TestClassLoader loader = new TestClassLoader(entries, compiled, main.toUri().toURL(), host);
       try {
-        for (String version : OrcaVersion.declaredIn(entries, main)) {
-          OrcaVersion.requireSupported(version, main);
-        }
-        loader.registerDrivers();
         TestClassScanner candidates = new TestClassScanner(entries, compiled, host);
-        ApiCheck.require(candidates.usedApi(), loader, main);
+        requireSupported(entries, candidates, loader);
+        loader.registerDrivers();
         return new OpenedTest(
             new TestInstantiator(this, address, loader, candidates).make(), loader);
       } catch (TestNotFoundException | IOException | RuntimeException | Error e) {
@@ -137,6 +154,15 @@ public record TestFiles(
     } catch (IOException e) {
       throw unreadable(e);
     }
+  }
+
+  private void requireSupported(
+      TestClassPath entries, TestClassScanner scanner, TestClassLoader loader)
+      throws TestNotFoundException, IOException {
+    for (String version : OrcaVersion.declaredIn(entries, main)) {
+      OrcaVersion.requireSupported(version, main);
+    }
+    ApiCheck.require(scanner.usedApi(), loader, main);
   }
 
   private TestClassPath openClassPath() throws IOException {
@@ -177,12 +203,12 @@ public record TestFiles(
 
     @Override
     public LoadedBundle open() throws TestNotFoundException {
-      return files.open(address);
+      return files.open(files.coordinates().orElse(address));
     }
 
     @Override
     public List<String> tests() throws TestNotFoundException {
-      return files.tests(address);
+      return files.tests(files.coordinates().orElse(address));
     }
   }
 

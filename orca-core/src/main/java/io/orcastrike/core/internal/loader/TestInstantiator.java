@@ -26,10 +26,16 @@ final class TestInstantiator {
     this.candidates = candidates;
   }
 
-  LoadTest make() throws TestNotFoundException, IOException {
+  /** Returns the test's class, without running any of its code. */
+  Class<?> requireClass() throws TestNotFoundException, IOException {
     Class<?> found =
         named(fullName(files.className().isPresent() ? files.className().get() : only()));
     checkType(found);
+    return found;
+  }
+
+  LoadTest make() throws TestNotFoundException, IOException {
+    Class<?> found = requireClass();
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(loader);
@@ -226,7 +232,8 @@ final class TestInstantiator {
 
   private TestNotFoundException notFound(
       String what, String cause, String remedy, @Nullable Throwable thrown) {
-    return TestNotFoundException.of(what, files.main(), cause, remedy, thrown);
+    return TestNotFoundException.of(
+        what, files.coordinates().orElse(files.main().toString()), cause, remedy, thrown);
   }
 
   private String address(String className) {

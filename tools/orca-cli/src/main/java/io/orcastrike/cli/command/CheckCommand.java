@@ -222,7 +222,7 @@ public final class CheckCommand implements Callable<Integer> {
                 loaded, given, plan -> lines(new PlanPart(plan, only), loaded, given, files)));
       }
     } catch (ParameterException e) {
-      if (e.missing().isPresent()) {
+      if (e.missing().isPresent() || e.missingSecret().isPresent()) {
         addList(lines, "parameters so far", asked(given));
       }
       throw e;
@@ -232,12 +232,16 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private static List<String> asked(io.orcastrike.api.Parameters given) {
-    return Planning.asked(given).stream()
+    List<ParameterInfo> asked = Planning.asked(given);
+    int width = asked.stream().mapToInt(each -> each.name().length()).max().orElse(0);
+    return asked.stream()
         .map(
             each ->
-                "%s  %s, %s"
+                "%s  %-8s  %s"
                     .formatted(
-                        each.name(), each.type().name().toLowerCase(Locale.ROOT), ifOmitted(each)))
+                        each.name() + " ".repeat(width - each.name().length()),
+                        each.type().name().toLowerCase(Locale.ROOT),
+                        ifOmitted(each)))
         .toList();
   }
 

@@ -61,6 +61,14 @@ public final class TestErrorExplainer {
           "--param " + Commands.quote(wrong.missing().get() + "=VALUE"),
           thrown);
     }
+    if (thrown instanceof ParameterException wrong && wrong.missingSecret().isPresent()) {
+      return problem(
+          message,
+          "the secrets of " + test,
+          "the test reads it, and it is not set here",
+          "set it, then orca check " + Commands.quote(test),
+          thrown);
+    }
     if (thrown instanceof ParameterException) {
       return problem(
           message,
