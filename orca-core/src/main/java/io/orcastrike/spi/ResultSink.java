@@ -35,7 +35,7 @@ public interface ResultSink extends AutoCloseable {
   default void refused(String runId, String drone, String reason) throws Exception {}
 
   /**
-   * Receives the reason why the leader is still waiting for drones, such as "3 drones are busy with
+   * Receives the reason why the leader has not started the load, such as "3 drones are busy with
    * run X, for about 4 more minutes". It comes when it has changed, at most every few seconds.
    */
   default void waiting(String runId, String reason) throws Exception {}

@@ -174,6 +174,48 @@ class SharedSwarmTest {
   }
 
   @Test
+  void runThatExceedsTheLimitsOfAllDronesIsNotSetUp() throws Exception {
+    start(drone("a").limits(DroneLimits.NONE.maxRate(1)));
+    stuck.release();
+
+    RunReport report = lead().parameter("hang", "setUp").start().await();
+
+    assertThat(report.reasons().getFirst()).contains("a refused: the drone's rate limit is 1/s");
+    assertThat(hanging.getCount()).isOne();
+  }
+
+  @Test
+  void runTellsOfALongSetUpAndOfADroneThatWasReplacedInIt() throws Exception {
+    start(drone("a"));
+    CountDownLatch told = new CountDownLatch(1);
+    ResultSink sink =
+        new ResultSink() {
+          @Override
+          public String name() {
+            return "waits";
+          }
+
+          @Override
+          public void waiting(String runId, String reason) {
+            if (reason.endsWith("being set up")) {
+              told.countDown();
+            }
+          }
+
+          @Override
+          public void ended(RunReport report) {}
+        };
+    Run run = lead().parameter("hang", "setUp").sink(sink).start();
+    told.await();
+
+    drones.getFirst().close();
+    start(drone("b"));
+    stuck.release();
+
+    assertThat(run.await().warnings()).anyMatch(text -> text.startsWith("drone a left this run"));
+  }
+
+  @Test
   void runThatIsStoppedInSetUpSaysSo() throws Exception {
     start(drone("a"));
     Run run = lead().parameter("hang", "setUp").start();

@@ -80,7 +80,8 @@ final class LiveSections {
         .map(waiting -> "The load has ended. Orca is %s to finish.%s".formatted(waiting, hint))
         .ifPresent(text -> html.element("p", text, "id", "waiting"));
     if (isVerifying()) {
-      html.element("p", "The load has ended. Orca is verifying what the target has stored.");
+      html.element(
+          "p", "The load has ended. Orca verifies the target's data, then tears the test down.");
     }
     progress
         .settling()

@@ -223,7 +223,7 @@ public final class Drone implements Runnable, AutoCloseable {
     try {
       Envelope envelope = codec.decode(bytes);
       if (envelope.message() instanceof Message.RollCall == isToAll) {
-        perform(machine.receive(envelope, now()));
+        handle(envelope);
       }
     } catch (CodecException e) {
       if (isToAll && e instanceof VersionException) {
@@ -231,6 +231,20 @@ public final class Drone implements Runnable, AutoCloseable {
       } else {
         dropped.add(String.valueOf(e.getMessage()));
       }
+    }
+  }
+
+  private void handle(Envelope envelope) {
+    List<String> violations =
+        envelope.message() instanceof Message.Offer offer
+            ? LimitRules.violations(settings.limits(), offer.demand())
+            : List.of();
+    if (violations.isEmpty()) {
+      perform(machine.receive(envelope, now()));
+    } else {
+      String reason = String.join("; ", violations);
+      LOG.warn("drone {} cannot join run {}: {}", name(), envelope.header().run(), reason);
+      perform(machine.refuseOffer(envelope.header(), reason, now()));
     }
   }
 

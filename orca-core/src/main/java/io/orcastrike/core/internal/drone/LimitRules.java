@@ -6,6 +6,7 @@ import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.protocol.Demand;
 import io.orcastrike.core.internal.protocol.PreparedTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,16 +27,24 @@ public final class LimitRules {
   static List<String> violations(DroneLimits limits, RunPlan plan) {
     List<String> violations = new ArrayList<>();
     checkTargets(limits, plan.plan(), violations);
-    checkRate(limits, plan, violations);
-    checkUsers(limits, plan, violations);
+    violations.addAll(violations(limits, Demand.of(plan)));
+    return violations;
+  }
+
+  /** Returns the limits on rate, users and duration that a run would violate. */
+  static List<String> violations(DroneLimits limits, Demand demand) {
+    List<String> violations = new ArrayList<>();
+    checkRate(limits, demand, violations);
+    checkUsers(limits, demand, violations);
+    Duration duration = Duration.ofNanos(demand.durationNanos());
     limits
         .maxDuration()
-        .filter(longest -> plan.duration().compareTo(longest) > 0)
+        .filter(longest -> duration.compareTo(longest) > 0)
         .ifPresent(
             longest ->
                 violations.add(
                     "the plan lasts %s, which exceeds the drone's --max-duration of %s; shorten the plan"
-                        .formatted(Formats.duration(plan.duration()), Formats.duration(longest))));
+                        .formatted(Formats.duration(duration), Formats.duration(longest))));
     return violations;
   }
 
@@ -62,34 +71,34 @@ public final class LimitRules {
     }
   }
 
-  private static void checkRate(DroneLimits limits, RunPlan plan, List<String> violations) {
+  private static void checkRate(DroneLimits limits, Demand demand, List<String> violations) {
     if (limits.maxRate().isPresent()) {
       double max = limits.maxRate().getAsDouble();
-      double rate = plan.highestRate();
+      double rate = demand.rate();
       if (rate > max * ROUNDING) {
         violations.add(
             "the drone's rate limit is %s, but the plan reaches %s; reduce the scale"
                 .formatted(Formats.number(max, 6) + "/s", Formats.number(rate, 6) + "/s"));
       }
-    } else if (limits.maxUsers().isPresent() && plan.hasArrivals()) {
+    } else if (limits.maxUsers().isPresent() && demand.hasArrivals()) {
       violations.add(
           "the plan has an arrival rate, but the drone limits only users; give it a rate limit as"
               + " well");
     }
   }
 
-  private static void checkUsers(DroneLimits limits, RunPlan plan, List<String> violations) {
+  private static void checkUsers(DroneLimits limits, Demand demand, List<String> violations) {
     if (limits.maxUsers().isPresent()) {
       int max = limits.maxUsers().getAsInt();
-      if (plan.maxUsers() > max) {
+      if (demand.users() > max) {
         violations.add(
             String.format(
                 Locale.ROOT,
                 "the drone's user limit is %,d, but the plan has %,d users; reduce the scale",
                 max,
-                plan.maxUsers()));
+                demand.users()));
       }
-    } else if (limits.maxRate().isPresent() && plan.maxUsers() > 0) {
+    } else if (limits.maxRate().isPresent() && demand.users() > 0) {
       violations.add(
           "the plan has users, whose rate is not known in advance, but the drone limits only the"
               + " rate; give it a user limit as well");

@@ -21,23 +21,23 @@ final class DroneKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DroneKeeper.class);
 
   private final LeaderOutbox outbox;
-  private final Consumer<Effect> deferred;
+  private final Consumer<Effect> others;
   private final CompletableFuture<Void> ended;
   private volatile boolean closed;
 
   /**
    * Starts the thread.
    *
-   * @param deferred collects the effects other than messages, for the leader to perform later
+   * @param others receives the effects other than messages, on that thread
    */
   DroneKeeper(
       LeaderStateMachine machine,
       LeaderInbox inbox,
       LeaderOutbox outbox,
       Supplier<ClockReading> now,
-      Consumer<Effect> deferred) {
+      Consumer<Effect> others) {
     this.outbox = outbox;
-    this.deferred = deferred;
+    this.others = others;
     this.ended =
         CompletableFuture.runAsync(
             () -> answer(machine, inbox, now),
@@ -62,7 +62,7 @@ final class DroneKeeper implements AutoCloseable {
       if (effect instanceof Effect.Send) {
         outbox.send(effect);
       } else {
-        deferred.accept(effect);
+        others.accept(effect);
       }
     }
   }

@@ -4,11 +4,13 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.leader.Termination.Stage;
+import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.Demand;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
@@ -232,7 +234,15 @@ public final class Leader {
   }
 
   private DroneKeeper keep(LeaderStateMachine machine, LeaderInbox inbox) {
-    return new DroneKeeper(machine, inbox, outbox, this::now, pending::add);
+    return new DroneKeeper(machine, inbox, outbox, this::now, this::tellOrDefer);
+  }
+
+  private void tellOrDefer(Effect effect) {
+    if (effect instanceof Effect.Waiting waiting) {
+      sinks.waiting(runId, waiting.reason());
+    } else {
+      pending.add(effect);
+    }
   }
 
   /** Sets the test up and starts the probes. Returns the invitation, unless the run has failed. */
@@ -300,6 +310,10 @@ public final class Leader {
         .attachments(isLocal ? Map.of() : attachments(invitation)) // local drones have them
         .owner(Optional.ofNullable(test.settings().tags().get("owner")).map(test.mask()))
         .canonical(test.plan().canonical())
+        .demand(
+            Optional.of(test.plan())
+                .filter(plan -> !SetUpRows.areNeeded(plan.plan()))
+                .map(Demand::of))
         .everyone(everyone)
         .losses(test.settings().losses())
         .timing(timing.withStartLead(test.plan().startLead()))
@@ -391,6 +405,9 @@ public final class Leader {
   private void begin(LeaderStateMachine machine, Effect.Go go) {
     load = Optional.of(new RunningLoad(go, test, machine, log));
     probes.begin(go.t0());
+    if (!isLocal) {
+      machine.departureWarning().ifPresent(text -> reports.warn(Fault.Topic.RUN, text));
+    }
     noteParameters(test.askedParameters(machine.askedParameters()));
     sinks.started(reports.info(load));
   }

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -67,6 +68,12 @@ final class Candidates {
   /** The processes that were denied a reservation, and have not been seen to leave yet. */
   private final Set<String> dismissed = new HashSet<>();
 
+  /** The names of the first drones that left or fell silent after the run was committed. */
+  private final Set<String> lost = new TreeSet<>();
+
+  /** The names of the first drones that gave up a place by refusing the test. */
+  private final Set<String> unwilling = new TreeSet<>();
+
   private boolean committed;
   private int shortRollCalls;
   private int failedPreparations;
@@ -99,6 +106,9 @@ final class Candidates {
     if (known != null && from.number() < known.number()) {
       return; // overtaken by a later message
     }
+    if (!isOurs(status)) {
+      noteDeparture(process, lost);
+    }
     if (!isOurs(status) && !refusals.mayAsk(status, rollCalls)) {
       remove(process);
       return;
@@ -112,6 +122,29 @@ final class Candidates {
       dismissed.remove(process);
       uninvited.add(process);
     }
+  }
+
+  private void noteDeparture(String process, Set<String> names) {
+    if (committed && hasPlace(process) && names.size() < DroneRegistry.MAX_NAMED) {
+      names.add(nameOf(process));
+    }
+  }
+
+  /** Returns the names of the drones that the committed run has not held throughout. */
+  List<String> departed() {
+    return Stream.concat(lost.stream(), unwilling.stream()).distinct().sorted().toList();
+  }
+
+  /** Returns those of them that have not refused, and that {@link #vanished} does not name. */
+  List<String> lost() {
+    return lost.stream()
+        .filter(name -> !vanished.contains(name) && !refusals.contains(name))
+        .toList();
+  }
+
+  /** Tells whether a drone that could join is busy with another run. */
+  boolean isAnyBusy() {
+    return statuses().anyMatch(each -> isBusy(each) && couldJoin(each));
   }
 
   private void remove(String process) {
@@ -269,13 +302,15 @@ final class Candidates {
 
   /**
    * Notes that a drone will not take part, each time that it says so. Only a drone with a place has
-   * seen the test, so only its refusal outlasts its process.
+   * seen the test, so only its refusal, or that of an offer, outlasts its process.
    */
   void refused(TeamMember drone, RefusalKind kind) {
     String name = Message.Status.printable(drone.name());
     boolean hadPlace = places.contains(drone.process());
+    boolean refusesOffer = kind == RefusalKind.OVER_LIMITS && all.containsKey(drone.process());
+    noteDeparture(drone.process(), unwilling);
     remove(drone.process());
-    if (hadPlace) {
+    if (hadPlace || refusesOffer) {
       refusals.add(name, kind, rollCalls);
       failedPreparations += kind == RefusalKind.PREPARE_FAILED ? 1 : 0;
       replace(name);
@@ -299,6 +334,9 @@ final class Candidates {
     rollCalls++;
     all.forEach(
         (process, each) -> {
+          if (isSilent(each)) {
+            noteDeparture(process, lost);
+          }
           // A test that crashes its JVM must not go on to crash every drone.
           if (transportWorks
               && isSilent(each)

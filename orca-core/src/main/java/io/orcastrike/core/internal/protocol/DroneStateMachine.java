@@ -148,6 +148,14 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
+  /** Refuses a run whose offer exceeds the drone's limits, so that it is not set up in vain. */
+  public List<Effect> refuseOffer(Header from, String reason, ClockReading now) {
+    Message refusal = new Message.Refuse(name, reason, RefusalKind.OVER_LIMITS);
+    spent.put(from.run(), Optional.of(refusal));
+    answer(from, refusal, now);
+    return taken(now);
+  }
+
   /**
    * Refuses a run that is announced in another version of the protocol. The refusal states the
    * leader's version, so that the leader reads it like any other.

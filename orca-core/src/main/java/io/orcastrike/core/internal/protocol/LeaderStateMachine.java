@@ -193,6 +193,16 @@ public final class LeaderStateMachine {
         .map(text -> more > 0 ? "%s; and %s more".formatted(text, Formats.count(more)) : text);
   }
 
+  /** Returns a warning if a drone has been free for other runs since {@code setUp} began. */
+  public Optional<String> departureWarning() {
+    return Optional.of(candidates.departed())
+        .filter(names -> !names.isEmpty())
+        .map(
+            names ->
+                "%s %s left this run after setUp began, so another run may have changed the test's data"
+                    .formatted(names.size() == 1 ? "drone" : "drones", Candidates.listed(names)));
+  }
+
   /** Returns the parameters that drones had asked for when they joined. */
   public Set<String> askedParameters() {
     return registry.askedParameters();
@@ -409,7 +419,7 @@ public final class LeaderStateMachine {
                 .attachments(List.copyOf(role.attachments().keySet()))
                 .nonce(nonce)
                 .build()
-            : new Message.Offer(nonce);
+            : new Message.Offer(nonce, role.demand().orElse(Demand.NONE));
     effects.sendTo(process, message, now);
   }
 
@@ -492,7 +502,10 @@ public final class LeaderStateMachine {
     if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.heartbeat().toNanos();
       // Before the timeout is checked, since the time since the last roll call may not count.
-      quorumWait.countRollCall(now).map(Effect.Waiting::new).ifPresent(effects::add);
+      quorumWait
+          .countRollCall(state == State.SETTING_UP, now)
+          .map(Effect.Waiting::new)
+          .ifPresent(effects::add);
       attachments.countRollCall(now);
       effects.callRoll(quorumWait.elapsedNanos(now), now);
       waitingReason = quorumWait.describe(now);
@@ -504,7 +517,8 @@ public final class LeaderStateMachine {
     }
     if (waitsForDrones() && quorumWait.hasTimedOut(now)) {
       prepareTimedOut = stillPreparing().isPresent();
-      fail(quorumWait.describe(now), now);
+      String advice = candidates.isAnyBusy() ? "; --quorum-within allows a longer wait" : "";
+      fail(quorumWait.describe(now) + advice, now);
     }
   }
 
@@ -723,7 +737,9 @@ public final class LeaderStateMachine {
     ClockReading now = steady(read);
     state = State.RELEASING;
     order = Order.RELEASE;
-    releaseBy = now.nanos() + timing.releaseWithin().toNanos();
+    // After the load, the drones have already cleaned up.
+    releaseBy =
+        now.nanos() + (loadStarted ? timing.joinCounts() : timing.releaseWithin()).toNanos();
     if (loadStarted) {
       effects.log(heartbeat(), now);
     }

@@ -107,7 +107,7 @@ public sealed interface Message {
    *
    * @param nonce of the status that it answers, from which the drone knows its age
    */
-  record Offer(long nonce) implements Message {}
+  record Offer(long nonce, Demand demand) implements Message {}
 
   /**
    * Drone to leader, from an {@link Offer} until the {@link Invitation}: asks for a place, or keeps

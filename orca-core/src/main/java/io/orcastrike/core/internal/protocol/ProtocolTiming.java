@@ -105,7 +105,7 @@ public record ProtocolTiming(
         .build();
   }
 
-  /** Returns how long a leader waits for drones to confirm their release. */
+  /** Returns how long a leader waits for drones to confirm their release, if no load started. */
   public Duration releaseWithin() {
     return lease.plus(joinCounts);
   }

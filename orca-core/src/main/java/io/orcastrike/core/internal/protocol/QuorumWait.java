@@ -67,7 +67,7 @@ final class QuorumWait {
   }
 
   /** Counts a roll call, and returns what is in the way if that is news. */
-  Optional<String> countRollCall(ClockReading now) {
+  Optional<String> countRollCall(boolean isSettingUp, ClockReading now) {
     if (candidates.isOnlyPreparing()) {
       long twoAttempts = downloadingNanos + 2 * timing.prepare().toNanos();
       preparingNanos = Math.min(preparingNanos + now.nanos() - rollCallAt, twoAttempts);
@@ -77,7 +77,10 @@ final class QuorumWait {
       return Optional.empty();
     }
     String before = reportedObstacles;
-    reportedObstacles = String.join("; ", obstacles());
+    reportedObstacles =
+        isSettingUp
+            ? "the drones are reserved, and the test is being set up"
+            : String.join("; ", obstacles());
     return Optional.of(reportedObstacles).filter(text -> !text.isEmpty() && !text.equals(before));
   }
 
@@ -152,6 +155,9 @@ final class QuorumWait {
     parts.add(
         missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
     vanished().ifPresent(parts::add);
+    if (!candidates.lost().isEmpty()) {
+      parts.add("lost after setUp began: " + Candidates.listed(candidates.lost()));
+    }
     List<String> reserved =
         candidates.reserved().stream().map(candidates::nameOf).sorted().toList();
     if (!reserved.isEmpty()) {
@@ -159,7 +165,7 @@ final class QuorumWait {
     }
     parts.addAll(obstacles());
     stillPreparing().ifPresent(parts::add);
-    if (registry.isEmpty() && candidates.nobodyAnswers()) {
+    if (registry.isEmpty() && candidates.nobodyAnswers() && candidates.departed().isEmpty()) {
       parts.add(
           "none answered: check that drones are running, have the leader's address and namespace,"
               + " and trust its key");

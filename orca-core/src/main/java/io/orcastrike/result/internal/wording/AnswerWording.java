@@ -219,9 +219,7 @@ public final class AnswerWording {
       case INCONCLUSIVE, NOT_COMPLETED -> advice(NextSteps.SOLVE_IT);
       case USAGE, NOT_PREPARED -> steps.checkTest();
       case NO_QUORUM ->
-          NextSteps.say(
-              "start enough drones that accept this test, on the same server; if they are only"
-                  + " busy, wait longer with --quorum-within");
+          NextSteps.say("start enough drones that accept this test, on the same server");
       case INTERRUPTED, TERMINATED -> steps.runAgain("run the test to its end");
       case INTERNAL_ERROR -> NextSteps.say("report this as a bug in Orca, with the run's log");
     };

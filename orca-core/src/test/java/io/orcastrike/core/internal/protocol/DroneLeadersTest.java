@@ -87,7 +87,7 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   private void reserved(Membership view) {
-    hear(new Message.Offer(times.now().nanos()));
+    hear(new Message.Offer(times.now().nanos(), Demand.NONE));
     tick();
     answered(view, 1);
   }

@@ -383,8 +383,8 @@ class LeaderStateMachineTest extends LeaderFixture {
     running();
     hear("a", lastBatch(1, 1));
     hear("b", lastBatch(1, 1));
-    // A drone that hears nothing holds its lease for 30 s, and needs 5 s more to be out.
-    pass(34);
+    // Their load has ended, so a silent drone must not delay the answer for a whole lease.
+    pass(4);
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
     pass(1);
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);

@@ -115,7 +115,9 @@ class QuorumTest extends LeaderFixture {
             "3 drones are busy with run X, for about 4 more minutes",
             "3 drones are busy with run X, for about 3 more minutes");
     assertThat(leader.failure())
-        .contains("0 of 2 drones joined; 3 drones are busy with run X, for about 3 more minutes");
+        .contains(
+            "0 of 2 drones joined; 3 drones are busy with run X, for about 3 more minutes;"
+                + " --quorum-within allows a longer wait");
   }
 
   @Test

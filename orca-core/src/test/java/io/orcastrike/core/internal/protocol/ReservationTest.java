@@ -61,6 +61,52 @@ class ReservationTest extends LeaderFixture {
 
     assertThat(sent(idle("c"), Message.Offer.class)).hasSize(1);
     assertThat(reserve("c")).isEqualTo(Membership.WELCOME);
+    assertThat(leader.departureWarning().orElseThrow()).startsWith("drone b left");
+  }
+
+  @Test
+  void warnsOfADroneThatServedAnotherRunAndCameBack() {
+    reserve("b");
+    hear("b", status("b", DroneInfo.State.RUNNING, "another"));
+    idle("b");
+
+    assertThat(reserve("b")).isEqualTo(Membership.WELCOME);
+    assertThat(leader.departureWarning().orElseThrow()).contains("drone b left", "another run");
+  }
+
+  @Test
+  void warnsOfADroneThatRefusedAfterSetUp() {
+    refuseAfterSetUp("b");
+
+    assertThat(leader.departureWarning().orElseThrow()).startsWith("drone b left");
+  }
+
+  @Test
+  void doesNotWarnOfADroneThatLeftBeforeSetUp() {
+    idle("a");
+    hold(30, "a", "b");
+
+    assertThat(leader.state()).isEqualTo(State.SETTING_UP);
+    assertThat(leader.departureWarning()).isEmpty();
+  }
+
+  @Test
+  void namesTheDronesThatDiedDuringSetUp() {
+    reserve("b");
+    leader.prepare(role, times.now());
+    pass(80);
+
+    assertThat(leader.failure().orElseThrow())
+        .contains("lost after setUp began: a, b")
+        .doesNotContain("none answered", "--quorum-within");
+  }
+
+  @Test
+  void suggestsALongerWaitForBusyDrones() {
+    holdWhileOthersAre(DroneInfo.State.RUNNING, "a");
+    holdWhileOthersAre(DroneInfo.State.RUNNING, "a");
+
+    assertThat(leader.failure().orElseThrow()).endsWith("--quorum-within allows a longer wait");
   }
 
   @Test

@@ -183,7 +183,7 @@ class SharedDroneTest extends DroneFixture {
     hear(recorded);
     assertThat(tick()).isEmpty();
 
-    hear(new Message.Offer(times.now().nanos()));
+    hear(new Message.Offer(times.now().nanos(), Demand.NONE));
     tick();
     run = OLDER;
     hear(recorded);

@@ -124,7 +124,7 @@ public final class LiveBlock {
                           "load ended; waiting "
                               + Formats.clock(left.toSeconds())
                               + " for late duplicates")
-                  .orElse("load ended; verifying what the target has stored"))
+                  .orElse("load ended; verifying the target's data, then tearing down"))
           .toString();
     }
     if (!progress.hasCurrentData()) {

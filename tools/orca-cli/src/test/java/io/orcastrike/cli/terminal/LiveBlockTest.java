@@ -81,7 +81,7 @@ class LiveBlockTest {
     assertThat(lines.get(0)).endsWith("  verifying");
     assertThat(lines.get(3)).matches("times +overall: median .* max 96.1 ms");
     assertThat(lines.get(2))
-        .isEqualTo("now       load ended; verifying what the target has stored");
+        .isEqualTo("now       load ended; verifying the target's data, then tearing down");
   }
 
   @Test
