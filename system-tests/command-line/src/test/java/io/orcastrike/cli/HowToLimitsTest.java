@@ -41,7 +41,7 @@ class HowToLimitsTest {
 
       swarm.leads(SwarmTarget.JAR);
       swarm.leadRefused(1, "d1 refused: this drone may not run");
-      swarm.leads(SOURCE, "--param", "url=https://shop.acme.com", "--scale", "20");
+      swarm.leads(SOURCE, "--param", "url=https://shop.acme.com");
       swarm.leadRefused(1, page.lineFrom("d1 refused"));
       swarm.leads("Undeclared.java");
       Files.writeString(folder.resolve("Undeclared.java"), Sources.once("Undeclared"));

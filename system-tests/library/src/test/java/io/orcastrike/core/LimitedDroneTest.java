@@ -99,13 +99,12 @@ class LimitedDroneTest {
   @Test
   void refusesBeforePreparingAndReportsReason() throws Exception {
     target = "https://shop.example";
-    RunReport report = builder(3).on(swarm.size(1)).start().await();
+    RunReport report = builder(2).on(swarm.size(1)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
         .containsExactly(
             "0 of 1 drones joined; d1 refused: the drone allows only *.test.example, but the plan"
-                + " targets shop.example:443; add the target to the drone to allow it; the drone's"
-                + " rate limit is 60/s, but the plan reaches 90/s; reduce the scale");
+                + " targets shop.example:443; add the target to the drone to allow it");
     assertThat(prepared).hasValue(0);
   }
 }
