@@ -64,9 +64,9 @@ final class Advice {
     if (activity != Activity.SOCKET && !DatabaseFindings.isUsedBy(holding.threads())) {
       return "move that slow work out of the transaction, so that it holds no connection";
     }
-    return suspect.context().stream().anyMatch(Link.Statement.class::isInstance)
-        ? "the pool may be too small. Enlarge it if the database has capacity to spare, or make the"
-            + " statement faster"
+    return suspect.context().stream().anyMatch(link -> link instanceof Link.Statement it && it.flaw() == Link.Flaw.NONE)
+        ? "the pool may be too small. Enlarge it if the database has capacity to spare, or make"
+ + " fewer or faster calls"
         : "make fewer or faster calls while holding a connection. If they are already few and fast,"
             + " enlarge the pool";
   }

@@ -79,7 +79,7 @@ sealed interface Link {
   /**
    * A statement in the slow seconds. Time, rows and blocks are those of one call.
    *
-   * @param perIteration its calls for each iteration
+   * @param perIteration its calls for each iteration of the whole load
    */
   record Statement(
       String text, Flaw flaw, double perIteration, double millis, double rows, double blocks)

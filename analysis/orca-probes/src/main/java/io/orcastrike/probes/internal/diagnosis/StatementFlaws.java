@@ -17,7 +17,7 @@ final class StatementFlaws {
   private static final int MANY_CALLS = 5;
 
   /** In a long iteration, a statement that every request runs once is no loop. */
-  private static final int CALLS_PER_REQUEST = 2;
+  private static final double CALLS_PER_REQUEST = 1.5;
 
   /** More rows than a page shows. */
   private static final int MANY_ROWS = 1_000;
@@ -34,20 +34,12 @@ final class StatementFlaws {
   private final List<Statement> statements = new ArrayList<>();
 
   StatementFlaws(DatabaseHistory database, SlowSeconds seconds) {
-    double requests =
-        SlowSeconds.mean(
-            seconds.slow(), second -> 1.0 * second.slot().requests() / second.slot().seconds());
-    if (requests == 0) {
-      return;
-    }
-    // More iterations start in slow seconds than are served, so they are counted by their requests.
-    double steps =
-        Math.max(
-            1,
-            1.0
-                * seconds.load().stream().mapToLong(LoadSlot::requests).sum()
-                / Math.max(1, seconds.load().stream().mapToLong(LoadSlot::started).sum()));
-    Map<String, Double> millis = database.rates(seconds.isSlow(), Usage::millis);
+    // While a queue grows or drains, a second's statements are not those of its iterations. So calls are counted over the whole load.
+Map<String, Usage> totals = database.statements(Double.MAX_VALUE);
+double requests = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::requests).sum());
+double iterations = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::started).sum());
+double many = Math.max(MANY_CALLS * iterations, CALLS_PER_REQUEST * requests);
+Map<String, Double> millis = database.rates(seconds.isSlow(), Usage::millis);
     Map<String, Double> allRows = database.rates(seconds.isSlow(), Usage::rows);
     Map<String, Double> allBlocks = database.rates(seconds.isSlow(), Usage::blocks);
     database
@@ -56,12 +48,13 @@ final class StatementFlaws {
             (text, calls) -> {
               double rows = allRows.getOrDefault(text, 0.0) / calls;
               double blocks = allBlocks.getOrDefault(text, 0.0) / calls;
-              Flaw flaw = flaw(text, calls / requests, steps, rows, blocks);
+              long total = totals.getOrDefault(text, Usage.NONE).calls();
+Flaw flaw = flaw(text, total >= many, rows, blocks);
               statements.add(
                   new Statement(
                       text,
                       flaw,
-                      steps * calls / requests,
+                      total / iterations,
                       millis.getOrDefault(text, 0.0) / calls,
                       rows,
                       blocks));
@@ -70,15 +63,14 @@ final class StatementFlaws {
   }
 
   private static Flaw flaw(
-      String text, double perRequest, double steps, double rows, double blocks) {
+      String text, boolean isRepeated, double rows, double blocks) {
     if (blocks >= Math.max(MANY_BLOCKS, BLOCKS_PER_ROW * rows)) {
       return Flaw.READS_TOO_MUCH;
     }
     if (rows >= MANY_ROWS && text.matches("(?is)\\(*(select|with)\\b.*")) {
       return Flaw.RETURNS_TOO_MUCH;
     }
-    return perRequest >= CALLS_PER_REQUEST && perRequest * steps >= MANY_CALLS
-        ? Flaw.REPEATED
+    return isRepeated ? Flaw.REPEATED
         : Flaw.NONE;
   }
 
@@ -100,7 +92,10 @@ final class StatementFlaws {
         .filter(any -> allTrips(wasteful) > Accounting.HALF * allTrips(statements));
   }
 
-  private static double allTrips(List<Statement> statements) {
+  /** Returns the statement with the most round trips and rows. */
+Optional<Statement> mostUsed() { return statements.stream().max(Comparator.comparingDouble(StatementFlaws::trips)); }
+
+private static double allTrips(List<Statement> statements) {
     return statements.stream().mapToDouble(StatementFlaws::trips).sum();
   }
 

@@ -1,5 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import io.orcastrike.probes.internal.profile.ThreadDump.Users;
+import java.util.List;
+import io.orcastrike.probes.internal.profile.ThreadDump;
 import static io.orcastrike.probes.internal.diagnosis.DumpExamples.HASH;
 import static io.orcastrike.probes.internal.diagnosis.DumpExamples.JOB;
 import static io.orcastrike.probes.internal.diagnosis.DumpExamples.LIST;
@@ -303,4 +306,50 @@ class TrailsTest {
     assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
     assertThat(target.findings(true).getFirst().method()).isEmpty();
   }
+
+@Test
+void takesThreadsPastTheWaitForHoldersOnlyIfTheirNumberFits() {
+assertThat(withUsers(1, 9, 10).method()).contains("Partner.call");
+assertThat(withUsers(1, 9, 0).method()).as("without metrics").contains("Partner.call");
+assertThat(withUsers(10, 30, 10).method()).contains("Job.run");
+assertThat(withUsers(1, 3, 10).kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+assertThat(withUsers(1, 30, 10).kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+}
+
+private static Finding withUsers(int shown, int past, int inUse) {
+SampledThread calling = thread("Partner.call", Activity.HTTP, null);
+var users = Map.of("main", new Users(Map.of(JOB, shown), Map.of(calling, past)));
+var requests = Map.of(thread("Orders.list", POOL, JOB), 200, calling, past);
+return new TargetModel(start -> 2.5).dumps(s -> new ThreadDump(requests, false, false, users, List.of())).series(IN_USE, "in use", s -> inUse).findings(true).getFirst();
+}
+
+@Test
+void matchesPoolsOfDifferentNamesIfEachSideHasOne() {
+target.threads(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 20)))
+.series(POOL.metric("metrics").withResource("default"), "waiting for default (size 20)", s -> s < 15 ? 0 : 200);
+assertThat(texts(target)).singleElement().asString().contains("(size 20)");
+
+target.series(POOL.metric("metrics").withResource("other"), "waiting for other (size 5)", s -> s < 15 ? 0 : 9);
+assertThat(texts(target)).singleElement().asString().doesNotContain("size");
+}
+
+@Test
+void advisesNoMorePermitsIfTheirHoldersFillTheProcessors() {
+TargetMetric cpu = new TargetMetric("jvm", "", TargetMetric.Kind.SHARE, "").withCause(CPU);
+
+assertThat(remedy(HASH, cpu, 0.95).orElseThrow()).contains("add processors");
+assertThat(remedy(HASH, cpu, 0.2)).isEmpty();
+assertThat(remedy(RESERVE, cpu, 0.95)).isEmpty();
+}
+
+@Test
+void advisesNoMorePermitsIfTheHeapIsFull() {
+TargetMetric heap = new TargetMetric("jvm", "", TargetMetric.Kind.RETAINED_SHARE, "");
+
+assertThat(remedy(RESERVE, heap, 0.95).orElseThrow()).contains("larger heap");
+}
+
+private static Optional<String> remedy(SampledThread holder, TargetMetric capacity, double used) {
+return slowInSecondHalf().threads(whenSlow(Map.of(thread("Login.check", Activity.PERMIT, holder), 200, holder, 2))).series(capacity, "capacity", s -> used).findings(true).getFirst().remedy();
+}
 }

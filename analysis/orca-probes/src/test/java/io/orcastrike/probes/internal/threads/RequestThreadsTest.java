@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.threads;
 
+import java.util.regex.Pattern;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -183,7 +184,16 @@ class RequestThreadsTest {
   }
 
   @Test
-  void findsHolderOfPermitThatAHelperAcquires() {
+void takesThreadThatWritesItsResponseForPastTheWaitForAConnection() {
+String writes = "com.fasterxml.jackson.databind.ObjectWriter.writeValue"
+ + " org.springframework.web.method.support.Handlers.handleReturnValue";
+ThreadDump dump = dump(thread("exec-1", HIKARI + "com.shop.Orders.list" + TOMCAT), thread("exec-2", writes + TOMCAT));
+
+assertThat(dump.users().get("HikariPool").shown()).isEmpty();
+assertThat(dump.users().get("HikariPool").past()).hasSize(1);
+}
+
+@Test void findsHolderOfPermitThatAHelperAcquires() {
     String acquires =
         "java.util.concurrent.Semaphore.acquire com.shop.Gate.enter com.shop.Export.run";
     String holder =
