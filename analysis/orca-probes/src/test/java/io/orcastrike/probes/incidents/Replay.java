@@ -57,7 +57,7 @@ final class Replay implements Recorder {
 
   /**
    * Returns a report with the incident's diagnosis and costs. Its requests and its one threshold
-   * are made up: the threshold fails if one on time or throughput did.
+   * are made up: the threshold fails if one on time or throughput did, or any request.
    */
   static RunReport report(Incident incident, Path temporaryFolder) throws Exception {
     Replay replay = new Replay(incident);
@@ -71,10 +71,12 @@ final class Replay implements Recorder {
         replay.observations.analyze(
             new Analysis.Run(run.load(), series, run.failed(), run.costs(), run.countedUntil()));
 
-    int millis = run.failed().isEmpty() ? 100 : 1_000;
+    boolean passed =
+        run.failed().isEmpty() && run.load().stream().allMatch(slot -> slot.failed() == 0);
+    int millis = passed ? 100 : 1_000;
     SampleReportBuilder sample =
         SampleReports.builder("incident")
-            .verdict(run.failed().isEmpty() ? Verdict.PASSED : Verdict.FAILED)
+            .verdict(passed ? Verdict.PASSED : Verdict.FAILED)
             .succeeded("visit", 1_000, Duration.ofMillis(millis))
             .threshold(Metric.p95().below(Duration.ofMillis(500)), millis);
     result.faults().forEach(sample::fault);
