@@ -2,6 +2,7 @@ package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,9 @@ import java.util.Optional;
  */
 @Experimental
 public interface FailurePeriod {
+  /** The most {@link #bursts} that are listed. */
+  int MAX_BURSTS = 100;
+
   /** Returns when it began, in whole seconds since the start of the run. */
   Duration from();
 
@@ -44,4 +48,10 @@ public interface FailurePeriod {
 
   /** Tells whether the planned load had not changed in the 5 s before it began. */
   boolean beganInSteadyLoad();
+
+  /**
+   * Returns when each burst began, if the threshold failed in several separate bursts; otherwise it
+   * is empty. It lists the first 100 of the whole run, including those outside this period.
+   */
+  List<Duration> bursts();
 }

@@ -1096,4 +1096,18 @@ class GalleryTest {
     assertThat(Baseline.in(baseline).accepting().check(report.build()).exitCode()).isEqualTo(99);
     assertThat(baseline.toFile().list()).containsExactly("history");
   }
+
+  @Test
+  void saysThatStallsRecur() throws Exception {
+    plan.load("buyers", LoadProfile.arrivalRate(perSecond(10)).hold(ofSeconds(65)))
+        .scenario(
+            "buy",
+            it -> {
+              long ofJob = 14_000 - run.millis() % 20_000;
+              call(it, "reserve", ofJob > 0 && ofJob < 3_000 ? (int) ofJob : 10);
+            })
+        .threshold(p95().below(ofMillis(500)));
+
+    assertAnswer("failed-recurring-stalls", report());
+  }
 }

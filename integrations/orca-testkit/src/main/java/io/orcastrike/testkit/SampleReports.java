@@ -309,7 +309,13 @@ public final class SampleReports {
       State state = verdict == Verdict.FAILED ? State.FAILED : State.PASSED;
       FailurePeriod period =
           new FailurePeriodData(
-              Duration.ofSeconds(3), Optional.of(Duration.ofSeconds(5)), 0, 0, false, false);
+              Duration.ofSeconds(3),
+              Optional.of(Duration.ofSeconds(5)),
+              0,
+              0,
+              false,
+              false,
+              List.of());
       Duration limit = Duration.ofMillis(state == State.FAILED ? 5 : 10);
       long p95 = scenario(0).step(name).timesMicros().percentile(95).orElseThrow();
       return List.of(

@@ -2,6 +2,7 @@ package io.orcastrike.result.internal;
 
 import io.orcastrike.result.FailurePeriod;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The implementation of {@link FailurePeriod}. */
@@ -11,5 +12,11 @@ public record FailurePeriodData(
     double arrivalRate,
     long users,
     boolean recovered,
-    boolean beganInSteadyLoad)
-    implements FailurePeriod {}
+    boolean beganInSteadyLoad,
+    List<Duration> bursts)
+    implements FailurePeriod {
+  /** Copies the list. */
+  public FailurePeriodData {
+    bursts = List.copyOf(bursts);
+  }
+}

@@ -82,7 +82,13 @@ public final class Examples {
               .period(
                   Optional.of(
                       new FailurePeriodData(
-                          Duration.ofSeconds(41), Optional.empty(), 2000, 0, false, false)))
+                          Duration.ofSeconds(41),
+                          Optional.empty(),
+                          2000,
+                          0,
+                          false,
+                          false,
+                          List.of())))
               .build(),
           ThresholdResultData.builder(
                   Threshold.parse("errorRate < 1% over 30 s or abort"), Origin.PLAN, State.NO_DATA)

@@ -289,7 +289,8 @@ final class RandomReports {
                         random.nextDouble(),
                         whole(),
                         random.nextBoolean(),
-                        false)))
+                        false,
+                        List.of(time(), time()))))
         .remark(maybe(() -> any(Remark.class)))
         .scenario(maybe(this::text))
         .step(depth == 0 ? Optional.of(text()) : maybe(this::text))

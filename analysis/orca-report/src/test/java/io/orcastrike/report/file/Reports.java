@@ -72,7 +72,8 @@ final class Reports {
                     120,
                     0,
                     true,
-                    false)));
+                    false,
+                    List.of())));
     return RunReportData.toBuilder(SampleReports.failed())
         .faults(
             List.of(

@@ -72,7 +72,8 @@ class LedgerReportTest {
                         0,
                         0,
                         false,
-                        false)))
+                        false,
+                        List.of())))
             .build();
     return RunReportData.toBuilder(SampleReports.passed())
         .thresholds(List.of(lost))

@@ -215,7 +215,7 @@ public final class MadeUpRun {
             .period(
                 Optional.of(
                     new FailurePeriodData(
-                        Duration.ofSeconds(30), Optional.empty(), 0, 0, false, false)))
+                        Duration.ofSeconds(30), Optional.empty(), 0, 0, false, false, List.of())))
             .remark(new Remark.Quoted(any))
             .build(),
         ThresholdResultData.builder(Threshold.parse("errorRate < 5%"), Origin.PLAN, State.PASSED)

@@ -109,7 +109,8 @@ class OverviewSectionTest {
   private static ThresholdResult failedFrom(int second) {
     return limit("p99 < 5 ms", State.FAILED)
         .period(
-            new FailurePeriodData(Duration.ofSeconds(second), Optional.empty(), 0, 0, false, false))
+            new FailurePeriodData(
+                Duration.ofSeconds(second), Optional.empty(), 0, 0, false, false, List.of()))
         .build();
   }
 

@@ -65,7 +65,13 @@ final class ProbedRun {
                     .period(
                         Optional.of(
                             new FailurePeriodData(
-                                Duration.ofSeconds(30), Optional.empty(), 120, 0, false, false)))
+                                Duration.ofSeconds(30),
+                                Optional.empty(),
+                                120,
+                                0,
+                                false,
+                                false,
+                                List.of())))
                     .build()))
         .targetSeries(target)
         .findings(List.of(finding))

@@ -33,6 +33,11 @@ record FailurePeriods(LoadPeriods load, boolean endedWell, List<Fault.Stall> sta
    *     request that fails until its workload ends has not recovered, whatever runs after that.
    */
   FailurePeriod of(Stretch failed, boolean metAtEnd) {
+    return of(failed, metAtEnd, List.of());
+  }
+
+  /** The same for a threshold that may have failed in {@link Bursts}. */
+  FailurePeriod of(Stretch failed, boolean metAtEnd, List<Duration> bursts) {
     long from = start(failed);
     double middle = from + 0.5;
     return new FailurePeriodData(
@@ -43,7 +48,8 @@ record FailurePeriods(LoadPeriods load, boolean endedWell, List<Fault.Stall> sta
         planned(middle, true),
         Math.round(planned(middle, false)),
         endedWell && metAtEnd && failed.until() <= LastSeconds.start(load),
-        isSteadyAt(middle));
+        isSteadyAt(middle),
+        bursts);
   }
 
   private boolean isSteadyAt(double time) {

@@ -58,6 +58,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
   private Track excused;
 
   private final WorstStretch worstStretch = new WorstStretch();
+  private final Bursts bursts = new Bursts();
   private final LastSeconds lastSeconds = new LastSeconds();
   private List<Schedule> makers = List.of();
 
@@ -219,7 +220,11 @@ final class ThresholdTracker implements ThresholdEvaluator {
       best.idleSeconds = periods.seconds(makers, second, next) > 0 ? best.idleSeconds : 0;
       track.add(best, isExact, periods);
     }
-    reader.excess(sample, threshold).ifPresent(it -> worstStretch.add(second, it, isExact));
+    OptionalDouble excess = reader.excess(sample, threshold);
+    excess.ifPresent(it -> worstStretch.add(second, it, isExact));
+    if (sample.total > 0) {
+      excess.ifPresent(it -> bursts.add(second, it));
+    }
   }
 
   /** Returns the length of the windows. One that is longer than the period is the whole period. */
@@ -362,7 +367,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
       result.windowEnd(Optional.of(Duration.ofSeconds(figure.until)));
     }
     if (figure.fails) {
-      result.period(failedSeconds().map(it -> periods.of(it, metAtEnd(run))));
+      result.period(failedSeconds().map(it -> periods.of(it, metAtEnd(run), bursts.starts())));
     }
     if (state == State.PASSED && couldFailInSkippedTime(run)) {
       return result.state(State.INCONCLUSIVE).remark(new Remark.HeldUntilUsersLeft()).build();

@@ -11,6 +11,7 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +23,17 @@ import java.util.Optional;
  * @param until empty if it failed to the end
  * @param load what the plan asked for when it began
  * @param stall a stall that explains the whole period
+ * @param bursts when each began, if the failure recurred. The texts then name them instead
  */
 public record Period(
     Optional<Duration> from,
     Optional<Duration> until,
     boolean recovered,
     Load load,
-    Optional<Fault.Stall> stall) {
+    Optional<Fault.Stall> stall,
+    List<Duration> bursts) {
+
+  private static final int NAMED_BURSTS = 3;
 
   /** Periods have whole seconds, and few requests end in the first and last ones. */
   private static final Duration SLACK = Duration.ofSeconds(3);
@@ -64,7 +69,8 @@ public record Period(
     Duration from = failed.from();
     Optional<Fault.Stall> stall =
         report.faults(Fault.Stall.class).stream().filter(it -> it.since().equals(from)).findFirst();
-    if (from.compareTo(end) >= 0) {
+    boolean wasOnce = failed.bursts().isEmpty();
+    if (wasOnce && from.compareTo(end) >= 0) {
       return Optional.empty();
     }
     Duration slack = Collections.min(List.of(SLACK, failed.until().orElse(end).minus(from)));
@@ -72,9 +78,10 @@ public record Period(
         new Period(
             Optional.of(from).filter(it -> it.compareTo(earliest.plus(slack)) > 0),
             failed.until().filter(it -> !isNear(it, end)),
-            failed.recovered(),
+            wasOnce && failed.recovered(),
             report.info().peak().with(failed.arrivalRate(), failed.users()),
-            stall.filter(it -> isNear(end(it), failed.until().orElse(end)))));
+            stall.filter(it -> wasOnce && isNear(end(it), failed.until().orElse(end))),
+            failed.bursts()));
   }
 
   /** A request counts when it ends, so no failure can show before the fastest one has ended. */
@@ -101,7 +108,7 @@ public record Period(
   }
 
   boolean isWholeRun() {
-    return from.isEmpty() && until.isEmpty();
+    return from.isEmpty() && until.isEmpty() && bursts.isEmpty();
   }
 
   /** Returns the second after which every request failed, if that is what this period was. */
@@ -123,7 +130,7 @@ public record Period(
 
   /** Returns it for a table, such as {@code from 00:14 to the end}. */
   public String text() {
-    return text("", "the end");
+    return bursts.isEmpty() ? text("", "the end") : times() + " from " + clock(bursts.getFirst());
   }
 
   /**
@@ -131,9 +138,19 @@ public record Period(
    * The run's highest load is named first, since it does not belong to the start alone.
    */
   public String textWithLoad(Load peak) {
+    if (!bursts.isEmpty()) {
+      List<String> starts =
+          new ArrayList<>(bursts.stream().limit(NAMED_BURSTS).map(Period::clock).toList());
+      String last = bursts.size() > NAMED_BURSTS ? "later" : starts.removeLast();
+      return "%s, at %s and %s".formatted(times(), String.join(", ", starts), last);
+    }
     return load.toString().equals(peak.toString())
         ? "at %s %s%s".formatted(peak, text(), recovery())
         : textWithLoad("the end");
+  }
+
+  private String times() {
+    return (bursts.size() < FailurePeriod.MAX_BURSTS ? "" : "at least ") + bursts.size() + " times";
   }
 
   private String recovery() {
@@ -148,7 +165,12 @@ public record Period(
   public static Period soFar(FailurePeriod failed) {
     Load load = Load.NONE.with(failed.arrivalRate(), failed.users());
     return new Period(
-        Optional.of(failed.from()), failed.until(), failed.recovered(), load, Optional.empty());
+        Optional.of(failed.from()),
+        failed.until(),
+        failed.recovered(),
+        load,
+        Optional.empty(),
+        List.of());
   }
 
   private String text(String atStart, String openEnd) {

@@ -277,4 +277,28 @@ class FailurePeriodTest {
     assertThat(after.arrivalRate()).isZero();
     assertThat(after.users()).isZero();
   }
+
+  @Test
+  void listsBurstsInsideAndOutsideThePeriod() {
+    ScriptedRun run = ScriptedRun.of(USERS, P95);
+    for (int gap : new int[] {3, 5, 40}) {
+      run.seconds(gap, GOOD).seconds(2, SLOW);
+    }
+
+    assertPeriod(run.result(), 3, 12);
+    assertThat(run.period().bursts()).containsExactly(ofSeconds(3), ofSeconds(10), ofSeconds(52));
+  }
+
+  @Test
+  void listsNoBurstsForOneOutageAndABlip() {
+    assertThat(afterOutage().seconds(20, GOOD).second(DOWN).seconds(19, GOOD).period().bursts())
+        .isEmpty();
+  }
+
+  @Test
+  void takesWavesOfTimeoutsForOneFailure() {
+    ScriptedRun run = ScriptedRun.of(USERS, ERRORS).seconds(30, GOOD);
+
+    assertThat(run.idle(9).second(DOWN).idle(9).second(DOWN).period().bursts()).isEmpty();
+  }
 }
