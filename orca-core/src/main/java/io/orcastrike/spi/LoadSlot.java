@@ -35,21 +35,32 @@ public interface LoadSlot {
   /** Returns the total time of those requests, in seconds. */
   double waited();
 
-  /** Returns the same two figures for each scenario and step with a threshold of its own. */
+  /**
+   * Returns how many of the slot's seconds were about as slow as its slowest one. A second in which
+   * no request ended may count too.
+   */
+  int slowSeconds();
+
+  /** Returns the same three figures for each scenario and step with a threshold of its own. */
   Map<Selector, Part> parts();
 
   /**
-   * The {@linkplain LoadSlot#latency latency} and {@linkplain LoadSlot#waited total time} of some
-   * of the requests, in seconds.
+   * The {@linkplain LoadSlot#latency latency}, {@linkplain LoadSlot#waited total time} and
+   * {@linkplain LoadSlot#slowSeconds slow seconds} of some of the requests.
    */
   @Experimental
-  record Part(double latency, double waited) {}
+  record Part(double latency, double waited, int slowSeconds) {
+    /** Creates the figures of a single second. */
+    public Part(double latency, double waited) {
+      this(latency, waited, 1);
+    }
+  }
 
   /** Returns the figures of one of the {@link #parts}, or of {@link Selector#ALL}; else zeros. */
   default Part part(Selector of) {
     return of.equals(Selector.ALL)
-        ? new Part(latency(), waited())
-        : parts().getOrDefault(of, new Part(0, 0));
+        ? new Part(latency(), waited(), slowSeconds())
+        : parts().getOrDefault(of, new Part(0, 0, 0));
   }
 
   /** Returns the slot's length. */

@@ -24,16 +24,28 @@ public record LoadSlotData(
     long failed,
     double latency,
     double waited,
+    int slowSeconds,
     Map<Selector, Part> parts)
     implements LoadSlot {
+
+  /** Seconds that are this many times faster than a slot's slowest are not among its slow ones. */
+  private static final double CONTRAST = 3;
 
   private static Part part(Distribution micros) {
     return new Part(micros.percentile(95).orElse(0) / 1e6, micros.sum() / 1e6);
   }
 
   private static Part joinParts(Part earlier, Part later) {
+    double latency = Math.max(earlier.latency(), later.latency());
     return new Part(
-        Math.max(earlier.latency(), later.latency()), earlier.waited() + later.waited());
+        latency,
+        earlier.waited() + later.waited(),
+        secondsNear(latency, earlier) + secondsNear(latency, later));
+  }
+
+  private static int secondsNear(double latency, Part part) {
+    boolean wasFast = part.latency() > 0 && CONTRAST * part.latency() < latency;
+    return wasFast ? 0 : part.slowSeconds();
   }
 
   /** Takes the times of all requests that ended, since one that timed out has waited too. */
@@ -52,11 +64,14 @@ public record LoadSlotData(
         .failed(second.failedRequests())
         .latency(all.latency())
         .waited(all.waited())
+        .slowSeconds(all.slowSeconds())
         .parts(measured)
         .build();
   }
 
-  LoadSlotData join(LoadSlotData later) {
+  /** Returns one slot for this one and the next. */
+  public LoadSlotData join(LoadSlotData later) {
+    Part all = joinParts(part(Selector.ALL), later.part(Selector.ALL));
     Map<Selector, Part> joined = new HashMap<>(parts);
     later.parts.forEach((part, times) -> joined.merge(part, times, LoadSlotData::joinParts));
     return LoadSlotDataBuilder.builder(later)
@@ -65,8 +80,9 @@ public record LoadSlotData(
         .ended(ended + later.ended)
         .requests(requests + later.requests)
         .failed(failed + later.failed)
-        .latency(Math.max(latency, later.latency))
-        .waited(waited + later.waited)
+        .latency(all.latency())
+        .waited(all.waited())
+        .slowSeconds(all.slowSeconds())
         .parts(joined)
         .build();
   }

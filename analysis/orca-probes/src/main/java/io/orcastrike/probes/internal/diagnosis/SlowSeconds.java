@@ -52,6 +52,9 @@ record SlowSeconds(
   /** The share of the waiting from which peaks or a cold start are the main problem. */
   private static final double MUCH = 1 / 3.0;
 
+  /** The share of the waiting, or of the requests, that may be neglected. */
+  private static final double LITTLE = 0.1;
+
   /** A slow start that is over by this second is a cold start. */
   private static final int COLD_SECONDS = 10;
 
@@ -69,24 +72,16 @@ record SlowSeconds(
    *
    * @param latency the p95 of the requests that were under way
    * @param waiting the average number of requests that waited for the target, by Little's law
+   * @param slowTime for how much of the slot requests were about that slow
    */
-  record Second(LoadSlot slot, double latency, double waiting) {
-    /**
-     * Estimates from the mean response time how many of a slot's seconds were as slow as its
-     * slowest one. The estimate is too low if only a rare step was slow.
-     */
-    double slowLength(double atLeast) {
-      double mean = slot.waited() / Math.max(1, slot.requests());
-      return Math.clamp(Math.max(slot.seconds() * mean / latency, atLeast), 1, slot.seconds());
-    }
-  }
+  record Second(LoadSlot slot, double latency, double waiting, double slowTime) {}
 
   /**
    * Chooses the slow seconds. Usually they are the peaks: the seconds that are several times slower
    * than the run's best tenth. If the run was slow throughout, nearly all seconds after a cold
    * start are slow, and none is fast.
    *
-   * <p>The constants are tuned, not derived. {@code RecordedRunsTest} checks the resulting findings
+   * <p>The constants are tuned, not derived. {@code SlowSecondsTest} has the kinds of runs that they must tell apart, and {@code RecordedRunsTest} checks the resulting findings
    * on recorded runs with known faults.
    */
   static SlowSeconds of(List<LoadSlot> load, Set<Selector> failed) {
@@ -95,22 +90,35 @@ record SlowSeconds(
       return new SlowSeconds(load, List.of(), List.of(), failed);
     }
     double floor = failed.isEmpty() ? Math.max(FLOOR_IF_PASSED, 2 * byDesign(load)) : FLOOR;
-    double best = all.stream().mapToDouble(Second::latency).sorted().toArray()[all.size() / 10];
+    double best = bestTenth(all);
     double limit = Math.max(floor, CONTRAST * best);
     List<Second> warm = withoutColdStart(all, limit);
-    List<Second> peaks = atLeast(warm, limit);
-    boolean hasPeaks =
-        sum(peaks, second -> second.slot.seconds()) >= (failed.isEmpty() ? SECONDS_IF_PASSED : 1);
-    boolean peaksDominate = hasPeaks && shareOfWaiting(peaks, warm) >= MUCH;
-    boolean coldStartDominates = 1 - shareOfWaiting(warm, all) > MUCH;
-    boolean isAlwaysVerySlow = best >= ALWAYS_SLOW && !peaksDominate;
-    boolean isEven = !hasPeaks && !coldStartDominates;
-    if (best >= floor && (isAlwaysVerySlow || isEven)) {
+    List<Second> peaks = peaks(warm, limit, failed.isEmpty() ? SECONDS_IF_PASSED : 1);
+    if (best >= floor && wasSlowThroughout(all, warm, peaks)) {
       return new SlowSeconds(load, atLeast(warm, best), List.of(), failed);
     }
-    List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
-    return new SlowSeconds(
-        load, hasPeaks ? worst(peaks) : List.of(), keptUp(fast, load) ? fast : List.of(), failed);
+    return new SlowSeconds(load, worst(peaks), fastSeconds(warm, limit, load), failed);
+  }
+
+  private static double bestTenth(List<Second> all) {
+    return all.stream().mapToDouble(Second::latency).sorted().toArray()[all.size() / 10];
+  }
+
+  private static List<Second> peaks(List<Second> warm, double limit, int minSeconds) {
+    List<Second> peaks = atLeast(warm, limit);
+    return sum(peaks, second -> second.slot.seconds()) >= minSeconds ? peaks : List.of();
+  }
+
+  /**
+   * Tells whether the run's usual latency is the problem. A moderate one may be the normal work of
+   * a healthy service, so it is blamed only if neither a peak nor a cold start explains the failure.
+   */
+  private static boolean wasSlowThroughout(List<Second> all, List<Second> warm, List<Second> peaks) {
+    if (bestTenth(all) >= ALWAYS_SLOW) {
+      return shareOfWaiting(peaks, warm) < MUCH;
+    }
+    double ofColdStart = 1 - shareOfWaiting(warm, all);
+    return peaks.isEmpty() && ofColdStart < MUCH;
   }
 
   /** Returns the usual latency of the slowest part with a threshold of its own; 0 without any. */
@@ -230,20 +238,23 @@ record SlowSeconds(
    * @param share of the slow seconds that the pauses took
    */
   double explainedByPauses(double share) {
-    // A slow period fills only a part of its first and last second, so the first is left out. If
-    // that is its only second, the period was as long as its responses.
+    if (share < MIN_PAUSES) {
+      return 0;
+    }
     IntPredicate isSlow = isSlow();
-    ToDoubleFunction<Second> slowTime =
-        second -> {
-          boolean isFirst = !isSlow.test(second.slot.fromSecond() - 1);
-          boolean isLast = !isSlow.test(second.slot.toSecond());
-          double response = isLast ? second.latency : 0; // the slow responses end in the last slot
-          double length = isFirst || isLast ? second.slowLength(response) : second.slot.seconds();
-          return length - 1 + (isFirst ? Math.min(1, response) : 1);
-        };
-    return share < MIN_PAUSES
-        ? 0
-        : share * sum(slow, second -> second.slot.seconds()) / sum(slow, slowTime);
+    double slowTime = sum(slow, second -> second.slowTime - beforeOnset(second, isSlow));
+    return share * sum(slow, second -> second.slot.seconds()) / slowTime;
+  }
+
+  /**
+   * A slow period fills only a part of its first and last second, so the first is left out. If that
+   * is its only second, the period was as long as its responses.
+   */
+  private static double beforeOnset(Second second, IntPredicate isSlow) {
+    if (isSlow.test(second.slot.fromSecond() - 1)) {
+      return 0;
+    }
+    return isSlow.test(second.slot.toSecond()) ? 1 : Math.max(0, 1 - second.latency);
   }
 
   /** Returns how many times more requests ended in a slow second than in a fast one; at least 1. */
@@ -308,22 +319,24 @@ record SlowSeconds(
       LoadSlot slot = own.slot;
       boolean spanned = began < slot.toSecond() - 0.25; // more than its very end
       double latency = Math.max(own.latency, spanned ? spanning : 0);
+      double ownTime = CONTRAST * own.latency < latency ? 0 : own.slowTime;
+      double slowTime = Math.clamp(Math.max(ownTime, slot.toSecond() - began), 1, slot.seconds());
       double ownBegan = (slot.fromSecond() + slot.toSecond()) / 2.0 - own.latency;
       if (ownBegan < began) {
         began = ownBegan;
         spanning = own.latency;
       }
       if (latency > 0) {
-        seconds.add(new Second(slot, latency, own.waiting));
+        seconds.add(new Second(slot, latency, own.waiting, slowTime));
       }
     }
     return seconds.reversed();
   }
 
   private static Second measure(LoadSlot slot, Set<Selector> failed) {
-    double latency =
-        failed.stream().mapToDouble(part -> slot.part(part).latency()).max().orElse(slot.latency());
-    return new Second(slot, latency, slot.waited() / slot.seconds());
+    LoadSlot.Part slowest = failed.stream().map(slot::part).max(comparingDouble(LoadSlot.Part::latency)).orElse(slot.part(Selector.ALL));
+    double slowTime = Math.max(slowest.slowSeconds(), slowest.latency());
+    return new Second(slot, slowest.latency(), slot.waited() / slot.seconds(), slowTime);
   }
 
   private static List<Second> withoutColdStart(List<Second> all, double limit) {
@@ -334,7 +347,7 @@ record SlowSeconds(
 
   /** Returns the slowest seconds that hold 90% of the waiting. Milder ones blur the evidence. */
   private static List<Second> worst(List<Second> slow) {
-    double mild = sum(slow, Second::waiting) / 10;
+    double mild = sum(slow, Second::waiting) * LITTLE;
     for (Second second : slow.stream().sorted(comparingDouble(Second::latency)).toList()) {
       mild -= second.waiting;
       if (mild < 0) {
@@ -345,14 +358,16 @@ record SlowSeconds(
   }
 
   /**
-   * Tells whether the target finished at least 90% of the requests that began in the fast seconds.
-   * If not, they are no fair comparison: the first seconds of an overload are the fastest, although
-   * the target is already saturated.
+   * Returns the seconds that are well below the limit, or none if the target fell behind in them.
+   * The first seconds of an overload are the fastest, but the target is already saturated, so they
+   * are no fair comparison.
    */
-  private static boolean keptUp(List<Second> fast, List<LoadSlot> load) {
+  private static List<Second> fastSeconds(List<Second> warm, double limit, List<LoadSlot> load) {
+    List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
     IntPredicate isFast = contains(fast);
     double began = load.stream().mapToDouble(slot -> beganIn(isFast, slot)).sum();
-    return sum(fast, second -> second.slot.requests()) >= 0.9 * began;
+    boolean keptUp = sum(fast, second -> second.slot.requests()) >= (1 - LITTLE) * began;
+return keptUp ? fast : List.of();
   }
 
   /** Estimates from their mean time how many of a slot's requests began in the selected seconds. */

@@ -111,7 +111,10 @@ class ConditionsTest {
     assertThat(findingsOfADay(slots, 0.8, 0.5, 2)).isEmpty();
   }
 
-  /** Returns the findings of a day in slots of 16 s, of which some are slow and have pauses. */
+  /**
+   * Returns the findings of a day in slots of 16 s, of which some are slow and have pauses. A p95
+   * above 1 s is that of a single stall.
+   */
   private static List<Finding> findingsOfADay(
       int slowSlots, double p95Seconds, double meanSeconds, double pausedSeconds) {
     List<LoadSlot> load = new ArrayList<>();
@@ -124,6 +127,7 @@ class ConditionsTest {
               .toSecond(from + 16)
               .requests(1_600)
               .latency(isSlow ? p95Seconds : 0.01)
+              .slowSeconds(isSlow && p95Seconds > 1 ? 1 : 16)
               .waited(1_600 * (isSlow ? meanSeconds : 0.01))
               .build());
       pauses.add(new Point(from, from + 16, isSlow ? pausedSeconds / 16 : 0, isSlow ? 1 : 0));

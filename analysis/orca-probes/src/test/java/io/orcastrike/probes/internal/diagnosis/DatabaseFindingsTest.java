@@ -240,7 +240,7 @@ private static Suspect barePool() {
             .build();
     SlowSeconds seconds =
         new SlowSeconds(
-            List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
+            List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100, 1)), List.of(), Set.of());
     return DatabaseFindings.addTo(List.of(others), seconds, List.of(database)).stream()
         .map(each -> each.finding())
         .toList();
