@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.Answer;
+import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Diagnoses recordings of real services, whose faults the README beside them describes. {@code
@@ -93,6 +95,17 @@ class IncidentsTest {
     assertThat(text)
         .as("%s; -Dgolden=write writes it anew", file)
         .isEqualTo(Files.readString(file));
+  }
+
+  /** Their threads are at many lines, and most of their dumps are from before the worst seconds. */
+  @ParameterizedTest
+  @ValueSource(strings = {"keycloak-users", "regex", "regex-steady"})
+  void findsMostRequestsInTheFewDumpsOfABusyJvm(String name) throws Exception {
+    List<RequestLocation> rows = report(name).requestLocations();
+
+    assertThat(rows.getFirst().place()).isEqualTo("at a line of code");
+    assertThat(rows.getFirst().requests())
+        .isGreaterThan(rows.stream().mapToDouble(RequestLocation::requests).sum() / 2);
   }
 
   private static String section(String title, Stream<String> lines) {

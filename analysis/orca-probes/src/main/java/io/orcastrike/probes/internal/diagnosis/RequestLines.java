@@ -46,6 +46,9 @@ final class RequestLines {
 
   private Optional<Limit> limit = Optional.empty();
 
+  /** The increase of all other threads, including those at lines too rare to be blamed. */
+  private final double totalIncrease;
+
   /** The other threads, the largest increase first. */
   private final List<Group> groups = new ArrayList<>();
 
@@ -70,7 +73,12 @@ final class RequestLines {
     jvms.values().forEach(slowDumps::addAll);
     jvms.values().forEach(slow::add);
     Predicate<SampledThread> selected = mayServeFailedRequests();
-    boolean mostHaveNoThread = slow.only(selected).count() <= HALF * seconds.waitingInFailed();
+    double weight =
+        seconds.requestsPerThread(
+            histories.stream()
+                .flatMapToInt(one -> one.seconds().filter(slowSeconds(one, seconds))));
+    boolean mostHaveNoThread =
+        weight * slow.only(selected).count() <= HALF * seconds.waitingInFailed();
 
     Threads free = new Threads();
     Threads fast = new Threads();
@@ -91,6 +99,7 @@ final class RequestLines {
           (own.isPresent() ? limited : free).add(threads);
           fast.add(own.isPresent() ? List.of() : calm);
         });
+    totalIncrease = weight * (free.count() - fast.only(selected).count());
     Function<SampledThread, Cause> causes = causes();
     Map<Cause, Threads> before = fast.by(causes);
     free.by(causes)
@@ -98,7 +107,9 @@ final class RequestLines {
             (cause, now) ->
                 groups.add(
                     new Group(
-                        now, now.count() - before.getOrDefault(cause, new Threads()).count())));
+                        now,
+                        weight
+                            * (now.count() - before.getOrDefault(cause, new Threads()).count()))));
     groups.removeIf(group -> group.increase <= 0 || mayBeChance(group));
     groups.sort(Comparator.comparingDouble(group -> -group.increase));
   }
@@ -159,7 +170,8 @@ final class RequestLines {
 
   /** Returns how many of the delayed requests had a thread. */
   double delayed() {
-    return limited.count() + groups.stream().mapToDouble(Group::increase).sum();
+    return limited.count()
+        + Math.max(totalIncrease, groups.stream().mapToDouble(Group::increase).sum());
   }
 
   /** Returns how many threads had an activity in the slow seconds. */

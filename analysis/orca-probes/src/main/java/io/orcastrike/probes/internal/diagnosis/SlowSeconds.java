@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * The slow seconds of a run, and the fast ones to compare them with. Times are in seconds.
@@ -81,8 +82,9 @@ record SlowSeconds(
    * than the run's best tenth. If the run was slow throughout, nearly all seconds after a cold
    * start are slow, and none is fast.
    *
-   * <p>The constants are tuned, not derived. {@code SlowSecondsTest} has the kinds of runs that they must tell apart, and {@code RecordedRunsTest} checks the resulting findings
-   * on recorded runs with known faults.
+   * <p>The constants are tuned, not derived. {@code SlowSecondsTest} has the kinds of runs that
+   * they must tell apart, and {@code IncidentsTest} checks the resulting findings on recorded runs
+   * with known faults.
    */
   static SlowSeconds of(List<LoadSlot> load, Set<Selector> failed) {
     List<Second> all = underWay(load.stream().map(slot -> measure(slot, failed)).toList());
@@ -111,9 +113,11 @@ record SlowSeconds(
 
   /**
    * Tells whether the run's usual latency is the problem. A moderate one may be the normal work of
-   * a healthy service, so it is blamed only if neither a peak nor a cold start explains the failure.
+   * a healthy service, so it is blamed only if neither a peak nor a cold start explains the
+   * failure.
    */
-  private static boolean wasSlowThroughout(List<Second> all, List<Second> warm, List<Second> peaks) {
+  private static boolean wasSlowThroughout(
+      List<Second> all, List<Second> warm, List<Second> peaks) {
     if (bestTenth(all) >= ALWAYS_SLOW) {
       return shareOfWaiting(peaks, warm) < MUCH;
     }
@@ -233,6 +237,23 @@ record SlowSeconds(
   }
 
   /**
+   * Returns for how many delayed requests of an average slow second one thread in some dumps
+   * stands. That is 1 if the dumps are spread evenly. But the busier a JVM is, the fewer dumps it
+   * yields, so most of them may be from moments with few requests in flight.
+   *
+   * @param dumped the second of each dump
+   */
+  double requestsPerThread(IntStream dumped) {
+    InFlight inFlight = new InFlight(load, failedParts());
+    ToDoubleFunction<Second> requests = second -> inFlight.at(second.slot.fromSecond());
+    double notDelayed = Math.min(mean(fast, requests), mean(slow, requests) / 2);
+    double usually = mean(slow, requests) - notDelayed;
+    double atDumps = dumped.mapToDouble(inFlight::at).average().orElse(0) - notDelayed;
+    // Dumps that missed nearly all of the delay say nothing about it.
+    return atDumps > Accounting.NOTABLE * usually ? usually / atDumps : 1;
+  }
+
+  /**
    * Returns how much of the slow time some pauses explain.
    *
    * @param share of the slow seconds that the pauses took
@@ -334,7 +355,11 @@ record SlowSeconds(
   }
 
   private static Second measure(LoadSlot slot, Set<Selector> failed) {
-    LoadSlot.Part slowest = failed.stream().map(slot::part).max(comparingDouble(LoadSlot.Part::latency)).orElse(slot.part(Selector.ALL));
+    LoadSlot.Part slowest =
+        failed.stream()
+            .map(slot::part)
+            .max(comparingDouble(LoadSlot.Part::latency))
+            .orElse(slot.part(Selector.ALL));
     double slowTime = Math.max(slowest.slowSeconds(), slowest.latency());
     return new Second(slot, slowest.latency(), slot.waited() / slot.seconds(), slowTime);
   }
@@ -367,7 +392,7 @@ record SlowSeconds(
     IntPredicate isFast = contains(fast);
     double began = load.stream().mapToDouble(slot -> beganIn(isFast, slot)).sum();
     boolean keptUp = sum(fast, second -> second.slot.requests()) >= (1 - LITTLE) * began;
-return keptUp ? fast : List.of();
+    return keptUp ? fast : List.of();
   }
 
   /** Estimates from their mean time how many of a slot's requests began in the selected seconds. */

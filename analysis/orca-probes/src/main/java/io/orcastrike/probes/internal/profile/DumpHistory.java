@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The dumps of one JVM. When they take too much memory, every second dump is discarded, and later
@@ -162,6 +163,11 @@ public final class DumpHistory {
   /** Returns the dumps of the selected seconds, in order. */
   public List<ThreadDump> of(IntPredicate seconds) {
     return dumps.stream().filter(each -> seconds.test(each.second())).map(Timed::dump).toList();
+  }
+
+  /** Returns the second of each dump. */
+  public IntStream seconds() {
+    return dumps.stream().mapToInt(Timed::second);
   }
 
   /**

@@ -60,6 +60,32 @@ class AccountingTest {
   }
 
   @Test
+  void countsThreadsAtLinesThatAreTooRareToBeBlamed() {
+    target.threads(s -> about(210, thread("Pages.page" + s, Activity.SLEEP, null)).apply(s));
+
+    assertThat(table()).endsWith("0 not seen");
+    assertThat(target.findings(true)).isEmpty();
+  }
+
+  @Test
+  void comparesDumpsWithTheRequestsInFlightAtTheirTime() {
+    var worsening = new TargetModel(start -> start < 5 ? 0.01 : start < 20 ? 0.3 : 1.8);
+    worsening.dumps(
+        s -> s > 18 ? null : TargetModel.dump(Map.of(RESERVE, s < 5 ? 1 : 25 + 5 * (s % 3))));
+
+    assertThat(worsening.diagnosis(true).locations().getLast().requests()).isLessThan(5);
+    assertThat(methods(worsening)).containsExactly("Billing.reserve");
+  }
+
+  @Test
+  void doesNotExplainADelayByDumpsThatMissedNearlyAllOfIt() {
+    var worsening = new TargetModel(start -> start < 5 ? 0.01 : start < 20 ? 0.06 : 1.8);
+    worsening.dumps(s -> s > 18 ? null : TargetModel.dump(Map.of(RESERVE, s < 5 ? 1 : 5 + s % 3)));
+
+    assertThat(worsening.findings(true)).isEmpty();
+  }
+
+  @Test
   void countsNoMoreInAQueueThanHadNoThread() {
     target.threads(about(160, RESERVE)).series(QUEUE, "in the audit queue", inSlowSeconds(5_000));
 
