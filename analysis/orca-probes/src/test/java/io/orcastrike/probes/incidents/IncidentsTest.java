@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -106,6 +107,36 @@ class IncidentsTest {
     assertThat(rows.getFirst().place()).isEqualTo("at a line of code");
     assertThat(rows.getFirst().requests())
         .isGreaterThan(rows.stream().mapToDouble(RequestLocation::requests).sum() / 2);
+  }
+
+  @Test
+  void namesHandlerThatMakesThreeCalls() throws Exception {
+    assertThat(cause("three-calls"))
+        .containsSubsequence(
+            "Pages.checkout", "Partners.tax", "Partners.shipping", "Partners.fraud");
+    assertThat(next("three-calls")).contains("at the same time");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"regex", "regex-steady"})
+  void namesOneCauseUnderFilterThatParses(String name) throws Exception {
+    assertThat(cause(name))
+        .contains("using the CPU", "Devices.doFilterInternal")
+        .doesNotContain("Also");
+  }
+
+  @Test
+  void knowsThatAppenderIsAsynchronousAlready() throws Exception {
+    assertThat(cause("async-log")).contains("Payments.pay");
+    assertThat(next("async-log")).contains("its queue is full");
+  }
+
+  @ParameterizedTest
+  @MethodSource("all")
+  void neverPointsAtLongPolls(String name) throws Exception {
+    assertThat(cause(name)).doesNotContain("Background.run");
+    assertThat(report(name).profiles().stream().flatMap(jvm -> jvm.places().stream()))
+        .noneMatch(place -> place.label().startsWith("Background.run"));
   }
 
   private static String section(String title, Stream<String> lines) {

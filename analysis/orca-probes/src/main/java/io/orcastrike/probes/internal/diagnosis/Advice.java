@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.SampledThread;
 import java.util.Optional;
 
 /** Chooses the remedy by the end of a chain, where that says more than the finding's kind. */
@@ -27,6 +28,18 @@ final class Advice {
   private static Optional<String> ofEnd(Suspect suspect) {
     return switch (suspect.chain().getLast()) {
       case Link.Statement it -> ofStatement(it);
+      case Link.OfThreads it when it.threads().resource().equals(SampledThread.LOG_QUEUE) ->
+          Optional.of(
+              "the appender is asynchronous already, but its queue is full. Log less, speed up the"
+                  + " log's destination, or let the appender drop messages, as Logback's neverBlock"
+                  + " does");
+      case Link.InParts it
+          when it.threads()
+              .only(thread -> thread.activity() == Activity.HTTP)
+              .isMostOf(it.threads()) ->
+          Optional.of(
+              "make fewer of those calls, or make them at the same time if they do not depend on"
+                  + " each other");
       case Link.Holding it when it.waiting().activity() == Activity.POOL ->
           Optional.of(ofConnections(it, suspect));
       case Link.Holding it
@@ -64,9 +77,10 @@ final class Advice {
     if (activity != Activity.SOCKET && !DatabaseFindings.isUsedBy(holding.threads())) {
       return "move that slow work out of the transaction, so that it holds no connection";
     }
-    return suspect.context().stream().anyMatch(link -> link instanceof Link.Statement it && it.flaw() == Link.Flaw.NONE)
+    return suspect.context().stream()
+            .anyMatch(link -> link instanceof Link.Statement it && it.flaw() == Link.Flaw.NONE)
         ? "the pool may be too small. Enlarge it if the database has capacity to spare, or make"
- + " fewer or faster calls"
+            + " fewer or faster calls"
         : "make fewer or faster calls while holding a connection. If they are already few and fast,"
             + " enlarge the pool";
   }

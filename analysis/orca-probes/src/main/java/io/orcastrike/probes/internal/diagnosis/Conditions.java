@@ -97,6 +97,15 @@ final class Conditions {
         .orElse(cause);
   }
 
+  /** What slows down all code also spreads threads over a handler, which is then not to blame. */
+  static boolean explains(Suspect condition, Suspect cause) {
+    return cause.chain().getLast() instanceof Link.InParts it
+        && it.breakdown().spansMethods()
+        && it.threads().activity() != Activity.HTTP
+        && condition.blame().kind() != Kind.CPU_CONTENTION
+        && !isMildThrottling(condition);
+  }
+
   /** Tells whether a finding is about throttling that explains too little of the slowness. */
   static boolean isMildThrottling(Suspect finding) {
     return finding.blame().kind() == Kind.CPU_THROTTLING && finding.share() < Accounting.NOTABLE;

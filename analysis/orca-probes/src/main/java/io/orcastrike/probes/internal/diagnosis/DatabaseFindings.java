@@ -84,7 +84,8 @@ final class DatabaseFindings {
                 && busiest.filter(Cause::fillsPool).isPresent());
     List<Suspect> symptoms = all.stream().filter(each -> end(each).isPresent()).toList();
     if (symptoms.isEmpty()) {
-all.replaceAll(each -> each.lastThreads().flatMap(this::usualStatement).map(each::noting).orElse(each));
+      all.replaceAll(
+          each -> each.lastThreads().flatMap(this::usualStatement).map(each::noting).orElse(each));
       busiest
           .filter(it -> it.isNotable && it.share >= Accounting.HALF)
           .ifPresent(it -> addAlone(it, all));
@@ -132,25 +133,40 @@ all.replaceAll(each -> each.lastThreads().flatMap(this::usualStatement).map(each
     }
     // Time inside the database points to a statement, and time outside it to round trips and rows.
     double count = threads.get().count();
-return wasteful.filter(it -> busyBeside(it) < Accounting.HALF * count).map(Link.class::cast)
- .or(() -> busiest.filter(it -> it.sessions.count() >= Accounting.NOTABLE * count).map(Cause::end));
-}
+    return wasteful
+        .filter(it -> busyBeside(it) < Accounting.HALF * count)
+        .map(Link.class::cast)
+        .or(
+            () ->
+                busiest
+                    .filter(it -> it.sessions.count() >= Accounting.NOTABLE * count)
+                    .map(Cause::end));
+  }
 
-/** Returns the likeliest statement of threads that spend their time on the way to an idle database. */
-private Optional<Link.Statement> usualStatement(Threads threads) {
-return databases.stream().flatMap(each -> new StatementFlaws(each, seconds).mostUsed().stream())
- .filter(it -> isUsedBy(threads) && busyBeside(it) < Accounting.HALF * threads.count()).findFirst();
-}
+  /**
+   * Returns the likeliest statement of threads that spend their time on the way to an idle
+   * database.
+   */
+  private Optional<Link.Statement> usualStatement(Threads threads) {
+    return databases.stream()
+        .flatMap(each -> new StatementFlaws(each, seconds).mostUsed().stream())
+        .filter(it -> isUsedBy(threads) && busyBeside(it) < Accounting.HALF * threads.count())
+        .findFirst();
+  }
 
-/** Returns how many sessions were blocked, or ran another statement. A loop may commit each row. */
-private double busyBeside(Link.Statement statement) {
-return databases.stream().flatMap(each -> mean(each, seconds.isSlow()).entrySet().stream())
- .filter(each -> isBusy(each.getKey()) && !each.getKey().statement().startsWith("COMMIT"))
- .filter(each -> !each.getKey().equals(new Session(State.RUNNING, statement.text(), null)))
- .mapToDouble(Map.Entry::getValue).sum();
-}
+  /**
+   * Returns how many sessions were blocked, or ran another statement. A loop may commit each row.
+   */
+  private double busyBeside(Link.Statement statement) {
+    return databases.stream()
+        .flatMap(each -> mean(each, seconds.isSlow()).entrySet().stream())
+        .filter(each -> isBusy(each.getKey()) && !each.getKey().statement().startsWith("COMMIT"))
+        .filter(each -> !each.getKey().equals(new Session(State.RUNNING, statement.text(), null)))
+        .mapToDouble(Map.Entry::getValue)
+        .sum();
+  }
 
-/** Tells whether most of the threads wait for PostgreSQL, or compute in its client. */
+  /** Tells whether most of the threads wait for PostgreSQL, or compute in its client. */
   static boolean isUsedBy(Threads threads) {
     return threads
         .only(

@@ -78,10 +78,13 @@ record Diagnosis(
           new SlownessCauses(seconds.withoutFast(), evidence, queues, dumps, databases);
       causes = ofWholeRun.list().isEmpty() ? causes : ofWholeRun;
     }
+    Optional<Suspect> conditions = Conditions.of(series, evidence, seconds);
     for (Suspect cause : causes.list()) {
+      if (conditions.filter(it -> Conditions.explains(it, cause)).isPresent()) {
+        continue;
+      }
       found.add(Conditions.withShortage(cause, series, evidence, seconds).finding(seconds.when()));
     }
-    Optional<Suspect> conditions = Conditions.of(series, evidence, seconds);
     if (found.isEmpty() && conditions.filter(Conditions::isMildThrottling).isPresent()) {
       found.add(conditions.get().finding(causes.whyUnknown(), seconds.when()));
     } else {
@@ -132,6 +135,10 @@ record Diagnosis(
     IntPredicate slow = RequestLines.slowSeconds(history, seconds);
     IntPredicate fast =
         seconds.slow().isEmpty() ? second -> second >= from && second < to : seconds.isFast();
-    return history.profile(slow, fast, to, Places.of(history.of(slow), history.of(fast), queues));
+    return history.profile(
+        slow,
+        fast,
+        to,
+        Places.of(history.of(slow), history.of(fast), history.beforeLoad(), queues));
   }
 }

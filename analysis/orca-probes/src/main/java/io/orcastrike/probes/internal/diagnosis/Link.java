@@ -35,6 +35,14 @@ sealed interface Link {
    */
   record AtLine(Threads threads, Site site, Optional<Limit> limit) implements OfThreads {}
 
+  /** Request threads in one method, which are spread over its lines and calls. */
+  record InParts(Breakdown breakdown) implements OfThreads {
+    @Override
+    public Threads threads() {
+      return breakdown.threads();
+    }
+  }
+
   /**
    * Request threads that wait for other threads.
    *

@@ -21,9 +21,14 @@ final class Places {
   private Places() {}
 
   /** Returns the places with the most threads in the slow dumps of one JVM, the fullest first. */
-  static List<Place> of(List<ThreadDump> slow, List<ThreadDump> fast, Queues queues) {
+  static List<Place> of(
+      List<ThreadDump> slow, List<ThreadDump> fast, List<ThreadDump> beforeLoad, Queues queues) {
     Map<Key, Threads> usual = byPlace(fast);
-    return byPlace(slow).entrySet().stream()
+    Map<Key, Threads> idle = byPlace(beforeLoad);
+    Map<Key, Threads> places = byPlace(slow);
+    places.replaceAll((key, threads) -> threads.withoutIdle(idle.getOrDefault(key, new Threads())));
+    return places.entrySet().stream()
+        .filter(each -> each.getValue().count() > 0)
         .sorted(Comparator.comparingDouble(each -> -each.getValue().count()))
         .limit(MAX_PLACES)
         .map(

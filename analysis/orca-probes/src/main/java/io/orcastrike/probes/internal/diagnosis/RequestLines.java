@@ -28,7 +28,8 @@ import java.util.function.Predicate;
  * that were there in the fast ones.
  *
  * <p>A thread counts for its method. If it waits for another thread, it counts for that thread's
- * method instead, and if it waits for a pool, for the pool.
+ * method instead, and if it waits for a pool, for the pool. If no method has half of the delayed
+ * requests that way, a caller may have.
  */
 final class RequestLines {
   /** This many running threads make dumps so expensive that a run may afford only one. */
@@ -60,7 +61,7 @@ final class RequestLines {
    */
   private record Cause(String name, boolean isBehindLock) {}
 
-  private record Group(Threads threads, double increase) {}
+  private record Group(String cause, Threads threads, double increase) {}
 
   RequestLines(List<DumpHistory> histories, SlowSeconds seconds, Queues queues) {
     this.seconds = seconds;
@@ -96,17 +97,25 @@ final class RequestLines {
                               || jvms.size() > 1
                               || !queues.hasSpareThreads());
           limit = limit.or(() -> own);
-          (own.isPresent() ? limited : free).add(threads);
-          fast.add(own.isPresent() ? List.of() : calm);
+          if (own.isPresent()) {
+            limited.add(threads);
+          } else {
+            Threads idle = Threads.of(history.beforeLoad());
+            // The fast seconds, if they have dumps, already show who waits there anyway.
+            free.add(calm.isEmpty() ? threads.withoutIdle(idle) : threads);
+            fast.add(calm);
+          }
         });
     totalIncrease = weight * (free.count() - fast.only(selected).count());
-    Function<SampledThread, Cause> causes = causes();
+    Function<SampledThread, Cause> causes =
+        widened(causes(), free, fast, Math.max(seconds.delayed(), totalIncrease) / weight);
     Map<Cause, Threads> before = fast.by(causes);
     free.by(causes)
         .forEach(
             (cause, now) ->
                 groups.add(
                     new Group(
+                        cause.name,
                         now,
                         weight
                             * (now.count() - before.getOrDefault(cause, new Threads()).count()))));
@@ -156,6 +165,21 @@ final class RequestLines {
         thread.activity() == Activity.LOCK && thread.blocker() == null
             ? owners.getOrDefault(thread.site().label(), cause(thread))
             : cause(thread);
+  }
+
+  /**
+   * Gives one cause to all threads below the deepest method that has half of the delayed ones.
+   *
+   * @param delayed how many threads all delayed requests would have
+   */
+  private static Function<SampledThread, Cause> widened(
+      Function<SampledThread, Cause> causes, Threads slow, Threads fast, double delayed) {
+    Optional<String> method = Breakdown.deepest(slow, fast, HALF * delayed).map(Breakdown::method);
+    return thread ->
+        method
+            .filter(name -> Breakdown.methodsOf(thread).contains(name))
+            .map(name -> new Cause(name, false))
+            .orElseGet(() -> causes.apply(thread));
   }
 
   private static Cause cause(SampledThread thread) {
@@ -220,7 +244,7 @@ final class RequestLines {
     Map<Object, Suspect> byMethod = new LinkedHashMap<>();
     for (Group group : groups) {
       if (group.threads.only(SampledThread::isStuck).count() == 0) {
-        Suspect next = suspect(group.threads, group.increase, Optional.empty());
+        Suspect next = suspect(group);
         Object blamed =
             next.blame()
                 .site()
@@ -252,6 +276,22 @@ final class RequestLines {
         .on(sources);
   }
 
+  private Suspect suspect(Group group) {
+    Breakdown inside = Breakdown.of(group.cause, group.threads);
+    Threads lead = group.threads.usual(SampledThread::activity);
+    if (!inside.threads().isMostOf(group.threads)
+        || !inside.isSpread()
+        || (lead.isMostOf(group.threads) && !trails.follow(lead).links().isEmpty())) {
+      return suspect(group.threads, group.increase, Optional.empty());
+    }
+    Threads all = inside.inMethod();
+    Threads usual = all.usual(SampledThread::activity);
+    Blame blame =
+        new Blame(
+            usual.activity().cause(), usual.resource(), Optional.of(all.site()), all.handler());
+    return suspect(inside.threads(), group.increase, List.of(new Link.InParts(inside)), blame);
+  }
+
   private Suspect suspect(Threads threads, double requests, Optional<Limit> reached) {
     Threads lead = threads.usual(SampledThread::activity);
     Trail trail = trails.follow(lead);
@@ -270,10 +310,15 @@ final class RequestLines {
     // A leak, or a lack of carriers, holds up every handler alike.
     boolean holdsUpAll = kind == Kind.CONNECTION_LEAK || lead.activity() == Activity.CARRIER;
     Blame blame = new Blame(kind, trail.resource(), trail.site(), holdsUpAll ? "" : lead.handler());
+    return suspect(threads, requests, chain, blame);
+  }
+
+  private Suspect suspect(Threads threads, double requests, List<Link> chain, Blame blame) {
     Map<String, Double> sources = new LinkedHashMap<>();
     bySource.forEach((source, all) -> sources.put(source, all.only(threads::contains).count()));
     String fullest = Collections.max(sources.entrySet(), Map.Entry.comparingByValue()).getKey();
-    return new Suspect(lead.activity().metric(fullest), chain, requests / seconds.delayed(), blame)
+    return new Suspect(
+            threads.activity().metric(fullest), chain, requests / seconds.delayed(), blame)
         .on(sources);
   }
 

@@ -9,16 +9,20 @@ import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.TargetMetric;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /** Words a chain of waits, from its end back to the requests. */
 final class Sentences {
   private static final int MAX_SOURCES = 2;
   private static final int MAX_DEADLOCK_SITES = 3;
+  private static final int MAX_PARTS = 4;
+  private static final double MIN_PART = 0.05;
   private static final int MAX_STATEMENT = 200;
 
   private static final String IN_FRONT =
@@ -43,6 +47,7 @@ final class Sentences {
                   + " waiting without a thread"
                   + (it.mayBeInFront() ? IN_FRONT : ""));
       case Link.AtLine it -> atLine(it);
+      case Link.InParts it -> inParts(it.breakdown());
       case Link.Waiting it ->
           concat(List.of(waiting(it)), it.limit().map(Sentences::limit).stream().toList());
       case Link.Holding it ->
@@ -108,7 +113,7 @@ final class Sentences {
     Threads lead = link.threads().usual(SampledThread::activity);
     boolean isOwn = link.site().method().equals(lead.inUsualMethod().site().method());
     String library =
-        lead.libraryMethod().filter(any -> isOwn).map(name -> name + ", called from ").orElse("");
+        lead.libraryCall().filter(any -> isOwn).map(name -> name + ", called from ").orElse("");
     String subject =
         link.limit().map(it -> limit(it) + ", most often").orElse(were(lead.count(), "thread"));
     List<String> clauses = new ArrayList<>();
@@ -118,6 +123,40 @@ final class Sentences {
     link.threads().largeActivities().stream()
         .skip(1)
         .forEach(other -> clauses.add(were(other.count(), "thread") + " " + other.doing()));
+    return clauses;
+  }
+
+  private static List<String> inParts(Breakdown breakdown) {
+    Threads all = breakdown.inMethod();
+    List<Threads> ranked = breakdown.parts();
+    double least = Math.min(ranked.getFirst().count(), MIN_PART * all.count());
+    List<Threads> parts =
+        ranked.stream().filter(part -> part.count() >= least).limit(MAX_PARTS).toList();
+    boolean areAlike =
+        parts.stream().allMatch(part -> part.description().equals(all.description()));
+    List<String> clauses = new ArrayList<>();
+    clauses.add(
+        "%s%s in several parts of %s"
+            .formatted(
+                were(all.count(), "thread"),
+                areAlike ? " " + all.description() : "",
+                all.site().label()));
+    clauses.addAll(all.callers());
+    for (Threads part : parts) {
+      int line = breakdown.line(part.any());
+      Optional<String> callee =
+          breakdown.callee(part.any()).map(Frame::label).or(part::libraryCall);
+      String place =
+          line == 0
+              ? "in " + callee.orElse("the method itself")
+              : callee.map(name -> "in " + name + ", called ").orElse("") + "at line " + line;
+      clauses.add(
+          "%s%% were %s%s"
+              .formatted(
+                  Math.round(100 * part.count() / all.count()),
+                  place,
+                  areAlike ? "" : ", " + part.description()));
+    }
     return clauses;
   }
 

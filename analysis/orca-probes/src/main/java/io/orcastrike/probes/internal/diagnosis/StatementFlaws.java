@@ -34,12 +34,13 @@ final class StatementFlaws {
   private final List<Statement> statements = new ArrayList<>();
 
   StatementFlaws(DatabaseHistory database, SlowSeconds seconds) {
-    // While a queue grows or drains, a second's statements are not those of its iterations. So calls are counted over the whole load.
-Map<String, Usage> totals = database.statements(Double.MAX_VALUE);
-double requests = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::requests).sum());
-double iterations = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::started).sum());
-double many = Math.max(MANY_CALLS * iterations, CALLS_PER_REQUEST * requests);
-Map<String, Double> millis = database.rates(seconds.isSlow(), Usage::millis);
+    // While a queue grows or drains, a second's statements are not those of its iterations. So
+    // calls are counted over the whole load.
+    Map<String, Usage> totals = database.statements(Double.MAX_VALUE);
+    double requests = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::requests).sum());
+    double iterations = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::started).sum());
+    double many = Math.max(MANY_CALLS * iterations, CALLS_PER_REQUEST * requests);
+    Map<String, Double> millis = database.rates(seconds.isSlow(), Usage::millis);
     Map<String, Double> allRows = database.rates(seconds.isSlow(), Usage::rows);
     Map<String, Double> allBlocks = database.rates(seconds.isSlow(), Usage::blocks);
     database
@@ -49,7 +50,7 @@ Map<String, Double> millis = database.rates(seconds.isSlow(), Usage::millis);
               double rows = allRows.getOrDefault(text, 0.0) / calls;
               double blocks = allBlocks.getOrDefault(text, 0.0) / calls;
               long total = totals.getOrDefault(text, Usage.NONE).calls();
-Flaw flaw = flaw(text, total >= many, rows, blocks);
+              Flaw flaw = flaw(text, total >= many, rows, blocks);
               statements.add(
                   new Statement(
                       text,
@@ -62,16 +63,14 @@ Flaw flaw = flaw(text, total >= many, rows, blocks);
     statements.removeIf(each -> each.text().equals(StatementResult.OTHER));
   }
 
-  private static Flaw flaw(
-      String text, boolean isRepeated, double rows, double blocks) {
+  private static Flaw flaw(String text, boolean isRepeated, double rows, double blocks) {
     if (blocks >= Math.max(MANY_BLOCKS, BLOCKS_PER_ROW * rows)) {
       return Flaw.READS_TOO_MUCH;
     }
     if (rows >= MANY_ROWS && text.matches("(?is)\\(*(select|with)\\b.*")) {
       return Flaw.RETURNS_TOO_MUCH;
     }
-    return isRepeated ? Flaw.REPEATED
-        : Flaw.NONE;
+    return isRepeated ? Flaw.REPEATED : Flaw.NONE;
   }
 
   Optional<Statement> of(String text) {
@@ -93,9 +92,11 @@ Flaw flaw = flaw(text, total >= many, rows, blocks);
   }
 
   /** Returns the statement with the most round trips and rows. */
-Optional<Statement> mostUsed() { return statements.stream().max(Comparator.comparingDouble(StatementFlaws::trips)); }
+  Optional<Statement> mostUsed() {
+    return statements.stream().max(Comparator.comparingDouble(StatementFlaws::trips));
+  }
 
-private static double allTrips(List<Statement> statements) {
+  private static double allTrips(List<Statement> statements) {
     return statements.stream().mapToDouble(StatementFlaws::trips).sum();
   }
 

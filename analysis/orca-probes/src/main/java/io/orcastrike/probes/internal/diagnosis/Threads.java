@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The average number of threads with each stack, over some dumps. */
 final class Threads {
@@ -79,11 +80,53 @@ final class Threads {
   }
 
   <K> Map<K, Threads> by(Function<SampledThread, K> key) {
+    return byEach(thread -> List.of(key.apply(thread)));
+  }
+
+  /** Puts each thread into the group of each of its keys. */
+  <K> Map<K, Threads> byEach(Function<SampledThread, List<K>> keys) {
     Map<K, Threads> groups = new LinkedHashMap<>();
     counts.forEach(
-        (thread, number) ->
-            groups.computeIfAbsent(key.apply(thread), any -> new Threads()).add(thread, number));
+        (thread, number) -> {
+          for (K key : keys.apply(thread)) {
+            groups.computeIfAbsent(key, any -> new Threads()).add(thread, number);
+          }
+        });
     return groups;
+  }
+
+  /** Returns the same threads at other sites. */
+  Threads movedTo(UnaryOperator<Site> move) {
+    Threads moved = new Threads();
+    counts.forEach(
+        (it, number) ->
+            moved.add(
+                new SampledThread(
+                    it.frames(),
+                    move.apply(it.site()),
+                    it.activity(),
+                    it.description(),
+                    it.resource(),
+                    it.blocker()),
+                number));
+    return moved;
+  }
+
+  /**
+   * Leaves out the places at which threads waited before the load, as in a long poll, unless their
+   * number has doubled.
+   */
+  Threads withoutIdle(Threads beforeLoad) {
+    Function<SampledThread, List<String>> place =
+        thread -> List.of(thread.site().label(), thread.site().entry(), thread.description());
+    Map<List<String>, Threads> before = beforeLoad.only(SampledThread::mayBeIdle).by(place);
+    Map<List<String>, Threads> now = by(place);
+    now.entrySet()
+        .removeIf(
+            each ->
+                Math.round(each.getValue().count)
+                    < 2 * before.getOrDefault(each.getKey(), new Threads()).count);
+    return only(thread -> now.containsKey(place.apply(thread)));
   }
 
   /** Returns the groups with the same key, the largest first. */
@@ -110,18 +153,18 @@ final class Threads {
   }
 
   /**
-   * Returns a line such as {@code called from A, from B}, or no line. A is the caller that most of
-   * the threads share, which is the likely culprit if their own method is a common helper. B is
-   * their handler, which shows what they were working on.
+   * Returns a line such as {@code called from A, from B, from C}, or no line. A is the caller that
+   * most of the threads share, and B the same outside their class. Either is the likely culprit if
+   * their own method is a common helper. C is their handler, which shows what they were working on.
    */
   List<String> callers() {
     String handler = handler();
     if (handler.equals(site().method())) {
       return List.of(); // a caller is usually a wrapper around the method's lambda
     }
-    Threads sameCaller = inUsualMethod().usual(thread -> thread.site().caller());
     Set<String> labels = new LinkedHashSet<>();
-    labels.add(sameCaller.isMostOf(this) ? sameCaller.any().site().caller() : "");
+    labels.add(sharedByMost(Site::caller));
+    labels.add(sharedByMost(Site::outsideCaller));
     if (!handler.isEmpty()) {
       Threads inJob = only(thread -> thread.site().handler().equals(handler));
       Threads usual = inJob.usual(thread -> thread.site().caller());
@@ -131,8 +174,34 @@ final class Threads {
     return labels.isEmpty() ? List.of() : List.of("called from " + String.join(", from ", labels));
   }
 
+  private String sharedByMost(Function<Site, String> label) {
+    Threads same = inUsualMethod().usual(thread -> label.apply(thread.site()));
+    return same.isMostOf(this) ? label.apply(same.any().site()) : "";
+  }
+
   /** Returns the innermost library method that most of them share. */
   Optional<String> libraryMethod() {
+    return sharedLibraryMethods().reversed().stream().findFirst();
+  }
+
+  /**
+   * Describes where in a library most of them are. A wait is known by its innermost method, but
+   * that of running threads is often a nameless helper. So they get the application's call, and,
+   * since that may be a facade, the class behind it: {@code SecretKeyFactory.generateSecret
+   * (through PBKDF2Core to DigestBase.engineUpdate)}.
+   */
+  Optional<String> libraryCall() {
+    List<String> methods = sharedLibraryMethods();
+    if (methods.size() < 2 || activity() != Activity.RUNNING || site().path().isEmpty()) {
+      return libraryMethod();
+    }
+    List<String> types = methods.stream().map(name -> name.split("\\.", 2)[0]).distinct().toList();
+    String way = types.size() > 2 ? "through " + types.get(1) : "down";
+    return Optional.of("%s (%s to %s)".formatted(methods.getFirst(), way, methods.getLast()));
+  }
+
+  /** Returns the library methods that most of them share, outermost first. */
+  private List<String> sharedLibraryMethods() {
     Map<String, Double> inside = new HashMap<>();
     Map<String, Double> depths = new HashMap<>();
     counts.forEach(
@@ -145,10 +214,11 @@ final class Threads {
         });
     return inside.entrySet().stream()
         .filter(each -> each.getValue() > count / 2)
-        .max(
+        .sorted(
             Comparator.comparingDouble(
                 each -> depths.getOrDefault(each.getKey(), 0.0) / each.getValue()))
-        .map(Map.Entry::getKey);
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Returns their most frequent activity. */
@@ -173,7 +243,7 @@ final class Threads {
   String doing() {
     // The description of a wait for a pool already has the pool's name.
     return description()
-        + libraryMethod()
+        + libraryCall()
             .filter(any -> !activity().waitsForPool())
             .map(name -> " in " + name)
             .orElse("");

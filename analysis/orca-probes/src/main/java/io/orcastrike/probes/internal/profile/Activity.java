@@ -45,6 +45,14 @@ public enum Activity {
     return this == POOL || this == PERMIT;
   }
 
+  /** Tells whether the thread competes for something that code anywhere else may be holding. */
+  public boolean competes() {
+    return switch (this) {
+      case LOCK, DEADLOCK, POOL, PERMIT, QUEUE, LOGGING, CARRIER -> true;
+      case RUNNING, HTTP, SOCKET, FILE, SLEEP, THREAD -> false;
+    };
+  }
+
   /** Returns its series. */
   public TargetMetric metric(String source) {
     Kind kind = this == RUNNING ? Kind.RUNNING : Kind.WAITING;

@@ -23,6 +23,9 @@ public record SampledThread(
     String resource,
     @Nullable SampledThread blocker) {
 
+  /** The resource of a thread that logs faster than the log's own thread can write. */
+  public static final String LOG_QUEUE = "the queue of an asynchronous log appender";
+
   /** Creates a thread that is in no library. */
   public SampledThread(
       List<Frame> frames,
@@ -44,21 +47,21 @@ public record SampledThread(
     return root().activity == Activity.DEADLOCK;
   }
 
+  /** Tells whether it could be waiting for work, rather than working or being held up. */
+  public boolean mayBeIdle() {
+    return activity == Activity.PERMIT || (activity != Activity.RUNNING && !activity.competes());
+  }
+
   int framesInChain() {
-    return frames.size() + libraryMethods.size() + (blocker == null ? 0 : blocker.framesInChain());
+    return frames.size()
+        + site.path().size()
+        + libraryMethods.size()
+        + (blocker == null ? 0 : blocker.framesInChain());
   }
 
   SampledThread masked(UnaryOperator<String> mask) {
     return new SampledThread(
-        frames.stream()
-            .map(
-                at ->
-                    new Frame(
-                        mask.apply(at.type()),
-                        mask.apply(at.method()),
-                        at.line(),
-                        at.application()))
-            .toList(),
+        Site.masked(frames, mask),
         site.masked(mask),
         libraryMethods.stream().map(mask).toList(),
         activity,

@@ -103,10 +103,4 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
   boolean isApplication() {
     return frame.application();
   }
-
-  /** Returns the class that its own is nested in, or else its own. */
-  String topLevelType() {
-    int nested = frame.type().indexOf('$');
-    return nested > 0 ? frame.type().substring(0, nested) : frame.type();
-  }
 }

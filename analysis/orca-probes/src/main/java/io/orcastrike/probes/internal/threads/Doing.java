@@ -1,6 +1,8 @@
 package io.orcastrike.probes.internal.threads;
 
 import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.Site;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,6 +24,12 @@ record Doing(Activity activity, String description, String resource) {
     Doing doing = innermost(thread, hikariPool);
     if (!thread.stack.has(Role.LOGGER)) {
       return doing;
+    }
+    if (doing.activity != Activity.RUNNING && thread.stack.has(Role.LOG_QUEUE)) {
+      return new Doing(
+          Activity.LOGGING,
+          "waiting for room in " + SampledThread.LOG_QUEUE,
+          SampledThread.LOG_QUEUE);
     }
     String detail = doing.activity == Activity.RUNNING ? "" : ", " + doing.description;
     return new Doing(Activity.LOGGING, "logging" + detail, "the log");
@@ -56,7 +64,7 @@ record Doing(Activity activity, String description, String resource) {
       return new Doing(Activity.SLEEP);
     }
     if (lock.isPresent() && !jdk.has(Role.SIGNAL)) {
-      return lock(Call.simpleName(lock.get().topLevelType()));
+      return lock(Call.simpleName(Site.topLevelType(lock.get().frame())));
     }
     if (jdk.has(Role.SOCKET)) {
       return peer(stack).orElse(new Doing(Activity.SOCKET));

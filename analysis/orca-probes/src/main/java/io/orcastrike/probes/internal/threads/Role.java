@@ -30,6 +30,12 @@ enum Role {
   PROCEED,
   /** It writes the result of a handler that has returned. */
   RESPONSE,
+  /** From here out to the next {@link #ADVICE}, an aspect and its helpers pass the call on. */
+  JOIN_POINT,
+  /** It calls an aspect. */
+  ADVICE,
+  /** It stands between the application and the library method that the application called. */
+  PROXY,
   EVENT_LOOP,
   DATA_SOURCE,
   /** A database's driver, which also has threads of its own. */
@@ -37,6 +43,8 @@ enum Role {
   /** Its thread holds a connection from a pool, unless it waits for one. */
   BORROWED,
   LOGGER,
+  /** It hands a message to the thread that writes the log. */
+  LOG_QUEUE,
   TRANSACTION,
   BEGINS_TRANSACTION,
   /** Above it, a thread runs a task that another has submitted. */

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** A thread's stack, innermost frame first. */
 record Stack(List<Call> calls) {
@@ -66,12 +65,24 @@ record Stack(List<Call> calls) {
 
   /** Returns the application's frames, without filters and aspects that only pass a request on. */
   List<Call> ownCalls() {
-    return IntStream.range(0, calls.size())
-        .takeWhile(at -> calls.get(at).isApplication() || !calls.get(at).is(Role.CHAIN))
-        .filter(at -> calls.get(at).isApplication())
-        .filter(at -> at == 0 || !calls.get(at - 1).is(Role.PROCEED))
-        .mapToObj(calls::get)
-        .toList();
+    List<Call> own = new ArrayList<>();
+    int insideAspect = -1;
+    for (int at = 0; at < calls.size(); at++) {
+      Call call = calls.get(at);
+      if (call.isApplication()) {
+        if (at == 0 || !calls.get(at - 1).is(Role.PROCEED)) {
+          own.add(call);
+        }
+      } else if (call.is(Role.CHAIN) || (call.is(Role.DISPATCHER) && !own.isEmpty())) {
+        break;
+      } else if (call.is(Role.JOIN_POINT)) {
+        insideAspect = own.size();
+      } else if (call.is(Role.ADVICE) && insideAspect >= 0) {
+        own.subList(insideAspect, own.size()).clear();
+        insideAspect = -1;
+      }
+    }
+    return own;
   }
 
   /** Returns the application's innermost method without line and caller, or else the library. */
@@ -92,20 +103,7 @@ record Stack(List<Call> calls) {
     if (own.isEmpty()) {
       return filter().orElseGet(this::library);
     }
-    Call site = own.getFirst();
-    String caller =
-        own.stream()
-            .filter(call -> !call.topLevelType().equals(site.topLevelType()))
-            .findFirst()
-            .map(call -> call.frame().label())
-            .orElse("");
-    return new Site(
-        site.name(),
-        site.frame().line(),
-        site.frame().label(),
-        caller,
-        own.getLast().name(),
-        own.getLast().frame().label());
+    return Site.of(withoutMiddle(own.reversed().stream().map(Call::frame).toList()));
   }
 
   /** Returns the innermost method of the filter that the innermost chain called. */
@@ -143,6 +141,7 @@ record Stack(List<Call> calls) {
             && inside.stream().anyMatch(call -> call.peer().isPresent());
     return inside.stream()
         .filter(call -> !call.is(Role.BASIC))
+        .filter(call -> activity != Activity.RUNNING || !call.is(Role.PROXY))
         .dropWhile(call -> call.is(Role.SLEEP) || (isInClient && call.isPlumbing()))
         .toList()
         .reversed()
@@ -178,6 +177,11 @@ record Stack(List<Call> calls) {
         frames.add(call.frame());
       }
     }
+    return withoutMiddle(frames);
+  }
+
+  private static List<Frame> withoutMiddle(List<Frame> all) {
+    List<Frame> frames = new ArrayList<>(all);
     if (frames.size() > MAX_FOLDED) {
       frames.subList(MAX_FOLDED / 2, frames.size() - MAX_FOLDED / 2).clear();
     }

@@ -175,41 +175,60 @@ class DatabaseFindingsTest {
     assertThat(join(Map.of(IDLE, 1), new Usage(30_000, 0, 0, 100), waiting).getFirst().text())
         .startsWith("the database ran \"select a from t\" about 300 times for each iteration");
     assertThat(join(Map.of(IDLE, 1), new Usage(300, 0, 0, 100), waiting))
-        .singleElement().returns(Kind.NETWORK_IO, Finding::kind).extracting(Finding::text).asString().endsWith("about 3 times for each iteration, and each call took less than 1 ms");
+        .singleElement()
+        .returns(Kind.NETWORK_IO, Finding::kind)
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("about 3 times for each iteration, and each call took less than 1 ms");
   }
 
   @ParameterizedTest
-@CsvSource({
-"100, 100, 400000, STATEMENT, 'read 4,000 blocks for 1 row'",
-"100, 5000000, 40000, STATEMENT, 'returned 50,000 rows'",
-"2500, 2500, 7500, STATEMENT, 25 times for each iteration",
-"300, 300, 900, CONNECTION_POOL, 3 times for each iteration",
-"100, 10000, 40000, CONNECTION_POOL, 'once for each iteration, and each call took 90 ms'"})
-void blamesStatementBehindPoolOnlyForAFlaw(long calls, long rows, long blocks, Kind kind, String text) {
-Usage usage = new Usage(calls, rows, blocks, 9_000);
+  @CsvSource({
+    "100, 100, 400000, STATEMENT, 'read 4,000 blocks for 1 row'",
+    "100, 5000000, 40000, STATEMENT, 'returned 50,000 rows'",
+    "2500, 2500, 7500, STATEMENT, 25 times for each iteration",
+    "300, 300, 900, CONNECTION_POOL, 3 times for each iteration",
+    "100, 10000, 40000, CONNECTION_POOL, 'once for each iteration, and each call took 90 ms'"
+  })
+  void blamesStatementBehindPoolOnlyForAFlaw(
+      long calls, long rows, long blocks, Kind kind, String text) {
+    Usage usage = new Usage(calls, rows, blocks, 9_000);
 
-assertThat(join(Map.of(SCAN, 9), usage, suspect(Kind.CONNECTION_POOL, "main"))).singleElement().returns(kind, Finding::kind).extracting(Finding::text).asString().contains(text);
-}
+    assertThat(join(Map.of(SCAN, 9), usage, suspect(Kind.CONNECTION_POOL, "main")))
+        .singleElement()
+        .returns(kind, Finding::kind)
+        .extracting(Finding::text)
+        .asString()
+        .contains(text);
+  }
 
-@Test
-void doesNotBlameLoopWhileOtherStatementsTakeTheTime() {
-Map<Session, Integer> sessions = Map.of(new Session(State.RUNNING, "select b", null), 3, new Session(State.RUNNING, "select c", null), 3, new Session(State.RUNNING, "select d", null), 3);
-Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
-Usage loop = new Usage(2_500, 2_500, 0, 10);
+  @Test
+  void doesNotBlameLoopWhileOtherStatementsTakeTheTime() {
+    Map<Session, Integer> sessions =
+        Map.of(
+            new Session(State.RUNNING, "select b", null),
+            3,
+            new Session(State.RUNNING, "select c", null),
+            3,
+            new Session(State.RUNNING, "select d", null),
+            3);
+    Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
+    Usage loop = new Usage(2_500, 2_500, 0, 10);
 
-assertThat(join(sessions, loop, pool)).containsExactly(pool.finding());
-assertThat(join(Map.of(WAITER, 9), loop, pool).getFirst().kind()).isEqualTo(Kind.DATABASE_LOCK);
-}
+    assertThat(join(sessions, loop, pool)).containsExactly(pool.finding());
+    assertThat(join(Map.of(WAITER, 9), loop, pool).getFirst().kind()).isEqualTo(Kind.DATABASE_LOCK);
+  }
 
-@Test
-void blamesLoopRatherThanItsCommits() {
-Map<Session, Integer> sessions = Map.of(new Session(State.RUNNING, "COMMIT …", null), 9);
-Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
+  @Test
+  void blamesLoopRatherThanItsCommits() {
+    Map<Session, Integer> sessions = Map.of(new Session(State.RUNNING, "COMMIT …", null), 9);
+    Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
 
-assertThat(join(sessions, new Usage(2_500, 2_500, 0, 10), pool).getFirst().resource()).contains(SCAN.statement());
-}
+    assertThat(join(sessions, new Usage(2_500, 2_500, 0, 10), pool).getFirst().resource())
+        .contains(SCAN.statement());
+  }
 
-private static Suspect barePool() {
+  private static Suspect barePool() {
     return suspect(new Suspect.Blame(Kind.CONNECTION_POOL, "main"));
   }
 

@@ -12,6 +12,7 @@ import io.orcastrike.result.Profile;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Threads and a target for tests of the findings that come from thread dumps. */
 final class DumpExamples {
@@ -32,7 +33,7 @@ final class DumpExamples {
         new Profile.Frame(method.split("\\.", 2)[0], method.split("\\.", 2)[1], 88, true);
     return new SampledThread(
         List.of(frame),
-        new Site(method, 88, frame.label(), "", method, frame.label()),
+        Site.of(List.of(frame)),
         activity,
         activity.description(),
         activity == Activity.POOL ? "main" : "",
@@ -52,5 +53,15 @@ final class DumpExamples {
 
   static List<String> methods(TargetModel target) {
     return target.findings(true).stream().map(finding -> finding.method().orElseThrow()).toList();
+  }
+
+  /** Returns a site from frames such as {@code Cart.add:12}, outermost first. Skips empty ones. */
+  static Site site(String... frames) {
+    return Site.of(
+        Stream.of(frames)
+            .filter(frame -> !frame.isEmpty())
+            .map(frame -> (frame + ":0").split(":|\\.(?=[^.]*$)", -1))
+            .map(parts -> new Profile.Frame(parts[0], parts[1], Integer.parseInt(parts[2]), true))
+            .toList());
   }
 }

@@ -35,7 +35,9 @@ class PlacesTest {
         Map.of(
             3, TargetModel.dump(Map.of(LIST, 1)),
             5, TargetModel.dump(Map.of(HASH, 1)),
-            20, new ThreadDump(requests, false, false, TargetModel.dump(requests).users(), List.of(mailer)));
+            20,
+                new ThreadDump(
+                    requests, false, false, TargetModel.dump(requests).users(), List.of(mailer)));
     target.dumps(dumps::get);
 
     Optional<String> none = Optional.empty();
@@ -82,7 +84,8 @@ class PlacesTest {
     assertThat(places().getFirst().libraryMethod()).contains("BCrypt.key");
     assertThat(DumpExamples.texts(target))
         .containsExactly(
-            "200 threads were using the CPU in BCrypt.key, called from Passwords.hash (line 88)");
+            "200 threads were using the CPU in Encoder.matches (down to BCrypt.key), called from"
+                + " Passwords.hash (line 88)");
   }
 
   private static SampledThread hashing(String... methods) {
@@ -137,5 +140,32 @@ class PlacesTest {
         .singleElement()
         .asString()
         .contains("0 thread dumps", "pauses the JVM");
+  }
+
+  @Test
+  void leavesOutThreadsThatWaitedThereBeforeTheLoadUnlessTheyMultiply() {
+    var pollers = List.of(new ThreadDump.Pool("pollers", Map.of(JOB, 3)));
+    target.dumpsFromBeforeLoad(
+        s ->
+            new ThreadDump(
+                Map.of(LIST, 50, RESERVE, s < 15 ? 1 : 2), false, false, Map.of(), pollers));
+
+    assertThat(places()).extracting(Place::label).containsExactly("Billing.reserve (line 88)");
+  }
+
+  @Test
+  void namesTheClassBehindTheFacadeOfALibrary() {
+    target.threads(
+        whenSlow(
+            Map.of(
+                hashing(
+                    "SecretKeyFactory.generateSecret",
+                    "PBKDF2Core.engineGenerateSecret",
+                    "Mac.doFinal",
+                    "DigestBase.engineReset"),
+                200)));
+
+    assertThat(DumpExamples.texts(target).getFirst())
+        .contains("SecretKeyFactory.generateSecret (through PBKDF2Core to DigestBase.engineReset)");
   }
 }

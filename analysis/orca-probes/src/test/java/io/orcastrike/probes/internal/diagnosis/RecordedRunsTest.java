@@ -54,7 +54,7 @@ class RecordedRunsTest {
 
   private static SampledThread thread(
       String method, String caller, String handler, Activity activity, SampledThread blocker) {
-    Site site = new Site(method, 12, method + " (line 12)", caller, handler, handler);
+    Site site = DumpExamples.site(handler, caller, method + ":12");
     return new SampledThread(List.of(), site, activity, activity.description(), "", blocker);
   }
 

@@ -217,4 +217,25 @@ class RequestLinesTest {
             new Profile.Stack(RESERVE.frames(), SOCKET.description(), 200 * 15, 0),
             new Profile.Stack(LIST.frames(), SOCKET.description(), 0, 15));
   }
+
+  @Test
+  void doesNotBlameLongPollsOfOtherClientsInRunThatWasNeverFast() {
+    var slow =
+        new TargetModel(start -> 2.5)
+            .dumpsFromBeforeLoad(
+                s -> TargetModel.dump(s < 0 ? Map.of(LIST, 300) : Map.of(LIST, 300, RESERVE, 250)));
+
+    assertThat(methods(slow)).containsExactly("Billing.reserve");
+  }
+
+  @Test
+  void namesCallerInTheSameClassAsWellAsTheNextOutsideIt() {
+    Site site = DumpExamples.site("Web.buy:1", "Cart.pay:2", "Bank.charge:3", "Bank.send:4");
+    target.threads(
+        whenSlow(Map.of(new SampledThread(List.of(), site, SOCKET, "waiting", "", null), 200)));
+
+    assertThat(texts(target).getFirst())
+        .endsWith(
+            "called from Bank.charge (line 3), from Cart.pay (line 2), from Web.buy (line 1)");
+  }
 }

@@ -1,8 +1,5 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import io.orcastrike.probes.internal.profile.ThreadDump.Users;
-import java.util.List;
-import io.orcastrike.probes.internal.profile.ThreadDump;
 import static io.orcastrike.probes.internal.diagnosis.DumpExamples.HASH;
 import static io.orcastrike.probes.internal.diagnosis.DumpExamples.JOB;
 import static io.orcastrike.probes.internal.diagnosis.DumpExamples.LIST;
@@ -23,8 +20,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.probes.internal.profile.ThreadDump;
+import io.orcastrike.probes.internal.profile.ThreadDump.Users;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -149,8 +149,8 @@ class TrailsTest {
   }
 
   private static SampledThread waitingForHelper(String caller, String job, int line) {
-    String entry = job + " (line " + line + ")";
-    SampledThread owner = calledFrom(caller, job, entry, thread("Http.call", SLEEP, null));
+    String entry = job + ":" + line;
+    SampledThread owner = calledFrom(caller, entry, thread("Http.call", SLEEP, null));
     return thread("Cache.get", LOCK, owner);
   }
 
@@ -251,12 +251,11 @@ class TrailsTest {
   }
 
   private static SampledThread calledFrom(String handler, SampledThread thread) {
-    return calledFrom(handler, handler, handler, thread);
+    return calledFrom("", handler, thread);
   }
 
-  private static SampledThread calledFrom(
-      String caller, String handler, String entry, SampledThread thread) {
-    Site site = new Site(thread.site().method(), 88, thread.site().label(), caller, handler, entry);
+  private static SampledThread calledFrom(String caller, String entry, SampledThread thread) {
+    Site site = DumpExamples.site(entry, caller, thread.site().method() + ":88");
     return new SampledThread(
         thread.frames(), site, thread.activity(), thread.description(), "", thread.blocker());
   }
@@ -307,49 +306,65 @@ class TrailsTest {
     assertThat(target.findings(true).getFirst().method()).isEmpty();
   }
 
-@Test
-void takesThreadsPastTheWaitForHoldersOnlyIfTheirNumberFits() {
-assertThat(withUsers(1, 9, 10).method()).contains("Partner.call");
-assertThat(withUsers(1, 9, 0).method()).as("without metrics").contains("Partner.call");
-assertThat(withUsers(10, 30, 10).method()).contains("Job.run");
-assertThat(withUsers(1, 3, 10).kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
-assertThat(withUsers(1, 30, 10).kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
-}
+  @Test
+  void takesThreadsPastTheWaitForHoldersOnlyIfTheirNumberFits() {
+    assertThat(withUsers(1, 9, 10).method()).contains("Partner.call");
+    assertThat(withUsers(1, 9, 0).method()).as("without metrics").contains("Partner.call");
+    assertThat(withUsers(10, 30, 10).method()).contains("Job.run");
+    assertThat(withUsers(1, 3, 10).kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+    assertThat(withUsers(1, 30, 10).kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+  }
 
-private static Finding withUsers(int shown, int past, int inUse) {
-SampledThread calling = thread("Partner.call", Activity.HTTP, null);
-var users = Map.of("main", new Users(Map.of(JOB, shown), Map.of(calling, past)));
-var requests = Map.of(thread("Orders.list", POOL, JOB), 200, calling, past);
-return new TargetModel(start -> 2.5).dumps(s -> new ThreadDump(requests, false, false, users, List.of())).series(IN_USE, "in use", s -> inUse).findings(true).getFirst();
-}
+  private static Finding withUsers(int shown, int past, int inUse) {
+    SampledThread calling = thread("Partner.call", Activity.HTTP, null);
+    var users = Map.of("main", new Users(Map.of(JOB, shown), Map.of(calling, past)));
+    var requests = Map.of(thread("Orders.list", POOL, JOB), 200, calling, past);
+    return new TargetModel(start -> 2.5)
+        .dumps(s -> new ThreadDump(requests, false, false, users, List.of()))
+        .series(IN_USE, "in use", s -> inUse)
+        .findings(true)
+        .getFirst();
+  }
 
-@Test
-void matchesPoolsOfDifferentNamesIfEachSideHasOne() {
-target.threads(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 20)))
-.series(POOL.metric("metrics").withResource("default"), "waiting for default (size 20)", s -> s < 15 ? 0 : 200);
-assertThat(texts(target)).singleElement().asString().contains("(size 20)");
+  @Test
+  void matchesPoolsOfDifferentNamesIfEachSideHasOne() {
+    target
+        .threads(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 20)))
+        .series(
+            POOL.metric("metrics").withResource("default"),
+            "waiting for default (size 20)",
+            s -> s < 15 ? 0 : 200);
+    assertThat(texts(target)).singleElement().asString().contains("(size 20)");
 
-target.series(POOL.metric("metrics").withResource("other"), "waiting for other (size 5)", s -> s < 15 ? 0 : 9);
-assertThat(texts(target)).singleElement().asString().doesNotContain("size");
-}
+    target.series(
+        POOL.metric("metrics").withResource("other"),
+        "waiting for other (size 5)",
+        s -> s < 15 ? 0 : 9);
+    assertThat(texts(target)).singleElement().asString().doesNotContain("size");
+  }
 
-@Test
-void advisesNoMorePermitsIfTheirHoldersFillTheProcessors() {
-TargetMetric cpu = new TargetMetric("jvm", "", TargetMetric.Kind.SHARE, "").withCause(CPU);
+  @Test
+  void advisesNoMorePermitsIfTheirHoldersFillTheProcessors() {
+    TargetMetric cpu = new TargetMetric("jvm", "", TargetMetric.Kind.SHARE, "").withCause(CPU);
 
-assertThat(remedy(HASH, cpu, 0.95).orElseThrow()).contains("add processors");
-assertThat(remedy(HASH, cpu, 0.2)).isEmpty();
-assertThat(remedy(RESERVE, cpu, 0.95)).isEmpty();
-}
+    assertThat(remedy(HASH, cpu, 0.95).orElseThrow()).contains("add processors");
+    assertThat(remedy(HASH, cpu, 0.2)).isEmpty();
+    assertThat(remedy(RESERVE, cpu, 0.95)).isEmpty();
+  }
 
-@Test
-void advisesNoMorePermitsIfTheHeapIsFull() {
-TargetMetric heap = new TargetMetric("jvm", "", TargetMetric.Kind.RETAINED_SHARE, "");
+  @Test
+  void advisesNoMorePermitsIfTheHeapIsFull() {
+    TargetMetric heap = new TargetMetric("jvm", "", TargetMetric.Kind.RETAINED_SHARE, "");
 
-assertThat(remedy(RESERVE, heap, 0.95).orElseThrow()).contains("larger heap");
-}
+    assertThat(remedy(RESERVE, heap, 0.95).orElseThrow()).contains("larger heap");
+  }
 
-private static Optional<String> remedy(SampledThread holder, TargetMetric capacity, double used) {
-return slowInSecondHalf().threads(whenSlow(Map.of(thread("Login.check", Activity.PERMIT, holder), 200, holder, 2))).series(capacity, "capacity", s -> used).findings(true).getFirst().remedy();
-}
+  private static Optional<String> remedy(SampledThread holder, TargetMetric capacity, double used) {
+    return slowInSecondHalf()
+        .threads(whenSlow(Map.of(thread("Login.check", Activity.PERMIT, holder), 200, holder, 2)))
+        .series(capacity, "capacity", s -> used)
+        .findings(true)
+        .getFirst()
+        .remedy();
+  }
 }

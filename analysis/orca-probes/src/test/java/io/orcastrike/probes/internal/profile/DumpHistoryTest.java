@@ -19,7 +19,7 @@ class DumpHistoryTest {
     SampledThread thread =
         new SampledThread(
             Collections.nCopies(depth, new Frame("Shop", method, 1, true)),
-            new Site(method, 1, method, method, method, method),
+            Site.of(List.of(new Frame(method, method, 1, true))),
             Activity.POOL,
             "waiting for " + method,
             method,

@@ -1,6 +1,5 @@
 package io.orcastrike.probes.internal.threads;
 
-import java.util.regex.Pattern;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,9 +63,9 @@ class RequestThreadsTest {
                 "com.shop.Billing.reserve",
                 7,
                 "Billing.reserve (line 7)",
-                "Orders.buy (line 7)",
-                "com.shop.Orders.buy",
-                "Orders.buy (line 7)"));
+                List.of(
+                    new Frame("com.shop.Orders", "buy", 7, true),
+                    new Frame("com.shop.Billing", "reserve", 7, true))));
   }
 
   @Test
@@ -184,16 +183,21 @@ class RequestThreadsTest {
   }
 
   @Test
-void takesThreadThatWritesItsResponseForPastTheWaitForAConnection() {
-String writes = "com.fasterxml.jackson.databind.ObjectWriter.writeValue"
- + " org.springframework.web.method.support.Handlers.handleReturnValue";
-ThreadDump dump = dump(thread("exec-1", HIKARI + "com.shop.Orders.list" + TOMCAT), thread("exec-2", writes + TOMCAT));
+  void takesThreadThatWritesItsResponseForPastTheWaitForAConnection() {
+    String writes =
+        "com.fasterxml.jackson.databind.ObjectWriter.writeValue"
+            + " org.springframework.web.method.support.Handlers.handleReturnValue";
+    ThreadDump dump =
+        dump(
+            thread("exec-1", HIKARI + "com.shop.Orders.list" + TOMCAT),
+            thread("exec-2", writes + TOMCAT));
 
-assertThat(dump.users().get("HikariPool").shown()).isEmpty();
-assertThat(dump.users().get("HikariPool").past()).hasSize(1);
-}
+    assertThat(dump.users().get("HikariPool").shown()).isEmpty();
+    assertThat(dump.users().get("HikariPool").past()).hasSize(1);
+  }
 
-@Test void findsHolderOfPermitThatAHelperAcquires() {
+  @Test
+  void findsHolderOfPermitThatAHelperAcquires() {
     String acquires =
         "java.util.concurrent.Semaphore.acquire com.shop.Gate.enter com.shop.Export.run";
     String holder =
@@ -314,6 +318,46 @@ assertThat(dump.users().get("HikariPool").past()).hasSize(1);
     assertThat(first(dump(thread("exec-1", POSTGRESQL + caller))).libraryMethods())
         .containsExactly("Executor.list");
     assertThat(first(dump(thread("exec-1", PARK + caller))).libraryMethods()).isEmpty();
+  }
+
+  @Test
+  void leavesOutAspectWithHelpersUnlessItDoesTheWork() {
+    String aspect =
+        " com.shop.Timing.lambda$around$0 com.shop.Timers.time com.shop.Timing.around"
+            + " org.springframework.aop.aspectj.AbstractAspectJAdvice.invokeAdviceMethod";
+    String passing =
+        " org.springframework.aop.aspectj.MethodInvocationProceedingJoinPoint.proceed" + aspect;
+
+    assertThat(path("com.shop.Cart.add" + passing + " com.shop.Pages.buy" + passing))
+        .containsExactly("buy", "add");
+    assertThat(path(POSTGRESQL + aspect + " com.shop.Pages.buy" + passing))
+        .containsExactly("buy", "around", "time", "around");
+  }
+
+  @Test
+  void leavesOutCodeThatHandsTheRequestBackToTheServer() {
+    assertThat(
+            path(
+                "com.shop.Cart.add io.vertx.ext.web.impl.RoutingContextImpl.next"
+                    + " com.shop.Auth.handle"))
+        .containsExactly("add");
+  }
+
+  private List<String> path(String frames) {
+    return first(dump(thread("exec-1", frames + TOMCAT))).site().path().stream()
+        .map(Frame::method)
+        .toList();
+  }
+
+  @Test
+  void leavesOutProxiesBetweenTheApplicationAndItsLibraryCall() {
+    String frames =
+        "org.springframework.data.jpa.repository.support.SimpleJpaRepository.findAll"
+            + " org.springframework.transaction.interceptor.TransactionInterceptor.invoke"
+            + " org.springframework.aop.framework.JdkDynamicAopProxy.invoke com.shop.Cart.add";
+
+    assertThat(first(dump(thread("exec-1", frames + TOMCAT))).libraryMethods())
+        .containsExactly("SimpleJpaRepository.findAll");
   }
 
   @Test
