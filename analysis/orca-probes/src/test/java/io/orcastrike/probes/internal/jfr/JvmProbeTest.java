@@ -236,7 +236,7 @@ class JvmProbeTest {
     }
 
     assertThat(totals.pinned)
-        .extracting(Site::label, Site::caller)
+        .extracting(Site::label, Site::outsideCaller)
         .contains(tuple("Rates.fetch (line 19)", "Pinner.quote (line 11)"));
   }
 
