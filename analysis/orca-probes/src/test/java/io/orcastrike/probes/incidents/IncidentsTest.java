@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.Answer;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -158,5 +160,51 @@ class IncidentsTest {
                   .map(MatchResult::group))
           .isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          downstream   | HTTP_CALL       | Partners.submit               | other service
+          job-lock     | DATABASE_LOCK   | from pg_sleep                 | Commit
+          stream-leak  | CONNECTION_LEAK | database connections          | try-with-resources
+          ordered      | THREAD_POOL     | limited to 1 thread           | more of them
+          reactor-pool | CONNECTION_POOL | search (size 16)              | the pool
+          slow-service | HTTP_CALL       | HTTP response                 | other service
+          reverse-dns  | EVENT_LOOP      | getHostByAddr                 | off the event loop
+          hidden-retry | SLEEP           | HttpRequestRetryExec          | retry
+          one-replica  | SLEEP           | on 127.0.0.1:26012            | retry
+          jwks         | LOCK            | CachingJWKSetSource           | locked block
+          http-leak    | CONNECTION_LEAK | AbstractConnPool              | try-with-resources
+          pinned       | CARRIER_THREAD  | Partners.price                | ReentrantLock
+          """)
+  void namesKnownCauseAndItsRemedy(String name, Finding.Kind kind, String culprit, String remedy)
+      throws Exception {
+    Finding first = report(name).findings().getFirst();
+
+    assertThat(first.kind()).isEqualTo(kind);
+    assertThat(first.culprit()).contains(culprit);
+    assertThat(next(name)).contains(remedy);
+  }
+
+  @Test
+  void namesAsynchronousTasksThatTakeThePool() throws Exception {
+    assertThat(cause("rush")).contains("Sync.apply (line 99) held the database connections");
+  }
+
+  static Stream<String> fixed() throws IOException {
+    return all().stream().filter(name -> name.endsWith("-fixed"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("fixed")
+  void findsNoFaultInFixedVersion(String name) throws Exception {
+    assertThat(report(name).verdict()).isEqualTo(Verdict.PASSED);
+    // That call takes 600 ms with or without the fault.
+    assertThat(report(name).findings())
+        .allMatch(
+            it -> it.kind() == Finding.Kind.HTTP_CALL && it.culprit().contains("Partners.cover"));
   }
 }
