@@ -141,6 +141,31 @@ class IncidentsTest {
         .noneMatch(place -> place.label().startsWith("Background.run"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          open-in-view, Partners.cover, held the database connections, open-in-view=false
+          lazy-rows, Shelf.page, 25 times for each iteration, Fetch the rows together
+          lazy-rows-light, Shelf.page, 25 times for each iteration, Fetch the rows together
+          single-inserts, Orders.store, insert into entry, in one batch
+          many-rows, Orders.count, 'returned 30,000 rows', Fetch fewer rows
+          no-index, Shelf.cards, '3,946 blocks for 1 row', explain analyze
+          row-lock, Orders.take, idle in a transaction, Commit the transaction
+          second-connection, Orders.place, a second connection, REQUIRES_NEW
+          small-pool, HikariPool-1, (size 2), The pool may be too small
+          rush, Sync.apply, held the database connections, fewer of those background tasks
+          stream-leak, HikariPool-1, may have leaked, try-with-resources
+          http-leak, Partners.status, may have leaked, try-with-resources
+          downstream, Partners.submit, an HTTP response, the other service
+          keycloak-login, Argon2, using the CPU, add processors
+          """)
+  void advisesByTheEndOfTheChain(String name, String place, String fact, String advice)
+      throws Exception {
+    assertThat(cause(name)).contains(place, fact);
+    assertThat(next(name)).contains(advice);
+  }
+
   private static String section(String title, Stream<String> lines) {
     String body = lines.collect(joining("\n")).indent(2);
     return body.isEmpty() ? "" : "\n" + title + "\n" + body;

@@ -66,7 +66,7 @@ final class Advice {
       return "do not ask for a connection while holding one, as REQUIRES_NEW does inside a"
           + " transaction";
     }
-    if (holding.holders().areJobs()) {
+    if (suspect.endsAtJobs()) {
       return "run fewer of those background tasks at once, or give them a pool of their own";
     }
     if (holding.holders().areInferred()) {

@@ -198,8 +198,7 @@ final class DatabaseFindings {
     }
     // A job may well go through many rows. And without dumps, it is unknown where the time went.
     boolean delaysRequests =
-        start.lastThreads().filter(DatabaseFindings::isUsedBy).isPresent()
-            && !(start.chain().getLast() instanceof Link.Holding it && it.holders().areJobs());
+        start.lastThreads().filter(DatabaseFindings::isUsedBy).isPresent() && !start.endsAtJobs();
     return end instanceof Link.Statement statement
         && switch (statement.flaw()) {
           case NONE -> false;

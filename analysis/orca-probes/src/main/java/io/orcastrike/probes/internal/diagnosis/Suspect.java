@@ -68,6 +68,16 @@ record Suspect(
         : Optional.empty();
   }
 
+  /**
+   * Tells whether background tasks hold a pool. An executor for which requests wait does their
+   * work.
+   */
+  boolean endsAtJobs() {
+    return chain.getLast() instanceof Link.Holding end
+        && end.holders().areJobs()
+        && chain.stream().noneMatch(Link.Working.class::isInstance);
+  }
+
   /** Tells whether it blames something of which the service could simply be given more. */
   boolean isPoolOrQueue() {
     return switch (blame.kind) {
