@@ -81,7 +81,7 @@ final class LiveSections {
         .ifPresent(text -> html.element("p", text, "id", "waiting"));
     if (isVerifying()) {
       html.element(
-          "p", "The load has ended. Orca verifies the target's data, then tears the test down.");
+          "p", "The load has ended. Orca is verifying the target's data, then tearing down.");
     }
     progress
         .settling()
