@@ -15,6 +15,7 @@ import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
@@ -50,6 +51,7 @@ public final class ResultFiles implements OutcomeSink {
   private final Optional<Baseline> baseline;
   private volatile Optional<BaselineResult> compared = Optional.empty();
   private volatile Optional<String> deletion = Optional.empty();
+  private volatile boolean isDelivered;
 
   /** Unlimited until the run has ended, since other sinks may still read the intervals. */
   private volatile Disk disk = () -> Long.MAX_VALUE;
@@ -108,6 +110,7 @@ public final class ResultFiles implements OutcomeSink {
 
   void ended(RunReport report, Deliveries deliveries, Disk disk) throws IOException {
     this.disk = disk;
+    isDelivered = deliveries.sinks().stream().allMatch(Delivery::complete);
     Path folder = folder(report.info().runId());
     written.clear(); // an early save is no result: it may lack the comparison
     compared =
@@ -119,13 +122,15 @@ public final class ResultFiles implements OutcomeSink {
 
   /**
    * Writes a file, and deletes the intervals if it fits only without them. A run that still has its
-   * journal keeps them, since it can be recovered on another disk.
+   * journal keeps them, since it can be recovered on another disk. If a sink still needs them, they
+   * give way only to {@code result.json}, from which the other files can be made.
    */
   private void save(Path file, String text) throws IOException {
     Path intervals = file.resolveSibling(IntervalReader.NAME);
     Path journal = PrivateFolder.in(file.resolveSibling("")).resolve(JournalFile.NAME);
     long free = disk.freeBytes();
     if (free < Disk.RESERVE
+        && (isDelivered || file.endsWith(ResultJson.NAME))
         && Files.isRegularFile(intervals, LinkOption.NOFOLLOW_LINKS)
         && AtomicFile.isVacant(journal)) {
       long lacking = text.getBytes(StandardCharsets.UTF_8).length - free;

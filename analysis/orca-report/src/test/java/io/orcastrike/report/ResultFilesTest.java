@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -97,6 +99,24 @@ class ResultFilesTest {
     files.ended(report, Deliveries.NONE, () -> needed - 2);
     assertThat(intervals).doesNotExist();
     assertThat(files.warnings()).singleElement().asString().endsWith("to make room for " + name);
+  }
+
+  @Test
+  void deletesUndeliveredIntervalsOnlyForTheResult(@TempDir Path folder) throws IOException {
+    RunReport report = SampleReports.passed();
+    Deliveries failed =
+        new Deliveries(List.of(new Delivery("es", false, "0 of 9 arrived")), List.of(), List.of());
+    ResultFiles files = ResultFiles.in(folder);
+    files.ended(report, failed);
+    long page = Files.size(folder.resolve("report.html"));
+    long result = Files.size(folder.resolve("result.json"));
+    Path intervals = Files.write(folder.resolve("journal-intervals"), new byte[2]);
+
+    files.ended(report, failed, () -> page - 2);
+    assertThat(intervals).hasSize(2);
+
+    files.ended(report, failed, () -> result - 2);
+    assertThat(intervals).doesNotExist();
   }
 
   @Test
