@@ -13,7 +13,7 @@ import javax.net.ssl.TrustManager;
 
 /**
  * Makes the JDK's HTTP client verify a certificate against a host name, although the URL has an
- * address. Setting the server name (SNI) would not do: the JDK then accepts a certificate for the
+ * address. The server name (SNI) alone would not do: the JDK then accepts a certificate for the
  * address as well.
  */
 final class NamedTls extends SSLContextSpi {
@@ -39,9 +39,12 @@ final class NamedTls extends SSLContextSpi {
     return tls.createSSLEngine(host, -1);
   }
 
+  /** Adds the engine's server name, which the HTTP client would otherwise clear. */
   @Override
   protected SSLParameters engineGetDefaultSSLParameters() {
-    return tls.getDefaultSSLParameters();
+    SSLParameters parameters = tls.getDefaultSSLParameters();
+    parameters.setServerNames(engineCreateSSLEngine().getSSLParameters().getServerNames());
+    return parameters;
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsServer;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
@@ -12,7 +13,10 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
@@ -25,12 +29,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NamedTlsTest {
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final List<SNIServerName> serverNames = new CopyOnWriteArrayList<>();
   @TempDir Path folder;
 
   @Test
   void acceptsAReplicaWhoseCertificateHasTheName() throws Exception {
     scrapeReplica("dns:shop.invalid");
     assertThat(requests).containsExactly("/metrics?a=%20b");
+    assertThat(serverNames).containsExactly(new SNIHostName("shop.invalid"));
   }
 
   @Test
@@ -50,6 +56,8 @@ class NamedTlsTest {
         "/",
         exchange -> {
           requests.add(exchange.getRequestURI().toString());
+          var session = (ExtendedSSLSession) ((HttpsExchange) exchange).getSSLSession();
+          serverNames.addAll(session.getRequestedServerNames());
           exchange.sendResponseHeaders(200, -1);
           exchange.close();
         });
