@@ -1110,4 +1110,37 @@ class GalleryTest {
 
     assertAnswer("failed-recurring-stalls", report());
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "25, 3000, true",
+    "25, 25, false",
+    "5, 50, false",
+    "600, 5, false",
+    "600, 600, false"
+  })
+  void explainsErrorsByAFindingOnlyIfTheyCameLate(int success, int failure, boolean isExplained)
+      throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "export", 2_000);
+              boolean fails = it.number() > 100;
+              call(it, "pay", fails ? failure : success, fails ? 500 : 200);
+            })
+        .threshold(FEW_ERRORS);
+    TargetMetric threads = new TargetMetric("shop", "threads", TargetMetric.Kind.WAITING, "");
+    Finding leak =
+        FindingData.builder("connections may have leaked", threads, 1)
+            .kind(Finding.Kind.CONNECTION_LEAK)
+            .build();
+
+    var answer = report().findings(List.of(leak)).build().answer();
+
+    assertThat(answer.cause().getFirst().text()).contains("\"pay\" failed");
+    assertThat(answer.cause().getLast().text().contains("leaked")).isEqualTo(isExplained);
+    assertThat(answer.next().getFirst().text())
+        .contains(isExplained ? "try-with-resources" : "the service's log");
+  }
 }

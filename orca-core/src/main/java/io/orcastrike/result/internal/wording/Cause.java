@@ -126,10 +126,13 @@ public final class Cause {
   }
 
   /**
-   * Timeouts are slow responses. A low throughput is one too, unless errors or the plan explain it.
+   * Timeouts are slow responses, and so are late errors if a finding may explain them. A low
+   * throughput is one too, unless errors or the plan explain it.
    */
   private boolean isSlow() {
-
+    if (!findings(report).isEmpty() && errors().stream().limit(1).anyMatch(failures::cameLate)) {
+      return true;
+    }
     if (fellBehind || (hasErrors() && failures.mostlyTimedOut() && !failures.neverSucceeded())) {
       return true;
     }

@@ -23,6 +23,9 @@ public record Failures(RunReport report) {
           NoRouteToHostException.class.getName(),
           UnknownHostException.class.getName());
 
+  /** A service hardly gives up waiting any sooner. */
+  private static final long LATE_MICROS = 250_000;
+
   static boolean couldNotConnect(ErrorGroup error) {
     return UNREACHABLE.contains(error.key().type());
   }
@@ -89,6 +92,18 @@ public record Failures(RunReport report) {
 
   static boolean isClientLimit(ErrorGroup error) {
     return error.key().type().equals(ClientLimitTimeoutException.class.getName());
+  }
+
+  /**
+   * Tells whether most failures of an error's request came after a wait, as when a pool times out
+   * inside the service. They must have taken three times as long as its best tenth of successes,
+   * since it may be slow by design.
+   */
+  boolean cameLate(ErrorGroup error) {
+    Stats scenario = report.measured().scenario(error.key().scenario());
+    Stats request = error.key().step().isEmpty() ? scenario : scenario.step(error.key().step());
+    long best = request.timesMicros().percentile(10).orElse(0);
+    return request.failureTimesMicros().percentile(50).orElse(0) >= Math.max(LATE_MICROS, 3 * best);
   }
 
   boolean mostlyTimedOut() {
