@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Function;
 
 /** The threads in a method of the application, or in anything that it has called. */
 record Breakdown(String method, Threads threads) {
@@ -30,16 +30,21 @@ record Breakdown(String method, Threads threads) {
    */
   static Optional<Breakdown> deepest(Threads slow, Threads fast, double needed) {
     Map<String, Threads> before = fast.byEach(Breakdown::methodsOf);
-    ToDoubleFunction<Breakdown> enough =
-        it -> needed + before.getOrDefault(it.method, new Threads()).count();
+    Function<Breakdown, Threads> usual = it -> before.getOrDefault(it.method, new Threads());
     return slow.byEach(Breakdown::methodsOf).entrySet().stream()
         .map(each -> new Breakdown(each.getKey(), each.getValue()))
-        .filter(it -> it.threads.count() >= enough.applyAsDouble(it))
+        .filter(it -> it.threads.count() - usual.apply(it).count() >= needed)
         .reduce((one, other) -> one.calls(other) ? other : one)
-        .filter(
+        .filter(it -> it.gainedInSeveralParts(usual.apply(it), needed));
+  }
+
+  private boolean gainedInSeveralParts(Threads usual, double needed) {
+    double tooMany = Math.min(needed, (1 - NOTABLE) * (threads.count() - usual.count()));
+    Map<List<?>, Threads> before = usual.by(this::part);
+    return parts().stream()
+        .allMatch(
             it ->
-                it.parts().getFirst().count()
-                    < Math.min(enough.applyAsDouble(it), (1 - NOTABLE) * it.threads.count()));
+                it.count() - before.getOrDefault(part(it.any()), new Threads()).count() < tooMany);
   }
 
   private boolean calls(Breakdown other) {
@@ -61,7 +66,11 @@ record Breakdown(String method, Threads threads) {
 
   /** Returns the threads at each line of the method and in each call from it, the most first. */
   List<Threads> parts() {
-    return threads.ranked(thread -> List.of(line(thread), callee(thread)));
+    return threads.ranked(this::part);
+  }
+
+  private List<?> part(SampledThread thread) {
+    return List.of(line(thread), callee(thread));
   }
 
   /** Returns the line of the method at which a thread is; 0 if it is unknown. */

@@ -122,4 +122,13 @@ class BreakdownTest {
 
     assertThat(target.findings(true).getFirst().line()).hasValue(7);
   }
+
+  @Test
+  void blamesNoCallerForACallThatWasAsFullWhenFast() {
+    SampledThread steady = at(HTTP, "Cart.pay:7 Bank.get:1");
+    SampledThread slowed = at(HTTP, "Cart.pay:8 Tax.get:1");
+    target.threads(second -> second < 15 ? Map.of(steady, 100) : Map.of(steady, 100, slowed, 180));
+
+    assertThat(methods(target)).containsExactly("Tax.get");
+  }
 }
