@@ -43,7 +43,7 @@ enum Role {
   /** Its thread holds a connection from a pool, unless it waits for one. */
   BORROWED,
   LOGGER,
-  /** It hands a message to the thread that writes the log. */
+  /** If a logger waits in it, the queue to the thread that writes the log is full. */
   LOG_QUEUE,
   TRANSACTION,
   BEGINS_TRANSACTION,

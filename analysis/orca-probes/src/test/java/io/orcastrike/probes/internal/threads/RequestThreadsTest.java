@@ -343,6 +343,38 @@ class RequestThreadsTest {
         .containsExactly("add");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ch.qos.logback.core.AsyncAppenderBase.put ch.qos.logback.classic.Logger.info",
+        "org.jboss.logmanager.handlers.AsyncHandler.doPublish org.jboss.logmanager.Logger.logRaw"
+      })
+  void takesLogQueueForFullOnlyIfTheAppenderWaitsForRoom(String logger) {
+    String queue = PARK + "java.util.concurrent.ArrayBlockingQueue.";
+
+    assertThat(resource(queue + "put " + logger)).isEqualTo(SampledThread.LOG_QUEUE);
+    assertThat(resource(queue + "offer " + logger)).isEqualTo("the log");
+    assertThat(resource(POSTGRESQL + "com.shop.Cart.toString " + logger)).isEqualTo("the log");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "async.AsyncLogger.handleRingBufferFull",
+        "async.AsyncLoggerConfig.handleQueueFull",
+        "appender.AsyncAppender.logMessageInBackgroundThread"
+      })
+  void recognizesFullQueueOfLog4j(String method) {
+    String log4j = " org.apache.logging.log4j.";
+
+    assertThat(resource(PARK + log4j + "core." + method + log4j + "spi.AbstractLogger.info"))
+        .isEqualTo(SampledThread.LOG_QUEUE);
+  }
+
+  private String resource(String frames) {
+    return first(dump(thread("exec-1", frames + " com.shop.Cart.add" + TOMCAT))).resource();
+  }
+
   private List<String> path(String frames) {
     return first(dump(thread("exec-1", frames + TOMCAT))).site().path().stream()
         .map(Frame::method)
