@@ -57,7 +57,11 @@ final class Advice {
                   + " entity graph, or write them in one batch");
       case RETURNS_TOO_MUCH ->
           Optional.of("fetch fewer rows: let the statement filter, count or page them");
-      case NONE, READS_TOO_MUCH -> Optional.empty();
+      case READS_TOO_MUCH ->
+          Optional.of(
+              "read the statement's plan with explain analyze. Often an index is missing. If the"
+                  + " statement needs all those rows, cache the result");
+      case NONE -> Optional.empty();
     };
   }
 

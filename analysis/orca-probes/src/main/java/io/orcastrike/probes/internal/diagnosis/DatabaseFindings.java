@@ -178,7 +178,7 @@ final class DatabaseFindings {
         .isMostOf(threads);
   }
 
-  private static Suspect continued(Suspect start, Link end) {
+  private Suspect continued(Suspect start, Link end) {
     Blame own = blame(end);
     return own.kind() == Kind.DATABASE_LOCK || takesBlame(end, start)
         ? start.leadingTo(
@@ -191,7 +191,7 @@ final class DatabaseFindings {
    * A pool that is simply too small is also full of statements, so only one with a flaw takes its
    * blame.
    */
-  private static boolean takesBlame(Link end, Suspect start) {
+  private boolean takesBlame(Link end, Suspect start) {
     Kind kind = start.blame().kind();
     if (!start.isPoolOrQueue() && kind != Kind.CPU) {
       return kind == Kind.NETWORK_IO;
@@ -202,9 +202,19 @@ final class DatabaseFindings {
     return end instanceof Link.Statement statement
         && switch (statement.flaw()) {
           case NONE -> false;
-          case READS_TOO_MUCH -> true;
+          case READS_TOO_MUCH -> busiest.filter(it -> occupiesMostOf(start, it)).isPresent();
           case REPEATED, RETURNS_TOO_MUCH -> delaysRequests;
         };
+  }
+
+  /**
+   * A statement may need all that it reads, as a sum does, so it must also take most of the time.
+   */
+  private static boolean occupiesMostOf(Suspect start, Cause cause) {
+    return start
+        .lastThreads()
+        .map(threads -> cause.sessions.count() >= Accounting.HALF * threads.count())
+        .orElse(cause.share >= Accounting.HALF);
   }
 
   private static Blame blame(Link end) {

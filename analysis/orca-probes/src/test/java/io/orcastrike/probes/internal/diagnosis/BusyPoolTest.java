@@ -6,6 +6,7 @@ import static io.orcastrike.probes.internal.diagnosis.DumpExamples.slowInSecondH
 import static io.orcastrike.probes.internal.diagnosis.DumpExamples.texts;
 import static io.orcastrike.probes.internal.diagnosis.DumpExamples.thread;
 import static io.orcastrike.probes.internal.diagnosis.DumpExamples.whenSlow;
+import static io.orcastrike.probes.internal.profile.Activity.POOL;
 import static io.orcastrike.probes.internal.profile.Activity.THREAD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -60,6 +61,28 @@ class BusyPoolTest {
         s -> new ThreadDump(joining.apply(s), false, false, Map.of(), pools.apply(s)));
 
     assertThat(target.findings(true).getFirst().resource()).contains("billing");
+  }
+
+  @Test
+  void takesWorkersForBackgroundTasksOnlyIfNoRequestWaitsForThem() {
+    assertThat(remedyWhileWorkersHoldConnections(thread("Orders.buy", THREAD, null)))
+        .startsWith("make fewer or faster calls");
+    assertThat(remedyWhileWorkersHoldConnections(thread("Orders.buy", POOL, RESERVE)))
+        .startsWith("run fewer of those background tasks");
+  }
+
+  private static String remedyWhileWorkersHoldConnections(SampledThread request) {
+    var workers = Map.of(thread("Billing.open", POOL, RESERVE), 16, RESERVE, 4);
+    var pools = List.of(new ThreadDump.Pool("billing", workers));
+    var slow =
+        new ThreadDump(
+            Map.of(request, 250), false, false, TargetModel.dump(workers).users(), pools);
+    return slowInSecondHalf()
+        .dumps(s -> s < 15 ? TargetModel.dump(Map.of()) : slow)
+        .findings(true)
+        .getFirst()
+        .remedy()
+        .orElseThrow();
   }
 
   private static Finding.Kind kindWithAlwaysFullPool(String waitingIn) {

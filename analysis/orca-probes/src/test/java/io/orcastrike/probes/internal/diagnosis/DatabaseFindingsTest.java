@@ -228,6 +228,40 @@ class DatabaseFindingsTest {
         .contains(SCAN.statement());
   }
 
+  @Test
+  void keepsBlameOnPoolIfStatementThatReadsMuchTakesLittleOfItsTime() {
+    Usage usage = new Usage(100, 100, 400_000, 3_000);
+
+    assertThat(join(Map.of(SCAN, 3, IDLE, 7), usage, suspect(Kind.CONNECTION_POOL, "main")))
+        .singleElement()
+        .returns(Kind.CONNECTION_POOL, Finding::kind);
+  }
+
+  @Test
+  void doesNotAssumeThatAnAggregateLacksAnIndex() {
+    Link sum =
+        new Link.Statement("select sum(a) from t", Link.Flaw.READS_TOO_MUCH, 1, 90, 1, 4_000);
+    Suspect suspect = barePool().leadingTo(sum, new Suspect.Blame(Kind.STATEMENT, ""));
+
+    assertThat(suspect.finding().remedy().orElseThrow()).contains("cache the result");
+  }
+
+  @Test
+  void seesNoLoopInStatementThatEachRequestOfALongIterationRunsOnce() {
+    DatabaseHistory database = new DatabaseHistory("db", text -> text);
+    database.add(0, 10, Map.of(SCAN.statement(), new Usage(3_000, 3_000, 9_000, 100)));
+    LoadSlot slot = LoadSlotDataBuilder.builder().toSecond(10).started(100).requests(3_000).build();
+
+    assertThat(new StatementFlaws(database, slow(slot)).of(SCAN.statement()).orElseThrow())
+        .returns(30.0, Link.Statement::perIteration)
+        .returns(Link.Flaw.NONE, Link.Statement::flaw);
+  }
+
+  private static SlowSeconds slow(LoadSlot slot) {
+    return new SlowSeconds(
+        List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100, 1)), List.of(), Set.of());
+  }
+
   private static Suspect barePool() {
     return suspect(new Suspect.Blame(Kind.CONNECTION_POOL, "main"));
   }
@@ -257,10 +291,7 @@ class DatabaseFindingsTest {
             .requests(1_000)
             .waited(1_000)
             .build();
-    SlowSeconds seconds =
-        new SlowSeconds(
-            List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100, 1)), List.of(), Set.of());
-    return DatabaseFindings.addTo(List.of(others), seconds, List.of(database)).stream()
+    return DatabaseFindings.addTo(List.of(others), slow(slot), List.of(database)).stream()
         .map(each -> each.finding())
         .toList();
   }
