@@ -158,6 +158,10 @@ class IncidentsTest {
           stream-leak, HikariPool-1, may have leaked, try-with-resources
           http-leak, Partners.status, may have leaked, try-with-resources
           downstream, Partners.submit, an HTTP response, the other service
+          paging-in-memory, ProjectService.list, 'returned 60,000 rows', pages in memory
+          page-count, ActivityService.recent, select count, do without it
+          async-executor, QuoteService.quote, limit of 8 threads, so let more of them work
+          nested-transaction, TicketService.assign, a second connection, REQUIRES_NEW
           keycloak-login, Argon2, using the CPU, add processors
           """)
   void advisesByTheEndOfTheChain(String name, String place, String fact, String advice)
@@ -203,6 +207,7 @@ class IncidentsTest {
           one-replica  | SLEEP           | on 127.0.0.1:26012            | retry
           jwks         | LOCK            | CachingJWKSetSource           | locked block
           http-leak    | CONNECTION_LEAK | AbstractConnPool              | try-with-resources
+          auto-flush   | CPU             | flushEntities                 | read-only
           pinned       | CARRIER_THREAD  | Partners.price                | ReentrantLock
           """)
   void namesKnownCauseAndItsRemedy(String name, Finding.Kind kind, String culprit, String remedy)

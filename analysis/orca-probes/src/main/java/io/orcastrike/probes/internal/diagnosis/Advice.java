@@ -2,10 +2,19 @@ package io.orcastrike.probes.internal.diagnosis;
 
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.result.Finding.Kind;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Chooses the remedy by the end of a chain, where that says more than the finding's kind. */
 final class Advice {
+  private static final Set<Activity> CALLS = Set.of(Activity.HTTP, Activity.SOCKET);
+
+  /** The peers that a JDBC connection does not lead to. An unnamed one may be the database. */
+  private static final Pattern OTHER_PEER =
+      Pattern.compile("MongoDB|Redis|Kafka|RabbitMQ|gRPC|the client");
+
   private Advice() {}
 
   static Optional<String> of(Suspect suspect) {
@@ -33,6 +42,14 @@ final class Advice {
               "the appender is asynchronous already, but its queue is full. Log less, speed up the"
                   + " log's destination, or let the appender drop messages, as Logback's neverBlock"
                   + " does");
+      case Link.OfThreads it
+          when notes(suspect, Link.Flaw.REPEATED)
+              && !suspect.endsAtJobs()
+              && DatabaseFindings.computeInClient(it.threads()) ->
+          Optional.of(
+              "run the statement less often, since each call costs CPU time in your service. With"
+                  + " Spring and Hibernate, a read-only transaction avoids a flush before each"
+                  + " query");
       case Link.InParts it
           when it.threads()
               .only(thread -> thread.activity() == Activity.HTTP)
@@ -45,6 +62,14 @@ final class Advice {
       case Link.Holding it
           when it.waiting().activity() == Activity.LOCK && suspect.isPoolOrQueue() ->
           Optional.of("move slow work out of the locked block, which keeps the pool occupied");
+      case Link.OfThreads it
+          when suspect.blame().kind() == Kind.THREAD_POOL
+              && it.threads()
+                  .only(thread -> CALLS.contains(thread.activity()))
+                  .isMostOf(it.threads()) ->
+          Optional.of(
+              "those threads mostly wait, so let more of them work at once, unless the server that"
+                  + " they call is overloaded");
       default -> Optional.empty();
     };
   }
@@ -56,13 +81,21 @@ final class Advice {
               "the statement is probably in a loop. Fetch the rows together, with a join or an"
                   + " entity graph, or write them in one batch");
       case RETURNS_TOO_MUCH ->
-          Optional.of("fetch fewer rows: let the statement filter, count or page them");
+          Optional.of(
+              "fetch fewer rows: let the statement filter, count or page them. Hibernate pages in"
+                  + " memory if a query also fetches a collection");
       case READS_TOO_MUCH ->
           Optional.of(
               "read the statement's plan with explain analyze. Often an index is missing. If the"
-                  + " statement needs all those rows, cache the result");
+                  + " statement needs all those rows, as a count does, cache the result or do"
+                  + " without it");
       case NONE -> Optional.empty();
     };
+  }
+
+  private static boolean notes(Suspect suspect, Link.Flaw flaw) {
+    return suspect.context().stream()
+        .anyMatch(link -> link instanceof Link.Statement it && it.flaw() == flaw);
   }
 
   private static String ofConnections(Link.Holding holding, Suspect suspect) {
@@ -77,12 +110,13 @@ final class Advice {
       return "release each connection before that slow work. With Spring and JPA, set"
           + " spring.jpa.open-in-view=false";
     }
-    Activity activity = holding.threads().activity();
-    if (activity != Activity.SOCKET && !DatabaseFindings.isUsedBy(holding.threads())) {
+    Threads holders = holding.threads();
+    boolean mayWaitForDatabase =
+        holders.activity() == Activity.SOCKET && !OTHER_PEER.matcher(holders.description()).find();
+    if (!mayWaitForDatabase && !DatabaseFindings.isUsedBy(holders)) {
       return "move that slow work out of the transaction, so that it holds no connection";
     }
-    return suspect.context().stream()
-            .anyMatch(link -> link instanceof Link.Statement it && it.flaw() == Link.Flaw.NONE)
+    return notes(suspect, Link.Flaw.NONE)
         ? "the pool may be too small. Enlarge it if the database has capacity to spare, or make"
             + " fewer or faster calls"
         : "make fewer or faster calls while holding a connection. If they are already few and fast,"

@@ -90,18 +90,30 @@ final class Conditions {
             .filter(one -> one.metric().source().equals(cause.metric().source()))
             .sorted(Comparator.comparing(one -> one.metric().cause() == Kind.CPU))
             .map(one -> new Link.Measured(one.metric(), one.slow()));
-    return fullHeap(series, seconds)
+    return fullHeap(heapsBehind(cause, series), seconds)
         .map(heap -> heap.chain().getLast())
         .or(lacking::findFirst)
         .map(cause::noting)
         .orElse(cause);
   }
 
+  /**
+   * Returns the heaps of a cause's sources, or the only heap, which another probe may have read.
+   */
+  private static List<TargetSeries> heapsBehind(Suspect cause, List<TargetSeries> series) {
+    List<TargetSeries> heaps = series.stream().filter(Conditions::isHeap).toList();
+    List<String> own =
+        cause.sources().isEmpty() ? List.of(cause.metric().source()) : cause.sources();
+    return heaps.size() == 1
+        ? heaps
+        : heaps.stream().filter(heap -> own.contains(heap.metric().source())).toList();
+  }
+
   /** What slows down all code also spreads threads over a handler, which is then not to blame. */
   static boolean explains(Suspect condition, Suspect cause) {
     return cause.chain().getLast() instanceof Link.InParts it
         && it.breakdown().spansMethods()
-        && it.threads().activity() != Activity.HTTP
+        && it.threads().activity() == Activity.RUNNING
         && condition.blame().kind() != Kind.CPU_CONTENTION
         && !isMildThrottling(condition);
   }

@@ -178,6 +178,12 @@ final class DatabaseFindings {
         .isMostOf(threads);
   }
 
+  /** Tells whether the threads compute in the client for longer than round trips would explain. */
+  static boolean computeInClient(Threads threads) {
+    Threads running = threads.only(thread -> thread.activity() == Activity.RUNNING);
+    return isUsedBy(running) && running.count() > (1 - Accounting.NOTABLE) * threads.count();
+  }
+
   private Suspect continued(Suspect start, Link end) {
     Blame own = blame(end);
     return own.kind() == Kind.DATABASE_LOCK || takesBlame(end, start)
@@ -203,7 +209,8 @@ final class DatabaseFindings {
         && switch (statement.flaw()) {
           case NONE -> false;
           case READS_TOO_MUCH -> busiest.filter(it -> occupiesMostOf(start, it)).isPresent();
-          case REPEATED, RETURNS_TOO_MUCH -> delaysRequests;
+          case RETURNS_TOO_MUCH -> delaysRequests;
+          case REPEATED -> delaysRequests && !computeInClient(start.lastThreads().orElseThrow());
         };
   }
 

@@ -209,8 +209,8 @@ final class Sentences {
 
   private static String kept(BusyPool pool) {
     return pool.limit() == 0
-        ? "kept threads of %s busy".formatted(pool.pool())
-        : "kept %s at its limit of %s"
+        ? "kept threads of the pool \"%s\" busy".formatted(pool.pool())
+        : "kept the pool \"%s\" at its limit of %s"
             .formatted(pool.pool(), Formats.plural(pool.limit(), "thread"));
   }
 

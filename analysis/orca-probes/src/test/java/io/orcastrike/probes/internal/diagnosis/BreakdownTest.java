@@ -116,6 +116,14 @@ class BreakdownTest {
   }
 
   @Test
+  void blamesHandlerThatWaitsEvenIfTheHeapIsFull() {
+    spread(Activity.SOCKET, "Web.buy A.get", "Web.buy B.get", "Web.buy C.get")
+        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", second -> 0.97);
+
+    assertThat(target.findings(true).getFirst().method()).contains("Web.buy");
+  }
+
+  @Test
   void staysAtLineThatHasHalf() {
     target.threads(
         whenSlow(Map.of(at(HTTP, "Cart.pay:7"), 160, at(HTTP, "Cart.pay:8 Tax.get:1"), 90)));

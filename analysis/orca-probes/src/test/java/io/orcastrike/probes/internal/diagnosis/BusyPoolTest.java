@@ -37,7 +37,7 @@ class BusyPoolTest {
     assertThat(texts(target))
         .containsExactly(
             """
-            Job.run (line 88) kept mailer at its limit of 2 threads while sleeping
+            Job.run (line 88) kept the pool "mailer" at its limit of 2 threads while sleeping
             250 threads were waiting for another thread\
             """);
     assertThat(target.findings(true).getFirst().resource()).contains("mailer");

@@ -359,6 +359,31 @@ class TrailsTest {
     assertThat(remedy(RESERVE, heap, 0.95).orElseThrow()).contains("larger heap");
   }
 
+  @Test
+  void ignoresTheFullHeapOfAnotherService() {
+    target
+        .threads(whenSlow(Map.of(thread("Orders.list", POOL, JOB), 200)))
+        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", s -> 0.3)
+        .series("other", TargetMetric.Kind.RETAINED_SHARE, "heap", s -> 0.95);
+
+    assertThat(target.findings(true).getFirst().remedy().orElseThrow())
+        .contains("background tasks");
+  }
+
+  @Test
+  void advisesMovingOnlyCallsToOtherServersOutOfTheTransaction() {
+    assertThat(remedyWhile("waiting for Redis")).contains("out of the transaction");
+    assertThat(remedyWhile("waiting for MySQL")).contains("fewer or faster calls");
+    assertThat(remedyWhile(SOCKET.description())).contains("fewer or faster calls");
+  }
+
+  private static String remedyWhile(String doing) {
+    var holder = new SampledThread(RESERVE.frames(), RESERVE.site(), SOCKET, doing, "", null);
+    return first(Map.of(thread("Orders.list", POOL, holder), 200, holder, 10))
+        .remedy()
+        .orElseThrow();
+  }
+
   private static Optional<String> remedy(SampledThread holder, TargetMetric capacity, double used) {
     return slowInSecondHalf()
         .threads(whenSlow(Map.of(thread("Login.check", Activity.PERMIT, holder), 200, holder, 2)))
