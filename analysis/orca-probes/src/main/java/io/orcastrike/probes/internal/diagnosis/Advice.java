@@ -1,19 +1,16 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.result.Finding.Kind;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Chooses the remedy by the end of a chain, where that says more than the finding's kind. */
 final class Advice {
   private static final Set<Activity> CALLS = Set.of(Activity.HTTP, Activity.SOCKET);
-
-  /** The peers that a JDBC connection does not lead to. An unnamed one may be the database. */
-  private static final Pattern OTHER_PEER =
-      Pattern.compile("MongoDB|Redis|Kafka|RabbitMQ|gRPC|the client");
 
   private Advice() {}
 
@@ -98,6 +95,15 @@ final class Advice {
         .anyMatch(link -> link instanceof Link.Statement it && it.flaw() == flaw);
   }
 
+  /** A socket whose peer is unknown may lead to the database. */
+  private static boolean mayWaitForDatabase(Threads threads) {
+    String description = threads.description();
+    return threads.activity() == Activity.SOCKET
+        && Stream.of(Peer.values())
+            .filter(peer -> peer.description().equals(description))
+            .allMatch(Peer::isSqlDatabase);
+  }
+
   private static String ofConnections(Link.Holding holding, Suspect suspect) {
     if (holding.wantsSecondConnection()) {
       return "do not ask for a connection while holding one, as REQUIRES_NEW does inside a"
@@ -111,9 +117,7 @@ final class Advice {
           + " spring.jpa.open-in-view=false";
     }
     Threads holders = holding.threads();
-    boolean mayWaitForDatabase =
-        holders.activity() == Activity.SOCKET && !OTHER_PEER.matcher(holders.description()).find();
-    if (!mayWaitForDatabase && !DatabaseFindings.isUsedBy(holders)) {
+    if (!mayWaitForDatabase(holders) && !DatabaseFindings.isUsedBy(holders)) {
       return "move that slow work out of the transaction, so that it holds no connection";
     }
     return notes(suspect, Link.Flaw.NONE)

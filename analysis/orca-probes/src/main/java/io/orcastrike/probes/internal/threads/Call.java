@@ -3,6 +3,7 @@ package io.orcastrike.probes.internal.threads;
 import static java.util.stream.Collectors.toCollection;
 
 import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.result.Profile.Frame;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.threads;
 
 import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import java.util.Optional;
@@ -107,6 +108,6 @@ record Doing(Activity activity, String description, String resource) {
     return stack.insideLibraries().calls().stream()
         .flatMap(call -> call.peer().stream())
         .findFirst()
-        .map(Peer::awaited);
+        .map(peer -> new Doing(peer.activity(), peer.description(), peer.resource()));
   }
 }

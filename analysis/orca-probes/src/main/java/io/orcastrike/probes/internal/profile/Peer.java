@@ -1,13 +1,11 @@
-package io.orcastrike.probes.internal.threads;
+package io.orcastrike.probes.internal.profile;
 
-import io.orcastrike.probes.internal.profile.Activity;
-import io.orcastrike.probes.internal.profile.DatabaseRecorder;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What a thread waits for inside a well-known client or server. */
-enum Peer {
+public enum Peer {
   POSTGRESQL(DatabaseRecorder.POSTGRESQL, "org\\.postgresql\\."),
   MYSQL("MySQL", "com\\.mysql\\."),
   MARIADB("MariaDB", "org\\.mariadb\\."),
@@ -36,14 +34,31 @@ enum Peer {
     pattern = Pattern.compile(regex);
   }
 
-  static Optional<Peer> of(String method) {
+  /** Returns the peer whose client or server has this fully qualified method. */
+  public static Optional<Peer> of(String method) {
     return Stream.of(values()).filter(peer -> peer.pattern.matcher(method).lookingAt()).findFirst();
   }
 
-  Doing awaited() {
-    return new Doing(
-        this == HTTP ? Activity.HTTP : Activity.SOCKET,
-        "waiting for " + title,
-        this == HTTP || this == GRPC || this == CLIENT ? "" : title);
+  /** Returns the activity of a thread that waits for it. */
+  public Activity activity() {
+    return this == HTTP ? Activity.HTTP : Activity.SOCKET;
+  }
+
+  /** Returns the description of a thread that waits for it. */
+  public String description() {
+    return "waiting for " + title;
+  }
+
+  /** Returns the product's name; empty if only the protocol is known. */
+  public String resource() {
+    return this == HTTP || this == GRPC || this == CLIENT ? "" : title;
+  }
+
+  /** Tells whether a JDBC connection can lead to it. */
+  public boolean isSqlDatabase() {
+    return switch (this) {
+      case POSTGRESQL, MYSQL, MARIADB, ORACLE, SQL_SERVER, H2 -> true;
+      case MONGODB, REDIS, KAFKA, RABBITMQ, GRPC, HTTP, CLIENT -> false;
+    };
   }
 }
