@@ -2,7 +2,6 @@ package io.orcastrike.api;
 
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
-import io.orcastrike.api.ParameterInfo.Type;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.ParameterNames;
 import java.time.DateTimeException;
@@ -58,13 +57,13 @@ public final class Parameters {
    * @throws ParameterException if it was not given
    */
   public String text(String name) {
-    note(name, Type.TEXT, true, null);
+    note(name, ParameterInfo.Type.TEXT, true, null);
     return given(name).orElseThrow(() -> ParameterException.required(name));
   }
 
   /** Returns a string, or the default if none was given. */
   public String text(String name, String otherwise) {
-    note(name, Type.TEXT, false, otherwise);
+    note(name, ParameterInfo.Type.TEXT, false, otherwise);
     return given(name).orElse(otherwise);
   }
 
@@ -74,7 +73,7 @@ public final class Parameters {
    * @throws ParameterException if it is not a finite number
    */
   public double number(String name, double otherwise) {
-    note(name, Type.NUMBER, false, otherwise);
+    note(name, ParameterInfo.Type.NUMBER, false, otherwise);
     return parsed(name, otherwise, "a number such as 200 or 0.5", Parameters::finite);
   }
 
@@ -84,7 +83,7 @@ public final class Parameters {
    * @throws ParameterException if it is not an integer
    */
   public int integer(String name, int otherwise) {
-    note(name, Type.INTEGER, false, otherwise);
+    note(name, ParameterInfo.Type.INTEGER, false, otherwise);
     String type = "an integer no greater than " + Integer.MAX_VALUE;
     return parsed(name, otherwise, type, Integer::valueOf);
   }
@@ -95,7 +94,7 @@ public final class Parameters {
    * @throws ParameterException if it is not a duration
    */
   public Duration duration(String name, Duration otherwise) {
-    note(name, Type.DURATION, false, otherwise);
+    note(name, ParameterInfo.Type.DURATION, false, otherwise);
     String type = "a duration such as 250ms, 2s, 1.5m, 1h or PT2S";
     return parsed(name, otherwise, type, Formats::parseDuration);
   }
@@ -106,7 +105,7 @@ public final class Parameters {
    * @throws ParameterException if it is neither {@code true} nor {@code false}
    */
   public boolean flag(String name, boolean otherwise) {
-    note(name, Type.FLAG, false, otherwise);
+    note(name, ParameterInfo.Type.FLAG, false, otherwise);
     return parsed(name, otherwise, "true or false", Parameters::bool);
   }
 
@@ -157,7 +156,8 @@ public final class Parameters {
   }
 
   /** Keeps the first call for a name, unless a later one requires it. Iterations may ask again. */
-  private void note(String name, Type type, boolean required, @Nullable Object otherwise) {
+  private void note(
+      String name, ParameterInfo.Type type, boolean required, @Nullable Object otherwise) {
     ParameterInfo known = asked.get(name);
     if (known == null || (required && !known.required())) {
       Optional<String> text = Optional.ofNullable(otherwise).map(Parameters::format);
