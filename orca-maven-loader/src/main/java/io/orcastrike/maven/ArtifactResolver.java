@@ -183,8 +183,7 @@ final class ArtifactResolver {
             session.getLocalRepositoryManager().getPathForLocalArtifact(pom));
     Pattern build =
         Pattern.compile(Pattern.quote(pom.getArtifactId()) + "-(.*\\d{8}\\.\\d{6}-\\d+)\\.pom");
-    return Stream.ofNullable(copy.isFile() ? copy.getParentFile() : null)
-        .flatMap(folder -> Stream.ofNullable(folder.list()))
+    return Optional.of(copy).filter(File::isFile).map(File::getParentFile).map(File::list).stream()
         .flatMap(Arrays::stream)
         .map(build::matcher)
         .filter(Matcher::matches)
