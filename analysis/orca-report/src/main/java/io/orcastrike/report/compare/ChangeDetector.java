@@ -1,32 +1,17 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.Selector;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Change.Kind;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.report.internal.format.Subjects;
-import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
+import io.orcastrike.report.compare.FigureComparer.Rating;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.DoublePredicate;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /**
- * Detects changes in the key figures of the scenarios and steps that two runs share. A change must
- * be larger than the sampling error of the two runs. Except for errors, it must also exceed the
- * {@link Allowance}. Each figure is compared with the run that sets its level in the {@link
- * History}.
+ * Detects changes in the key figures of the scenarios and steps that two runs share. Each {@link
+ * SharedScenario} says which figures can be compared, and a {@link FigureComparer} rates them.
  */
 final class ChangeDetector {
   /** The false-positive rate for two equal runs, over all figures together. */
@@ -38,241 +23,118 @@ final class ChangeDetector {
   private static final List<Integer> OF_SCENARIO = List.of(50, 95, 99);
   private static final List<Integer> OF_STEP = List.of(50, 95);
 
-  /**
-   * The significance for error rates, in standard deviations. It is low, because a healthy run has
-   * no errors at all: a rise from 0 of 40 to 5 of 40 must count.
-   */
-  private static final double DEVIATIONS_OF_ERRORS = 2.1;
-
-  /** The smallest change in error rate that matters. */
-  private static final double MIN_ERRORS = 0.001;
-
-  /** The smallest relative change in error rate that matters. */
-  private static final double MIN_MORE_ERRORS = 0.1;
-
-  /** The longest iteration that is short, as a share of the load's duration. */
-  private static final double SHORT = 0.1;
-
-  /** A time has no allowance if not even this multiple would be significant. */
-  private static final double MAX_FACTOR = 100;
-
-  private static final int BISECTIONS = 20;
-
-  /** The mean size of fewer answers says little. */
-  private static final int MIN_ANSWERS = 10;
-
-  private final RunSamples before;
-  private final RunSamples after;
-  private final Set<String> ignoredParameters;
-  private final CompareSettings settings;
-  private final List<RunSamples> allBefore;
-  private final List<RunSamples> allAfter;
-  private final History history;
-  private final List<ChangeData> found = new ArrayList<>();
-  private final List<Change> possible = new ArrayList<>();
-  private final List<Resized> resized = new ArrayList<>();
-  private boolean fellBehind;
-
-  /** The names of scenarios, by the note that says what was not compared for them. */
-  private final Map<String, List<String>> omissions = new LinkedHashMap<>();
+  private final FigureComparer figures;
+  private final double deviationsOfScenarios;
+  private final double deviationsOfSteps;
 
   /**
-   * The run that sets a figure's level, the run that is judged, and the factor allowed between
-   * them.
-   */
-  private record Pair(RunSamples was, RunSamples is, double factor) {}
-
-  /** The mean size of a step's answers, in bytes. */
-  private record Resized(Selector step, double was, double is) {
-    String sentence(List<Selector> among) {
-      return "the answers of %s %s from %s to %s; the result holds only if that is intended"
-          .formatted(
-              Subjects.words(step, among),
-              is < was ? "shrank" : "grew",
-              Formats.bytes(Math.round(was)),
-              Formats.bytes(Math.round(is)));
-    }
-  }
-
-  ChangeDetector(
-      RunReport reference,
-      List<RunReport> before,
-      List<RunReport> after,
-      History history,
-      Set<String> ignoredParameters,
-      CompareSettings settings) {
-    this.history = history;
-    this.before = new RunSamples(reference);
-    this.after = new RunSamples(RunComparer.median(after));
-    this.allBefore = before.stream().map(RunSamples::new).toList();
-    this.allAfter = after.stream().map(RunSamples::new).toList();
-    this.ignoredParameters = ignoredParameters;
-    this.settings = settings;
-  }
-
-  /**
-   * Returns the changes scenario by scenario, each followed by its steps.
+   * What changed.
    *
-   * @param otherLoad the scenarios whose load differs, so that their throughput cannot be compared
-   * @param otherSteps the scenarios whose mix of steps differs, so that their requests can be
-   *     compared only step by step
+   * @param changes scenario by scenario, each followed by its steps
+   * @param possible the figures that moved, but not far enough to count
+   * @param fellBehind whether the target completed less than was due
    */
-  List<Change> of(
-      Set<String> scenarios, Predicate<String> otherLoad, Predicate<String> otherSteps) {
-    int figures =
-        scenarios.stream().mapToInt(each -> overallKeys(each, otherSteps).size()).sum()
-            * (OF_SCENARIO.size() + 1);
-    double deviations = deviations(figures);
-    for (String scenario : scenarios) {
-      figures += steps(scenario).size() * OF_STEP.size();
-    }
-    double deviationsOfSteps = deviations(figures);
-    List<Change> all = new ArrayList<>();
-    for (String scenario : scenarios) {
-      found.clear();
-      boolean isSameLoad =
-          !otherLoad.test(scenario) && before.hasLoadOf(after, scenario, ignoredParameters);
-      noteOmissions(scenario, isSameLoad, otherSteps.test(scenario));
-      List<Selector> keys = overallKeys(scenario, otherSteps);
-      for (Selector overall : keys) {
-        addErrors(overall);
-        if (overall.equals(keys.getFirst())) {
-          addChecks(scenario);
-        }
-        // For short iterations, compare only the throughput of iterations. Their requests come in
-        // bursts, which the test for random events would mistake for a change.
-        if (isSameLoad
-            && coverSameParts(scenario)
-            && (overall.equals(keys.getLast()) || !isShort(scenario))) {
-          pair(run -> run.total(overall) > 0 ? -run.throughput(overall).value() : Double.NaN)
-              .ifPresent(pair -> addThroughput(overall, pair, deviations));
-        }
-        addLatencies(overall, OF_SCENARIO, deviations);
-      }
-      // Prefer the iterations: the median of unlike requests jumps from one step to another.
-      for (Selector key : keys.reversed()) {
-        Optional<Pair> pair = pair(run -> run.growth(key));
-        if (pair.isPresent()) {
-          addGrowth(key, pair.get(), deviations);
-          break;
-        }
-      }
-      for (Selector step : steps(scenario)) {
-        addErrors(step);
-        addSize(step);
-        addLatencies(step, OF_STEP, deviationsOfSteps);
-      }
-      // Failures may be fast, and the remaining successes are not comparable.
-      boolean fails = fails(found);
-      possible.removeIf(
-          each ->
-              fails
-                  && each.outcome() == Outcome.BETTER
-                  && each.key().scenario().equals(Optional.of(scenario)));
-      found.forEach(
-          each ->
-              all.add(
-                  fails && each.outcome() == Outcome.BETTER ? each.rated(Outcome.NOISE) : each));
-    }
-    for (Change each : all) {
-      if (each.outcome() != Outcome.NOISE) {
-        possible.removeIf(
-            other ->
-                other.outcome() == each.outcome()
-                    && other.key().scenario().equals(each.key().scenario())
-                    && (other.key().step().isEmpty() || other.key().equals(each.key())));
-      }
-    }
-    return all;
+  record Detected(List<Change> changes, List<Change> possible, boolean fellBehind) {}
+
+  private ChangeDetector(List<SharedScenario> scenarios, FigureComparer figures) {
+    int overallKeys = scenarios.stream().mapToInt(each -> each.overallKeys().size()).sum();
+    int steps = scenarios.stream().mapToInt(each -> each.steps().size()).sum();
+    int overallFigures = overallKeys * (OF_SCENARIO.size() + 1); // percentiles and throughput
+    this.figures = figures;
+    this.deviationsOfScenarios = deviations(overallFigures);
+    this.deviationsOfSteps = deviations(overallFigures + steps * OF_STEP.size());
   }
 
-  /** Describes the answers that changed in size. */
-  List<String> warnings(List<Selector> among) {
-    return resized.stream()
-        .sorted(Comparator.comparingDouble(each -> each.is() / each.was()))
-        .limit(ChangeOrder.MAX_NAMED)
-        .map(each -> each.sentence(among))
+  static Detected detect(List<SharedScenario> scenarios, FigureComparer figures) {
+    ChangeDetector detector = new ChangeDetector(scenarios, figures);
+    List<Detected> all = scenarios.stream().map(detector::detectIn).toList();
+    return new Detected(
+        all.stream().flatMap(each -> each.changes().stream()).toList(),
+        ChangeOrder.named(all.stream().flatMap(each -> each.possible().stream()).toList()),
+        all.stream().anyMatch(Detected::fellBehind));
+  }
+
+  /** Tells whether a change is of the p95 of a scenario's requests or iterations. */
+  static boolean isHeadline(Change change) {
+    return change.key().step().isEmpty() && change.figure().equals(HEADLINE);
+  }
+
+  private Detected detectIn(SharedScenario scenario) {
+    List<Rating> ratings = withoutFalseGains(rate(scenario));
+    List<Change> changes = ratings.stream().<Change>map(Rating::change).toList();
+    List<Change> possible =
+        ratings.stream()
+            .filter(each -> each.tendency() != Outcome.NOISE)
+            .<Change>map(each -> each.change().rated(each.tendency()))
+            .filter(each -> changes.stream().noneMatch(change -> alreadyShows(change, each)))
+            .toList();
+    boolean completedLess =
+        changes.stream()
+            .anyMatch(each -> each.kind() == Kind.THROUGHPUT && each.outcome() == Outcome.WORSE);
+    return new Detected(changes, possible, completedLess && scenario.hasPlannedRate());
+  }
+
+  /** Rates the figures of a scenario, in the order in which they are shown. */
+  private List<Rating> rate(SharedScenario scenario) {
+    List<Rating> ratings = new ArrayList<>();
+    List<Selector> keys = scenario.overallKeys();
+    for (Selector key : keys) {
+      figures.errors(key).ifPresent(ratings::add);
+      if (key.equals(keys.getFirst())) {
+        ratings.addAll(checks(scenario));
+      }
+      throughput(scenario, key).ifPresent(ratings::add);
+      ratings.addAll(latencies(key, OF_SCENARIO, deviationsOfScenarios));
+    }
+    growth(scenario).ifPresent(ratings::add);
+    for (Selector step : scenario.steps()) {
+      figures.errors(step).ifPresent(ratings::add);
+      ratings.addAll(latencies(step, OF_STEP, deviationsOfSteps));
+    }
+    return ratings;
+  }
+
+  private List<Rating> checks(SharedScenario scenario) {
+    return scenario.checks().stream()
+        .flatMap(check -> figures.check(scenario.name(), check).stream())
         .toList();
   }
 
-  /** Returns the figures that moved, but not far enough to count. */
-  List<Change> possible() {
-    return ChangeOrder.named(possible);
+  private Optional<Rating> throughput(SharedScenario scenario, Selector key) {
+    return scenario.hasComparableThroughput(key)
+        ? figures.throughput(key, scenario.hasPlannedRate(), deviationsOfScenarios)
+        : Optional.empty();
   }
 
-  /** Tells whether {@link #of} found that the target completed less than was due. */
-  boolean fellBehind() {
-    return fellBehind;
-  }
-
-  /** Says which figures {@link #of} left out, and why. */
-  List<String> notes() {
-    return omissions.entrySet().stream()
-        .map(each -> each.getKey().formatted(String.join(", ", each.getValue())))
+  private List<Rating> latencies(Selector key, List<Integer> percents, double deviations) {
+    return percents.stream()
+        .flatMap(percent -> figures.latency(key, percent, deviations).stream())
         .toList();
   }
 
-  private void noteOmissions(String scenario, boolean isSameLoad, boolean hasOtherSteps) {
-    String timing = "the runs differ in duration or warm-up";
-    boolean isAligned = coverSameParts(scenario);
-    if (!isSameLoad || !isAligned) {
-      omit(
-          "The throughput of %s was not compared: ",
-          isAligned ? "the load or a parameter differs" : timing, scenario);
-    }
-    if (!steps(scenario).isEmpty() && (hasOtherSteps || !isAligned)) {
-      omit(
-          "The requests of %s were compared only step by step: ",
-          isAligned ? "the mix of steps differs" : timing, scenario);
-    }
-  }
-
-  private void omit(String what, String why, String scenario) {
-    omissions.computeIfAbsent(what + why + ".", any -> new ArrayList<>()).add(scenario);
+  /** Prefers the iterations: the median of unlike requests jumps from one step to another. */
+  private Optional<Rating> growth(SharedScenario scenario) {
+    return scenario.overallKeys().reversed().stream()
+        .flatMap(key -> figures.growth(key, deviationsOfScenarios).stream())
+        .findFirst();
   }
 
   /**
-   * Tells whether both runs measured the same parts of a scenario's iterations. If not, rates and
-   * the mix of requests differ whatever the target does.
+   * Discounts the gains of a scenario that fails more often, takes less of the load, or slows down.
+   * Failures may be fast, and the remaining successes are not comparable.
    */
-  private boolean coverSameParts(String scenario) {
-    return before.hasSameTiming(after, scenario) || isShort(scenario);
+  private static List<Rating> withoutFalseGains(List<Rating> ratings) {
+    boolean fails =
+        ratings.stream()
+            .map(Rating::change)
+            .anyMatch(change -> change.outcome() == Outcome.WORSE && change.kind() != Kind.LATENCY);
+    return fails ? ratings.stream().map(Rating::withoutGain).toList() : ratings;
   }
 
-  /**
-   * Tells whether a scenario's iterations are so short that the start and the end of the load
-   * cannot look like a change. Those edges shift a rate by at most the length of an iteration
-   * divided by the length of the load.
-   */
-  private boolean isShort(String scenario) {
-    return Stream.of(before, after)
-        .noneMatch(run -> run.isCutOff(scenario) || run.relativeLength(scenario) > SHORT);
-  }
-
-  /**
-   * Returns the runs in which to compare a figure, unless one side lacks it.
-   *
-   * @param figure the higher the worse; NaN if a run does not have it
-   */
-  private Optional<Pair> pair(ToDoubleFunction<RunSamples> figure) {
-    Allowance allowance = Allowance.ofTimes(settings.minChange());
-    return history
-        .level(allBefore.stream().mapToDouble(figure).toArray())
-        .flatMap(
-            level ->
-                History.judged(allAfter, figure)
-                    .map(
-                        later ->
-                            new Pair(
-                                allBefore.get(level.run()),
-                                later,
-                                allowance.factor(level.changes()))));
-  }
-
-  /** Tells whether a scenario fails more often, takes less of the load, or slows down. */
-  private static boolean fails(List<ChangeData> scenario) {
-    return scenario.stream()
-        .anyMatch(change -> change.outcome() == Outcome.WORSE && change.kind() != Kind.LATENCY);
+  /** Tells whether a change makes it needless to mention a possible one of the same scenario. */
+  private static boolean alreadyShows(Change change, Change possible) {
+    return change.outcome() == possible.outcome()
+        && (possible.key().step().isEmpty() || possible.key().equals(change.key()));
   }
 
   /**
@@ -281,195 +143,5 @@ final class ChangeDetector {
    */
   private static double deviations(int figures) {
     return Math.sqrt(2 * Math.log(figures / (3 * FALSE_ALARMS)));
-  }
-
-  /**
-   * Returns the keys of a scenario's requests, if they are comparable, and of its iterations. In a
-   * scenario without steps, both are the same.
-   */
-  private List<Selector> overallKeys(String scenario, Predicate<String> otherSteps) {
-    if (before.steps(scenario).isEmpty() && after.steps(scenario).isEmpty()) {
-      return List.of(Subjects.requests(scenario));
-    }
-    return steps(scenario).isEmpty() || otherSteps.test(scenario) || !coverSameParts(scenario)
-        ? List.of(Subjects.iterations(scenario))
-        : List.of(Subjects.requests(scenario), Subjects.iterations(scenario));
-  }
-
-  private List<Selector> steps(String scenario) {
-    List<Selector> steps = new ArrayList<>(after.steps(scenario));
-    steps.retainAll(before.steps(scenario));
-    return steps;
-  }
-
-  private void addErrors(Selector key) {
-    addShare(key, Kind.ERRORS, "errors", run -> run.errors(key));
-  }
-
-  private void addChecks(String scenario) {
-    for (CheckResult check : after.checks(scenario)) {
-      String figure = "check \"%s\"".formatted(check.name());
-      addShare(Subjects.requests(scenario), Kind.CHECK, figure, run -> run.failed(check));
-    }
-  }
-
-  private void addShare(
-      Selector key, Kind kind, String figure, Function<RunSamples, EventShare> share) {
-    pair(run -> share.apply(run).value())
-        .ifPresent(
-            pair -> {
-              EventShare was = share.apply(pair.was());
-              EventShare is = share.apply(pair.is());
-              DoublePredicate isWorse =
-                  value -> isMore(new EventShare(value * is.all(), is.all()), was);
-              double allowed = allowed(was.value(), is.value(), 1, isWorse);
-              Outcome outcome = outcome(is.value() > allowed, isMore(was, is));
-              found.add(
-                  new ChangeData(key, kind, figure, was.value(), is.value(), allowed, outcome));
-            });
-  }
-
-  private static boolean isMore(EventShare errors, EventShare than) {
-    double min = Math.max(MIN_ERRORS, MIN_MORE_ERRORS * than.value());
-    return errors.value() - than.value() >= min && errors.isAbove(than, DEVIATIONS_OF_ERRORS);
-  }
-
-  private void addThroughput(Selector key, Pair pair, double deviations) {
-    EventRate was = pair.was().throughput(key);
-    EventRate is = pair.is().throughput(key);
-    if (was.value() + is.value() > 0) {
-      // Arrivals come at their planned rate however fast the machine is.
-      boolean isPlanned = after.hasOnlyArrivals(key.scenario().orElseThrow());
-      double factor = isPlanned ? 1 + settings.minChange() : pair.factor();
-      double allowed =
-          -allowed(
-              -was.value() / factor,
-              -is.value(),
-              0,
-              negated -> was.isAbove(new EventRate(-negated, is.seconds()), deviations));
-      Outcome outcome =
-          outcome(
-              is.value() < allowed,
-              is.value() > factor * was.value() && is.isAbove(was, deviations));
-      fellBehind |= outcome == Outcome.WORSE && isPlanned;
-      boolean isLower =
-          was.value() > (1 + settings.minChange()) * is.value() && was.isAbove(is, deviations);
-      add(
-          new ChangeData(
-              key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), allowed, outcome),
-          outcome(isLower, false));
-    }
-  }
-
-  private void addLatencies(Selector key, List<Integer> percents, double deviations) {
-    for (int percent : percents) {
-      pair(run -> run.millis(key, percent))
-          .ifPresent(pair -> addLatency(key, percent, pair, deviations));
-    }
-  }
-
-  private void addLatency(Selector key, int percent, Pair pair, double deviations) {
-    LatencySample earlier = pair.was().times(key, percent);
-    LatencySample later = pair.is().times(key, percent);
-    double was = earlier.percentile(percent) / 1e3;
-    double is = later.percentile(percent) / 1e3;
-    double minDifference = settings.minDifferenceMicros() / 1e3;
-    boolean isFaster = isLonger(earlier, later, percent, deviations);
-    // Scaling up a much faster run would magnify its jitter, and with it the allowance.
-    DoublePredicate isSlower =
-        value ->
-            isLonger(
-                isFaster ? earlier.times(value / was) : later.times(value / is),
-                earlier,
-                percent,
-                deviations);
-    double allowed = allowed(pair.factor() * was, is, MAX_FACTOR * (was + minDifference), isSlower);
-    Outcome outcome = outcome(is > allowed, isFaster && was > pair.factor() * is);
-    ChangeData change = new ChangeData(key, Kind.LATENCY, "p" + percent, was, is, allowed, outcome);
-    add(change, outcome(isSlower.test(is), isFaster));
-  }
-
-  /** Adds a change, and the outcome that it would have with the smallest allowance. */
-  private void add(ChangeData change, Outcome atSmallest) {
-    found.add(change);
-    possible.add(change.rated(atSmallest));
-  }
-
-  private boolean isLonger(
-      LatencySample times, LatencySample than, int percent, double deviations) {
-    double min =
-        Math.max(settings.minChange() * than.percentile(percent), settings.minDifferenceMicros());
-    return times.areLonger(than, percent, min, deviations);
-  }
-
-  /** Detects latency that grows during the run, as with a leaking or overloaded target. */
-  private void addGrowth(Selector key, Pair pair, double deviations) {
-    double was = pair.was().growth(key);
-    double is = pair.is().growth(key);
-    double usual = Math.max(1, was);
-    LatencySample expected = pair.is().atFirst(key).times(usual);
-    LatencySample last = pair.is().atLast(key);
-    double allowed =
-        allowed(
-            pair.factor() * usual,
-            is,
-            MAX_FACTOR * usual,
-            value -> isLonger(last.times(value / is), expected, 50, deviations));
-    add(
-        new ChangeData(key, Kind.GROWTH, "growth", was, is, allowed, outcome(is > allowed, false)),
-        outcome(isLonger(last, expected, 50, deviations), false));
-  }
-
-  private void addSize(Selector step) {
-    double was = answerBytes(before.measured(step));
-    double is = answerBytes(after.measured(step));
-    if (was != is && Math.max(was, is) >= 2 * Math.min(was, is)) {
-      resized.add(new Resized(step, was, is));
-    }
-  }
-
-  private static double answerBytes(Stats step) {
-    return step.succeeded() < Math.max(MIN_ANSWERS, 2 * step.failed())
-        ? Double.NaN
-        : (double) step.receivedBytes() / step.count();
-  }
-
-  /** Tells whether a change is of the p95 of a scenario's requests or iterations. */
-  static boolean isHeadline(Change change) {
-    return change.key().step().isEmpty() && change.figure().equals(HEADLINE);
-  }
-
-  static Outcome outcome(boolean worse, boolean better) {
-    if (worse) {
-      return Outcome.WORSE;
-    }
-    return better ? Outcome.BETTER : Outcome.NOISE;
-  }
-
-  /**
-   * Returns the value above which a figure is both more than tolerated and significant, or NaN if
-   * not even {@code max} is. The search starts at the measured value, so that value exceeds the
-   * result exactly if it meets both conditions.
-   */
-  private static double allowed(
-      double tolerated, double measured, double max, DoublePredicate isSignificant) {
-    boolean isWorse = measured > tolerated && isSignificant.test(measured);
-    double low = isWorse ? tolerated : Math.max(tolerated, measured);
-    double high = isWorse ? measured : max;
-    if (isSignificant.test(low)) {
-      return low;
-    }
-    if (high <= low || !isSignificant.test(high)) {
-      return Double.NaN;
-    }
-    for (int i = 0; i < BISECTIONS; i++) {
-      double middle = (low + high) / 2;
-      if (isSignificant.test(middle)) {
-        high = middle;
-      } else {
-        low = middle;
-      }
-    }
-    return low;
   }
 }

@@ -249,7 +249,7 @@ final class CostComparer {
     double share = allowance.factor(level.changes()) - 1;
     DoubleUnaryOperator allowed = from -> from + Math.max(floor, share * Math.max(floor, from));
     Outcome outcome =
-        ChangeDetector.outcome(is > allowed.applyAsDouble(was), was > allowed.applyAsDouble(is));
+        FigureComparer.outcome(is > allowed.applyAsDouble(was), was > allowed.applyAsDouble(is));
     if (load == Load.HIGHER && !(cost.isCounter() && outcome == Outcome.WORSE)) {
       omit(cost.title(), "At a higher load, only the rise of a counter can be judged.");
       return;

@@ -7,7 +7,6 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.CostComparer.Load;
 import io.orcastrike.report.internal.format.SelectionWords;
-import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.report.internal.redirect.RedirectChanges;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
@@ -19,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -151,40 +149,37 @@ public final class RunComparer {
     if (!mismatches.isEmpty()) {
       return notComparable(comparison, mismatches);
     }
-    Set<String> scenarios = RunSamples.scenarios(after);
-    scenarios.retainAll(RunSamples.scenarios(before));
     Shortfalls less = new Shortfalls(before, after, ignoredParameters);
     Shortfalls more = new Shortfalls(after, before, ignoredParameters);
-    Predicate<String> otherLoad =
-        scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario);
-    Predicate<String> otherSteps =
-        scenario -> less.hasRarerSteps(scenario) || more.hasRarerSteps(scenario);
-    ChangeDetector detector =
-        new ChangeDetector(before, earlier, later, history, ignoredParameters, settings);
-    List<Change> changes = detector.of(scenarios, otherLoad, otherSteps);
+    List<SharedScenario> scenarios =
+        SharedScenario.all(before, after, less, more, ignoredParameters);
+    List<String> names = scenarios.stream().map(SharedScenario::name).toList();
+    ChangeDetector.Detected detected =
+        ChangeDetector.detect(scenarios, new FigureComparer(earlier, later, history, settings));
+    List<Change> changes = detected.changes();
     Load load;
-    if (detector.fellBehind()
+    if (detected.fellBehind()
         || earlier.stream().noneMatch(RunComparer::isSound)
         || !later.stream().allMatch(RunComparer::isSound)) {
       load = Load.UNSOUND;
-    } else if (scenarios.stream().anyMatch(less::hasLessLoad)
+    } else if (names.stream().anyMatch(less::hasLessLoad)
         || !before.workloads().keySet().equals(after.workloads().keySet())) {
       load = Load.OTHER;
     } else {
-      load = scenarios.stream().anyMatch(more::hasLessLoad) ? Load.HIGHER : Load.SAME;
+      load = names.stream().anyMatch(more::hasLessLoad) ? Load.HIGHER : Load.SAME;
     }
     CostComparer costs = new CostComparer(earlier, later, history, load, settings.minChange());
 
     List<String> doubts =
         new ArrayList<>(all.stream().flatMap(RunComparer::validityProblems).distinct().toList());
     if (changes.isEmpty()) {
-      doubts.add("the runs have no measured scenario in common");
+      doubts.add(ComparisonWording.NO_SHARED_SCENARIO);
     }
     if (!SetupDifferences.haveOneLoad(earlier) || !SetupDifferences.haveOneLoad(later)) {
-      doubts.add("the runs of one side differ in scale, duration or workloads");
+      doubts.add(ComparisonWording.MIXED_LOADS);
     }
     if (later.stream().map(run -> run.verdict() == Verdict.FAILED).distinct().count() > 1) {
-      doubts.add("some of the later runs failed their thresholds");
+      doubts.add(ComparisonWording.MIXED_VERDICTS);
     }
     RedirectChanges redirects = new RedirectChanges(before, after);
     doubts.addAll(redirects.doubts());
@@ -213,7 +208,7 @@ public final class RunComparer {
     List<String> unjudged = new ArrayList<>(costs.unjudged());
     changes.stream()
         .filter(change -> ChangeDetector.isHeadline(change) && Double.isNaN(change.allowed()))
-        .map(change -> change.figure() + " of " + Subjects.words(change.key(), keys))
+        .map(change -> ComparisonWording.figure(change, keys))
         .distinct()
         .forEach(unjudged::add);
     List<String> notes = new ArrayList<>();
@@ -223,20 +218,20 @@ public final class RunComparer {
     if (changes.stream()
         .filter(ChangeDetector::isHeadline)
         .anyMatch(change -> !(change.allowed() <= 2 * (change.before() + minMillis)))) {
-      notes.add("Too few or erratic times leave p95 with a wide allowance, or none. Run longer.");
+      notes.add(ComparisonWording.WIDE_ALLOWANCE);
     }
-    notes.addAll(detector.notes());
+    notes.addAll(ComparisonWording.omissions(scenarios));
     notes.addAll(costs.notes());
     return comparison
         .outcome(outcome)
         .doubts(doubts)
         .changes(changes)
-        .possibleChanges(detector.possible())
+        .possibleChanges(detected.possible())
         .heavierStatements(costs.heavierCalls())
         .costs(costs.changes())
         .unjudged(unjudged)
         .warnings(
-            Stream.of(moved, detector.warnings(keys), costs.warnings())
+            Stream.of(moved, ComparisonWording.resizedAnswers(scenarios, keys), costs.warnings())
                 .flatMap(List::stream)
                 .toList())
         .notes(notes)
@@ -255,9 +250,7 @@ public final class RunComparer {
       List<String> to, String what, List<RunReport> runs, Function<RunInfo, String> setting) {
     List<String> values = runs.stream().map(RunReport::info).map(setting).distinct().toList();
     if (values.size() > 1) {
-      to.add(
-          "cannot compare runs of different %s: %s and %s"
-              .formatted(what, values.get(0), values.get(1)));
+      to.add(ComparisonWording.mismatch(what, values.get(0), values.get(1)));
     }
   }
 
@@ -269,13 +262,11 @@ public final class RunComparer {
 
   /** Returns the reasons to doubt a run's results. */
   private static Stream<String> validityProblems(RunReport run) {
-    String name = "run " + run.info().runId();
     Verdict verdict = run.verdict();
     if (verdict != Verdict.PASSED && verdict != Verdict.FAILED) {
-      String why = run.reasons().isEmpty() ? "" : ": " + run.reasons().getFirst();
-      return Stream.of("%s was %s%s".formatted(name, Formats.words(verdict), why));
+      return Stream.of(ComparisonWording.noVerdict(run));
     }
-    return run.hasAllData() ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
+    return run.hasAllData() ? Stream.of() : Stream.of(ComparisonWording.incomplete(run));
   }
 
   /**
