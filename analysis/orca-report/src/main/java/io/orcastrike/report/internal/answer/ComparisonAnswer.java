@@ -9,12 +9,8 @@ import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.AnswerWording;
-import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.Limits;
 import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.result.internal.wording.Texts;
-import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +20,6 @@ import java.util.stream.Stream;
  * Chooses the {@link StyledAnswer} of a comparison. Whatever names no run is about the later one.
  */
 public final class ComparisonAnswer {
-
-  /** With fewer earlier runs, a time may rise by a third or more and not count as worse. */
-  private static final int ENOUGH_RUNS = 3;
-
   private final RunReport before;
   private final RunReport after;
   private final Deliveries deliveries;
@@ -52,35 +44,47 @@ public final class ComparisonAnswer {
 
   public StyledAnswer answer() {
     StyledAnswer run = RunAnswer.of(after, deliveries);
-    String rate = RequestFigures.rate(after.measured()).map("now "::concat).orElse("");
-    boolean isComparable = outcome != Outcome.NOT_COMPARABLE;
-    return StyledAnswerBuilder.builder(run)
-        .baseStyle(style())
-        .baseOutcome(words(outcome, comparison.accepted()))
-        .isPass(comparison.exitCode() == 0)
-        .headline(headline())
-        .told(isComparable ? Optional.empty() : Optional.of(obstacle()))
-        .tested(tested(run))
-        .figures(
-            isComparable
-                ? List.of(
-                    figures.brief(isDecidedByAllowance()).noting(rate), LimitFigures.of(after))
-                : run.figures())
-        .allReasons(isComparable ? why(run) : comparison.doubts())
-        .cause(outcome == Outcome.WORSE ? new Regression(after, comparison).cause() : run.cause())
-        .allWarnings(warnings())
-        .trustLevel(Trust.level(isReliable(), isUsable()))
-        .trustText(trust())
-        .next(next().orElse(run.next()))
-        .build();
+    ComparisonHeadline headline =
+        new ComparisonHeadline(before, after, comparison, deciding(), endsElsewhere());
+    ComparisonTrust trust = new ComparisonTrust(before, after, comparison);
+    return new StyledAnswer(
+        style(),
+        words(outcome, comparison.accepted()),
+        comparison.exitCode() == 0,
+        headline.text(),
+        headline.told(),
+        tested(run),
+        tables(run),
+        reasons(run, headline),
+        cause(run),
+        warnings(run),
+        trust.level(),
+        trust.text(),
+        next().orElse(run.next()),
+        /* baseline= */ "");
   }
 
-  private List<String> why(StyledAnswer run) {
+  private List<Figures<?>> tables(StyledAnswer run) {
+    if (outcome == Outcome.NOT_COMPARABLE) {
+      return run.figures();
+    }
+    String rate = RequestFigures.rate(after.measured()).map("now "::concat).orElse("");
+    return List.of(figures.brief(isDecidedByAllowance()).noting(rate), LimitFigures.of(after));
+  }
+
+  private List<String> reasons(StyledAnswer run, ComparisonHeadline headline) {
+    if (outcome == Outcome.NOT_COMPARABLE) {
+      return comparison.doubts();
+    }
     List<String> reasons = new ArrayList<>(run.allReasons());
-    if (outcome == Outcome.WORSE && decidingClause().isEmpty() && brokenLimit().isPresent()) {
+    if (headline.isAboutALimit()) {
       reasons.add("a limit that now fails counts as worse, however small the change");
     }
     return reasons;
+  }
+
+  private List<Line> cause(StyledAnswer run) {
+    return outcome == Outcome.WORSE ? new Regression(after, comparison).cause() : run.cause();
   }
 
   public ComparedFigures figures() {
@@ -129,71 +133,6 @@ public final class ComparisonAnswer {
         + (outcome == Outcome.NOISE ? "NO CLEAR CHANGE" : Formats.words(outcome));
   }
 
-  private String headline() {
-    String plan = after.info().plan();
-    if (outcome == Outcome.NOT_COMPARABLE) {
-      return plan + ": " + obstacle();
-    }
-    boolean passes = after.verdict() == Verdict.PASSED;
-    boolean isContrary = outcome == (passes ? Outcome.WORSE : Outcome.BETTER);
-    return "%s %s at %s%s%s"
-        .formatted(plan, state(), after.info().peak(), isContrary ? ", but " : ": ", change());
-  }
-
-  /** Says how the later run stands against its limits, and whether that is new. */
-  private String state() {
-    if (!hasVerdict(after)) {
-      return "has no verdict";
-    }
-    boolean passes = after.verdict() == Verdict.PASSED;
-    if (passes && outcome == Outcome.WORSE) {
-      return "is within its limits"; // "passes" would contradict the exit code
-    }
-    String since = before.verdict() == after.verdict() ? "still " : "now ";
-    return (hasVerdict(before) ? since : "") + (passes ? "passes" : "fails");
-  }
-
-  private String change() {
-    if (endsElsewhere()) {
-      return "requests end at other pages than before";
-    }
-    return decidingClause().or(this::brokenLimit).orElse("no figure clearly changed");
-  }
-
-  private Optional<String> decidingClause() {
-    return deciding()
-        .filter(figure -> outcome != Outcome.WORSE || figure.outcome() == Outcome.WORSE)
-        .map(ComparedFigure::clause);
-  }
-
-  /** A limit can fail by a change that is too small to count by itself. */
-  private Optional<String> brokenLimit() {
-    return after.thresholds().stream()
-        .sorted(Breach.WORST_FIRST)
-        .flatMap(
-            is ->
-                Limits.formerPass(before, is).stream()
-                    .map(
-                        was ->
-                            "%s (before: %s)"
-                                .formatted(new Breach(after, is).clause(), was.observedText())))
-        .findFirst();
-  }
-
-  private String obstacle() {
-    if (!hasVerdict(after) || !hasVerdict(before)) {
-      return "the %s run was %s"
-          .formatted(
-              hasVerdict(after) ? "earlier" : "later",
-              Formats.words((hasVerdict(after) ? before : after).verdict()));
-    }
-    return AnswerWording.shortFirst(comparison.doubts()).orElse("these runs may hide a regression");
-  }
-
-  private static boolean hasVerdict(RunReport run) {
-    return run.verdict() == Verdict.PASSED || run.verdict() == Verdict.FAILED;
-  }
-
   private List<String> tested(StyledAnswer run) {
     List<String> lines = new ArrayList<>(run.tested());
     if (!before.info().load().equals(after.info().load())) {
@@ -202,7 +141,7 @@ public final class ComparisonAnswer {
     return lines;
   }
 
-  private List<String> warnings() {
+  private List<String> warnings(StyledAnswer run) {
     return Stream.of(
             comparison.doubts().stream()
                 .filter(any -> outcome == Outcome.WORSE)
@@ -216,7 +155,7 @@ public final class ComparisonAnswer {
             comparison.heavierStatements().stream()
                 .filter(any -> outcome != Outcome.WORSE)
                 .map(each -> Regression.clause(each) + ", which does not count in such a run"),
-            RunAnswer.warnings(after, deliveries).stream())
+            run.allWarnings().stream())
         .flatMap(texts -> texts)
         .toList();
   }
@@ -229,46 +168,9 @@ public final class ComparisonAnswer {
     return "%s%s, which may be chance and does not count".formatted(figure.clause(), allowance);
   }
 
-  private boolean isUsable() {
-    return outcome != Outcome.NOT_COMPARABLE
-        && new Trust(before).isUsable()
-        && new Trust(after).isUsable();
-  }
-
-  private boolean isReliable() {
-    return isUsable()
-        && new Trust(before).isReliable()
-        && new Trust(after).isReliable()
-        && comparison.doubts().isEmpty()
-        && !isCoarse();
-  }
-
-  private boolean isCoarse() {
-    return outcome == Outcome.NOISE && comparison.runsBefore() < ENOUGH_RUNS;
-  }
-
-  private String trust() {
-    if (outcome == Outcome.NOT_COMPARABLE) {
-      return Trust.sentences(List.of("these runs cannot rule out a regression"));
-    }
-    List<String> text = new ArrayList<>();
-    text.add(
-        "%s compared with %s%s."
-            .formatted(
-                Formats.plural(comparison.runsAfter(), "run"),
-                Formats.plural(comparison.runsBefore(), "earlier run"),
-                isCoarse() ? ", so only a large change would show" : ""));
-    text.add(new Trust(after).detailsBeside(new Trust(before)));
-    List<String> unjudged = comparison.unjudged();
-    if (!unjudged.isEmpty()) {
-      text.add("Orca could not compare " + String.join(", ", Texts.few(unjudged)));
-    }
-    return Trust.sentences(text);
-  }
-
   /** Returns the step that the comparison calls for; empty if the later run's own step applies. */
   private Optional<List<Line>> next() {
-    if (comparison.accepted() || !hasVerdict(after)) {
+    if (comparison.accepted() || !ComparisonHeadline.hasVerdict(after)) {
       return Optional.empty();
     }
     if (endsElsewhere()) {

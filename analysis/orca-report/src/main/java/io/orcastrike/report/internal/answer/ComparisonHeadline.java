@@ -1,0 +1,105 @@
+package io.orcastrike.report.internal.answer;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.AnswerWording;
+import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Limits;
+import java.util.Optional;
+
+/**
+ * Words the first line of a comparison: how the later run stands, and what changed.
+ *
+ * @param deciding the figure that decided the outcome, or came closest to it
+ * @param endsElsewhere whether changed redirects matter more than that figure
+ */
+record ComparisonHeadline(
+    RunReport before,
+    RunReport after,
+    Comparison comparison,
+    Optional<ComparedFigure> deciding,
+    boolean endsElsewhere) {
+
+  String text() {
+    String plan = after.info().plan();
+    if (comparison.outcome() == Outcome.NOT_COMPARABLE) {
+      return plan + ": " + obstacle();
+    }
+    boolean passes = after.verdict() == Verdict.PASSED;
+    boolean isContrary = comparison.outcome() == (passes ? Outcome.WORSE : Outcome.BETTER);
+    return "%s %s at %s%s%s"
+        .formatted(plan, state(), after.info().peak(), isContrary ? ", but " : ": ", change());
+  }
+
+  /** Returns the reason that the headline gives in full, if any. */
+  Optional<String> told() {
+    return comparison.outcome() == Outcome.NOT_COMPARABLE
+        ? Optional.of(obstacle())
+        : Optional.empty();
+  }
+
+  /** Tells whether the later run is worse only because a limit now fails. */
+  boolean isAboutALimit() {
+    return comparison.outcome() == Outcome.WORSE
+        && decidingClause().isEmpty()
+        && brokenLimit().isPresent();
+  }
+
+  /** Says how the later run stands against its limits, and whether that is new. */
+  private String state() {
+    if (!hasVerdict(after)) {
+      return "has no verdict";
+    }
+    boolean passes = after.verdict() == Verdict.PASSED;
+    if (passes && comparison.outcome() == Outcome.WORSE) {
+      return "is within its limits"; // "passes" would contradict the exit code
+    }
+    String since = before.verdict() == after.verdict() ? "still " : "now ";
+    return (hasVerdict(before) ? since : "") + (passes ? "passes" : "fails");
+  }
+
+  private String change() {
+    if (endsElsewhere) {
+      return "requests end at other pages than before";
+    }
+    return decidingClause().or(this::brokenLimit).orElse("no figure clearly changed");
+  }
+
+  private Optional<String> decidingClause() {
+    return deciding
+        .filter(
+            figure -> comparison.outcome() != Outcome.WORSE || figure.outcome() == Outcome.WORSE)
+        .map(ComparedFigure::clause);
+  }
+
+  /** A limit can fail by a change that is too small to count by itself. */
+  private Optional<String> brokenLimit() {
+    return after.thresholds().stream()
+        .sorted(Breach.WORST_FIRST)
+        .flatMap(
+            is ->
+                Limits.formerPass(before, is).stream()
+                    .map(
+                        was ->
+                            "%s (before: %s)"
+                                .formatted(new Breach(after, is).clause(), was.observedText())))
+        .findFirst();
+  }
+
+  private String obstacle() {
+    if (!hasVerdict(after) || !hasVerdict(before)) {
+      return "the %s run was %s"
+          .formatted(
+              hasVerdict(after) ? "earlier" : "later",
+              Formats.words((hasVerdict(after) ? before : after).verdict()));
+    }
+    return AnswerWording.shortFirst(comparison.doubts()).orElse("these runs may hide a regression");
+  }
+
+  static boolean hasVerdict(RunReport run) {
+    return run.verdict() == Verdict.PASSED || run.verdict() == Verdict.FAILED;
+  }
+}
