@@ -2,9 +2,11 @@ package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
@@ -123,6 +125,29 @@ class ComparisonAnswerTest {
           .contains("NO CLEAR CHANGE", "3 earlier runs", "more runs")
           .containsPattern("rose from 80\\.\\d ms to 12\\d ms \\(allowed: 16\\d ms");
     }
+  }
+
+  @Test
+  void givesTheRateOfRequestsOnce() {
+    RunReport run = run(new SimulatedRun(1).steps(2), LOAD);
+
+    assertThat(outputs(run, run, higherThroughput(Subjects.requests("browse"))))
+        .allSatisfy(output -> assertThat(output).contains("58.1/s").doesNotContain("requests/s"));
+    assertThat(outputs(run, run, higherThroughput(Subjects.iterations("browse"))))
+        .allSatisfy(output -> assertThat(output).contains("58.1/s", "requests/s"));
+  }
+
+  private static Comparison higherThroughput(Selector key) {
+    return Comparisons.of(
+        List.of(
+            new ChangeData(
+                key,
+                Comparison.Change.Kind.THROUGHPUT,
+                "throughput",
+                28.3,
+                58.05,
+                20,
+                Comparison.Outcome.BETTER)));
   }
 
   private static List<String> outputs(RunReport before, RunReport after) {

@@ -122,6 +122,11 @@ class RedirectComparisonTest {
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
     assertThat(comparison.warnings()).singleElement().asString().contains("now ends at /login");
+    assertThat(
+            new ComparisonAnswer(history.getLast(), next, Deliveries.NONE, comparison)
+                .answer()
+                .headline())
+        .endsWith("requests end at other pages than before");
     assertThat(RunComparer.history(history, accepted, next, CompareSettings.DEFAULT).outcome())
         .isEqualTo(Outcome.BETTER);
   }

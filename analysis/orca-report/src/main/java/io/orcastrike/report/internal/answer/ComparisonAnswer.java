@@ -68,7 +68,10 @@ public final class ComparisonAnswer {
     if (outcome == Outcome.NOT_COMPARABLE) {
       return run.figures();
     }
-    String rate = RequestFigures.rate(after.measured()).map("now "::concat).orElse("");
+    String rate =
+        figures.showsRequestRate()
+            ? ""
+            : RequestFigures.rate(after.measured()).map("now "::concat).orElse("");
     return List.of(figures.brief(isDecidedByAllowance()).noting(rate), LimitFigures.of(after));
   }
 
@@ -123,9 +126,18 @@ public final class ComparisonAnswer {
   /** Tells whether redirects keep the later run from being comparable, or from being better. */
   private boolean endsElsewhere() {
     return outcome == Outcome.NOISE
-        ? !redirects.warnings().isEmpty()
+        ? !redirects.warnings().isEmpty() || isGainWithheld()
         : outcome == Outcome.NOT_COMPARABLE
             && comparison.doubts().stream().anyMatch(redirects.doubts()::contains);
+  }
+
+  /**
+   * Tells whether a figure is better although the outcome is no clear change. Only redirects cause
+   * that. They may have changed several builds ago, so the two runs at hand need not show it.
+   */
+  private boolean isGainWithheld() {
+    return outcome == Outcome.NOISE
+        && figures.changed().stream().anyMatch(each -> each.outcome() == Outcome.BETTER);
   }
 
   static String words(Outcome outcome, boolean isAccepted) {
