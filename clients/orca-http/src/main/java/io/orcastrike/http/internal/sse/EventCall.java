@@ -11,6 +11,7 @@ import io.orcastrike.http.internal.call.Action;
 import io.orcastrike.http.internal.call.Call;
 import io.orcastrike.http.internal.call.HttpStep;
 import io.orcastrike.http.internal.call.Receiver;
+import io.orcastrike.http.internal.call.ReplyException;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.exchange.DecodedBody;
 import io.orcastrike.http.internal.exchange.Reply;
@@ -284,10 +285,8 @@ final class EventCall implements Receiver {
     }
   }
 
-  private static final class NoEventStreamException extends IOException implements ResponseDetails {
+  private static final class NoEventStreamException extends ReplyException {
     private static final long serialVersionUID = 1;
-
-    private final transient Reply response;
 
     NoEventStreamException(Reply response) {
       super(
@@ -295,18 +294,8 @@ final class EventCall implements Receiver {
               .formatted(
                   response,
                   response.header("Content-Type").orElse("no Content-Type"),
-                  response.status()));
-      this.response = response;
-    }
-
-    @Override
-    public int status() {
-      return response.status();
-    }
-
-    @Override
-    public String responseText() {
-      return response.responseText();
+                  response.status()),
+          response);
     }
   }
 }
