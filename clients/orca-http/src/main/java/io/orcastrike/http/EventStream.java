@@ -134,7 +134,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
    * @param time 1 ms to 1 day
    */
   public EventStream timeout(Duration time) {
-    source.limit(new EventSource.Limit(WaitTimes.requireTime("timeout", time), false));
+    source.timeout(WaitTimes.requireTime("timeout", time));
     return this;
   }
 
@@ -144,7 +144,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
    * @param time 1 ms to 1 day
    */
   public EventStream endAfter(Duration time) {
-    source.limit(new EventSource.Limit(WaitTimes.requireTime("time", time), true));
+    source.endAfter(WaitTimes.requireTime("time", time));
     return this;
   }
 

@@ -1,12 +1,9 @@
 package io.orcastrike.http.internal.sse;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.Waits;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.Gaps;
 import io.orcastrike.api.internal.conversation.MessageBuffer;
@@ -17,6 +14,7 @@ import io.orcastrike.http.internal.exchange.CallBody;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.session.Session;
 import io.orcastrike.http.internal.sse.EventReader.End;
+import io.orcastrike.http.internal.sse.LoadEnd.Waiting;
 import io.orcastrike.http.internal.wire.HttpTimeoutException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -25,23 +23,30 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.Condition;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements an {@code EventStream}: its time limit, its reconnects and its outcome. Instants are
- * by {@link System#nanoTime()}.
+ * Implements an {@code EventStream}, which passes through three stages:
  *
- * <p>Used by one thread at a time. The reading thread calls the methods of the listener.
+ * <pre>{@code
+ *            the response ends
+ * Receiving ------------------> Disconnected
+ *     |     <------------------      |
+ *     |          reconnect           |
+ *     +--------> Finished <----------+
+ * }</pre>
+ *
+ * <p>The reading thread only buffers events and reports the end of the response. Every other change
+ * happens on the test's thread: when it closes the stream, or finds no event and calls {@link
+ * #advance}. So the test gets the buffered events before it learns of an end.
+ *
+ * <p>Used by one thread at a time. Instants are by {@link System#nanoTime()}.
  *
  * @param <E> the type of the events
  */
-public final class EventSource<E> implements EventReader.Listener {
-  private static final Limit DEFAULT = new Limit(Duration.ofMinutes(1), false);
-  private static final Limit NONE = new Limit(Duration.ofDays(36_500), true);
-
+public final class EventSource<E> {
   private static final long MIN_BUFFER = 10_000_000;
 
   /** About the bytes that an event takes beyond its text. */
@@ -58,34 +63,25 @@ public final class EventSource<E> implements EventReader.Listener {
   private final long dueAt;
 
   private final Gaps gaps;
-
-  /** Completes at the end of the load, if the stream is held or ends with it. */
-  private final CompletableFuture<Boolean> loadEnd = new CompletableFuture<>();
-
-  private volatile Limit limit = NONE;
-
-  /** The end of the latest connection or reconnecting call, unless the test has caused it. */
-  private volatile @Nullable End end;
-
-  /** When the end of the load closed the stream. The test may read its buffer for longer. */
-  private volatile @Nullable Long closedByLoad;
-
-  /** The iteration that reports the end of the load; null if the stream does not follow it. */
-  private @Nullable Iteration followed;
-
-  private boolean endsWithLoad;
-
-  /** Whether the delay before a reconnect counts as a pause. */
-  private boolean isIdle;
-
+  private final LoadEnd loadEnd;
+  private final Reconnects reconnects = new Reconnects();
+  private final AtomicReference<Stage> stage = new AtomicReference<>(new Receiving());
+  private volatile TimeLimit limit = TimeLimit.none(begin);
   private boolean allowsEmpty;
-  private int reconnects;
-  private long retryMillis = 3_000; // as in Chromium
-  private boolean finished;
-  private @Nullable IOException failure;
 
-  /** How long a stream may last, and whether reaching that time is a normal end. */
-  public record Limit(Duration time, boolean isNormal) {}
+  private sealed interface Stage {}
+
+  /**
+   * The latest call is under way. The conversation may be closed all the same: by {@code endAfter},
+   * by the end of the load, or because the call has opened no stream.
+   */
+  private record Receiving() implements Stage {}
+
+  /** The response has ended or was lost, or an attempt to reconnect got no response. */
+  private record Disconnected(End end) implements Stage {}
+
+  /** Nothing more is sent or recorded. Reading beyond the buffer throws the failure, if any. */
+  private record Finished(@Nullable IOException failure) implements Stage {}
 
   /** Creates the events that the test reads. */
   @FunctionalInterface
@@ -108,7 +104,8 @@ public final class EventSource<E> implements EventReader.Listener {
             "event stream of " + call.request().call(),
             new MessageBuffer<>(
                 Integer.MAX_VALUE, Math.max(session.settings().maxBody(), MIN_BUFFER)));
-    this.connection = new EventCall(call, session.client(), state, this);
+    this.loadEnd = new LoadEnd(state);
+    this.connection = new EventCall(call, session.client(), state, new Arrivals());
   }
 
   public ConversationState<E> state() {
@@ -131,11 +128,18 @@ public final class EventSource<E> implements EventReader.Listener {
     state.onClose(this::close);
   }
 
-  public void limit(Limit value) {
-    limit = value;
-    if (value.isNormal()) {
-      connection.recordUntilHeaders();
-    }
+  public void timeout(Duration time) {
+    limit = new TimeLimit(begin, time, false);
+  }
+
+  public void endAfter(Duration time) {
+    limit = new TimeLimit(begin, time, true);
+    connection.recordUntilHeaders();
+  }
+
+  public void endWithLoad() {
+    connection.recordUntilHeaders();
+    loadEnd.closeWhenReached();
   }
 
   public void allowEmpty() {
@@ -153,64 +157,11 @@ public final class EventSource<E> implements EventReader.Listener {
           "cannot reconnect the %s: a streamed request body cannot be resent"
               .formatted(state.name()));
     }
-    reconnects = max;
+    reconnects.allow(max);
   }
 
   public Reply response() {
     return connection.response();
-  }
-
-  @Override
-  public void event(String type, String data, String id, long nanos) throws IOException {
-    if (isOver(nanos)) {
-      return;
-    }
-    gaps.arrived(state.recorder(), nanos);
-    E event = events.create(type, data, id, dueAt, nanos);
-    long size = (long) OVERHEAD + type.length() + data.length() + id.length();
-    try {
-      if (state.buffer().put(new Message<>(event, size, nanos), state.recorder()::dropped)) {
-        gaps.resumed(System.nanoTime());
-      }
-    } catch (InterruptedException e) {
-      gaps.resumed(System.nanoTime());
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException(state.name() + " is closed");
-    }
-  }
-
-  @Override
-  public void end(End last) {
-    if (isOver(last.nanos())) {
-      return;
-    }
-    IOException cause = last.failure();
-    if (cause == null) {
-      end = last;
-      state.ended("end of stream", () -> new EOFException(described("has ended")));
-    } else {
-      IOException loss = new IOException(described("broke") + ": " + cause.getMessage(), cause);
-      end = new End(last.nanos(), last.parser(), loss);
-      state.lost(reason(cause), () -> loss);
-    }
-  }
-
-  /** Tells whether the test had ended the stream by then, or it has reached {@code endAfter}. */
-  private boolean isOver(long nanos) {
-    if (limit.isNormal() && nanos - deadline() > 0) {
-      state.closed();
-    }
-    return !state.isOpen();
-  }
-
-  /** Leaves out the addresses and counts that would give each loss a reason of its own. */
-  private static String reason(IOException failure) {
-    return switch (failure) {
-      case HttpTimeoutException e -> "silent beyond bodyTimeout, or open beyond callTimeout";
-      case EOFException e -> "connection closed";
-      default ->
-          String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
-    };
   }
 
   /** Waits for the oldest event; null if the stream has ended normally. */
@@ -224,37 +175,34 @@ public final class EventSource<E> implements EventReader.Listener {
   }
 
   private @Nullable E awaitOldest(boolean removes) throws IOException, InterruptedException {
-    if (endsWithLoad && state.isKept() && !state.iteration().equals(followed)) {
-      followLoad();
-    }
-    boolean hasDefault = limit.equals(NONE) && followed == null;
-    long from = state.isKept() ? System.nanoTime() : begin;
-    long until = hasDefault ? from + DEFAULT.time().toNanos() : deadline();
-    Duration timeout = (hasDefault ? DEFAULT : limit).time();
+    loadEnd.applyToIteration();
+    TimeLimit read = limitOfRead();
     while (!state.isClosing()) {
       // A step around the reading is waiting for this stream.
-      ClientIteration.of(state.iteration()).request(name).mayWait(timeout);
-      connection.awaitEvent(timeout);
-      Message<E> next = state.buffer().oldest(until, removes);
+      ClientIteration.of(state.iteration()).request(name).mayWait(read.time());
+      connection.awaitEvent(read.time());
+      Message<E> next = state.buffer().oldest(read.deadline(), removes);
       if (next != null) {
         connection.recordUntil(gaps.first(), null);
         return next.content();
       }
-      if (finished) {
+      if (isFinished()) {
         break;
       }
-      if (!advance(until)) {
-        finish(until, timedOut(DEFAULT));
+      if (!advance(read.deadline(), Waiting.FOR_EVENT)) {
+        finishAt(read);
       }
     }
     rethrowFailure();
     return null;
   }
 
-  private void rethrowFailure() throws IOException {
-    if (failure != null) {
-      throw new IOException(failure.getMessage(), failure);
+  /** Returns the stream's limit, or the default if nothing else would end a read. */
+  private TimeLimit limitOfRead() {
+    if (!limit.isNone() || loadEnd.isFollowed()) {
+      return limit;
     }
+    return TimeLimit.byDefault(state.isKept() ? System.nanoTime() : begin);
   }
 
   /** Starts a wait, whose condition passes through the given wrapper. */
@@ -266,54 +214,32 @@ public final class EventSource<E> implements EventReader.Listener {
           MessageBuffer<E>.Cursor cursor, Condition<Message<E>> wanted, long until)
           throws Exception {
         do {
-          Message<E> match = cursor.take(wrapper.apply(wanted), earlier(until, deadline()));
+          Message<E> match = cursor.take(wrapper.apply(wanted), limit.cap(until));
           if (match != null) {
             return match;
           }
-          if (finished) {
-            throw new IOException(described("ended without a matching event"), failure);
+          if (stage.get() instanceof Finished finished) {
+            throw new IOException(described("ended without a matching event"), finished.failure());
           }
-        } while (advance(until));
+        } while (advance(until, Waiting.FOR_EVENT));
         return null;
       }
     };
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // it cannot fail
-  public void endWithLoad() {
-    followLoad();
-    loadEnd.thenRun(
-        () -> {
-          closedByLoad = System.nanoTime();
-          state.closed();
-        });
-    endsWithLoad = true;
-  }
-
-  private void followLoad() {
-    connection.recordUntilHeaders();
-    followed = state.iteration();
-    ClientIteration.of(state.iteration()).loadEnd().thenRun(() -> loadEnd.complete(true));
-  }
-
   public void hold() throws IOException, InterruptedException {
-    followLoad();
-    // A timer costs a thread, and most held streams have no time limit.
-    CompletableFuture<Boolean> until =
-        limit.equals(NONE)
-            ? loadEnd.copy()
-            : Waits.completeAfter(deadline() - System.nanoTime(), loadEnd.copy(), true);
-    isIdle = true;
+    connection.recordUntilHeaders();
+    loadEnd.follow();
+    CompletableFuture<Boolean> until = loadEnd.or(limit);
     try {
-      while (!finished) {
+      while (!isFinished()) {
         state.hold(until);
-        if (!advance(deadline())) {
+        if (!advance(limit.deadline(), Waiting.IDLE)) {
           break;
         }
       }
     } finally {
-      isIdle = false;
-      until.complete(true); // cancels the timer
+      until.complete(true);
     }
     rethrowFailure();
   }
@@ -321,22 +247,32 @@ public final class EventSource<E> implements EventReader.Listener {
   /** Reconnects a kept stream that has ended, and tries for at most the default time limit. */
   public void resume() throws IOException, InterruptedException {
     connection.recordUntilHeaders();
-    long until = System.nanoTime() + DEFAULT.time().toNanos();
-    isIdle = true;
-    try {
-      while (!state.isOpen() && state.isResumable()) {
-        if (!advance(until)) {
-          break;
-        }
+    long until = TimeLimit.byDefault(System.nanoTime()).deadline();
+    while (!state.isOpen() && state.isResumable()) {
+      if (!advance(until, Waiting.IDLE)) {
+        break;
       }
-    } finally {
-      isIdle = false;
+    }
+  }
+
+  public String described(String what) {
+    return String.format(Locale.ROOT, "%s %s (events: %,d)", state.name(), what, gaps.count());
+  }
+
+  private boolean isFinished() {
+    return stage.get() instanceof Finished;
+  }
+
+  private void rethrowFailure() throws IOException {
+    IOException failure = stage.get() instanceof Finished finished ? finished.failure() : null;
+    if (failure != null) {
+      throw new IOException(failure.getMessage(), failure);
     }
   }
 
   private boolean canReconnect() {
-    boolean endedByTest = finished || (!state.isOpen() && end == null);
-    return reconnects > 0 && !endedByTest && System.nanoTime() - deadline() < 0;
+    boolean mayGoOn = state.isOpen() ? !isFinished() : stage.get() instanceof Disconnected;
+    return mayGoOn && reconnects.areLeft() && !limit.isReachedAt(System.nanoTime());
   }
 
   /**
@@ -344,177 +280,217 @@ public final class EventSource<E> implements EventReader.Listener {
    *
    * @return false if there is nothing to do before {@code until}
    */
-  private boolean advance(long until) throws IOException, InterruptedException {
-    boolean isOpen = state.isOpen(); // first, since the reader sets the end before it
-    End last = end;
+  private boolean advance(long until, Waiting waiting) throws IOException, InterruptedException {
+    boolean hasEnded = !state.isOpen(); // first, since the reader changes the stage before it
+    Stage current = stage.get();
     long now = System.nanoTime();
-    if (!isOpen && last != null && last.nanos() - earlier(until, deadline()) <= 0) {
-      return reconnectOrFinish(last, until);
+    if (hasEnded
+        && current instanceof Disconnected(End end)
+        && end.nanos() - limit.cap(until) <= 0) {
+      return reconnectOrFinish(end, until, waiting);
     }
-    if (now - deadline() >= 0) {
-      finish(deadline(), timedOut(limit));
-    } else if (!isOpen && last == null) {
+    if (limit.isReachedAt(now)) {
+      finishAt(limit);
+    } else if (hasEnded && current instanceof Receiving) {
       finish(now, null);
     }
-    return finished;
+    return isFinished();
   }
 
-  private boolean reconnectOrFinish(End last, long until) throws IOException, InterruptedException {
-    retryMillis = last.parser().retryMillis() < 0 ? retryMillis : last.parser().retryMillis();
-    long due =
-        last.nanos() + Math.min(MILLISECONDS.toNanos(retryMillis), deadline() - last.nanos());
-    boolean tooLate = due - deadline() >= 0 || System.nanoTime() - deadline() >= 0;
-    boolean mayReconnect = reconnects > 0 && !(tooLate && last.failure() != null);
-    if (!mayReconnect || loadEndsBefore(earlier(due, until))) {
-      finish(last.nanos(), connection.hasStream() ? loss() : last.failure());
+  private boolean reconnectOrFinish(End end, long until, Waiting waiting)
+      throws IOException, InterruptedException {
+    long due = reconnects.schedule(end, limit);
+    boolean isTooLate = limit.isReachedAt(due) || limit.isReachedAt(System.nanoTime());
+    // A loss that cannot be repaired in time must not pass as reaching endAfter.
+    boolean givesUp = !reconnects.areLeft() || (isTooLate && end.failure() != null);
+    if (givesUp || loadEnd.await(TimeLimit.earlier(due, until), waiting)) {
+      finish(end.nanos(), connection.hasStream() ? takeLoss() : end.failure());
     } else if (due - until > 0) {
       return false;
-    } else if (tooLate) {
-      finish(deadline(), timedOut(limit));
+    } else if (isTooLate) {
+      finishAt(limit);
     } else {
-      reconnect(last);
+      reconnect(end);
     }
     return true;
   }
 
-  /** Returns the loss of the connection, if any, which the state then need not report. */
-  private @Nullable IOException loss() {
-    return state.isLost() ? state.failure() : null;
-  }
-
-  /** Waits until an instant, and tells whether the load ended first. */
-  private boolean loadEndsBefore(long nanos) throws InterruptedException {
-    CompletableFuture<Boolean> timer =
-        Waits.completeAfter(nanos - System.nanoTime(), new CompletableFuture<>(), false);
-    CompletableFuture<Boolean> ended = timer.applyToEither(loadEnd, either -> loadEnd.isDone());
-    try {
-      return isIdle ? ClientIteration.of(state.iteration()).pauseUntil(ended) : ended.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    } finally {
-      timer.complete(false); // ends its thread
-    }
-  }
-
-  private void reconnect(End last) throws IOException, InterruptedException {
-    countIncomplete(last);
+  private void reconnect(End end) throws IOException, InterruptedException {
+    countIncomplete(end);
     if (connection.hasStream() && state.isLost()) {
-      recordStream(last.nanos(), loss());
+      recordStream(end.nanos(), takeLoss());
     }
-    reconnects--;
-    end = null;
-    finished = true; // if the call is interrupted
+    reconnects.useOne();
+    boolean isLast = !reconnects.areLeft();
+    stage.set(new Receiving());
     try {
-      connection.resume(last.parser().lastId(), reconnects == 0);
+      connection.resume(end.parser().lastId(), isLast);
     } catch (IOException e) {
-      if (EventCall.isRejection(e) || reconnects == 0) {
-        recordSilence(earlier(System.nanoTime(), deadline()));
-        finish(System.nanoTime(), e);
+      long now = System.nanoTime();
+      if (isLast || EventCall.isRejection(e)) {
+        recordSilence(limit.cap(now));
+        finish(now, e);
+      } else {
+        stage.set(new Disconnected(new End(limit.cap(now), end.parser(), e)));
       }
-      end = new End(earlier(System.nanoTime(), deadline()), last.parser(), e);
+    } catch (InterruptedException | RuntimeException e) {
+      stage.set(new Finished(null));
+      throw e;
     }
-    finished = false;
-    if (endsWithLoad && loadEnd.isDone()) {
-      state.closed();
-    }
+    loadEnd.applyToConnection();
+  }
+
+  /** Returns the loss of the connection, if any, which the state then need not report. */
+  private @Nullable IOException takeLoss() {
+    return state.isLost() ? state.failure() : null;
   }
 
   private void close() throws IOException {
     connection.recordUntilHeaders();
-    if (finished) {
-      return;
+    long now = System.nanoTime();
+    switch (stage.get()) {
+      case Receiving() -> finish(limit.isNormal() ? limit.cap(now) : now, null);
+      case Disconnected(End end) when state.isLost() -> {
+        stage.set(new Finished(end.failure())); // the conversation throws it
+        recordOutage();
+        recordStream(end.nanos(), end.failure());
+      }
+      case Disconnected(End end) -> finish(end.nanos(), null);
+      case Finished finished -> {}
     }
-    End last = end;
-    if (last != null && state.isLost()) {
-      finished = true;
-      failure = last.failure(); // the state throws it
-      recordOutage();
-      recordStream(last.nanos(), failure);
-    } else {
-      long now = System.nanoTime();
-      finish(last != null ? last.nanos() : limit.isNormal() ? earlier(now, deadline()) : now, null);
-    }
+  }
+
+  /** Finishes a stream that has reached a limit. */
+  private void finishAt(TimeLimit reached) throws IOException {
+    finish(reached.deadline(), timedOut(reached));
   }
 
   /** Ends the stream, records its outcome, and throws that if it is a failure. */
   private void finish(long nanos, @Nullable IOException cause) throws IOException {
-    finished = true;
     connection.stop();
     state.closed();
+    Stage last = stage.getAndSet(new Finished(null));
     connection.reportFailure();
-    End last = end;
-    if (last != null) {
-      countIncomplete(last);
+    if (last instanceof Disconnected(End end)) {
+      countIncomplete(end);
       recordOutage();
     } else if (connection.hasStream()) {
       recordSilence(nanos);
     }
-    failure =
-        cause == null && lacksEvents()
+    IOException failure =
+        cause == null && lacksEvents(last)
             ? new EOFException(
                 state.name() + " had no event; call allowEmpty() if that is expected")
             : cause;
     connection.recordUntil(nanos, failure);
     recordStream(nanos, failure);
     if (failure != null) {
+      stage.set(new Finished(failure));
       throw failure;
     }
   }
 
-  /** Records the silence of a stream that ends while it has yet to reconnect. */
-  private void recordOutage() {
-    if (reconnects > 0) {
-      recordSilence(earlier(System.nanoTime(), deadline()));
-    }
-  }
-
-  private void recordSilence(long until) {
-    Long closed = closedByLoad;
-    gaps.closed(state.recorder(), closed == null ? until : earlier(closed, until));
-  }
-
-  /** A user that joins just before the load ends may get no event from a healthy server. */
-  private boolean lacksEvents() {
-    boolean isCutShort = state.isKept() || (followed != null && end == null);
-    return gaps.count() == 0 && !allowsEmpty && !isCutShort && !connection.hasOtherContent();
-  }
-
-  /** Records the stream's time, unless that only reflects the length of the load. */
-  private void recordStream(long nanos, @Nullable IOException cause) {
-    if (followed == null && !state.isKept()) {
-      ClientIteration.of(state.iteration()).request(name).phase("stream", dueAt, nanos, cause);
-    }
-  }
-
-  private void countIncomplete(End last) {
-    if (connection.hasStream() && last.parser().isInEvent()) {
-      state.iteration().count("sse messages incomplete", 1);
-    }
-  }
-
   /** Returns the failure of a stream that has reached a limit, if that is one. */
-  private @Nullable IOException timedOut(Limit reached) {
+  private @Nullable IOException timedOut(TimeLimit reached) {
     String time = Formats.duration(reached.time());
     if (!reached.isNormal()) {
       return new HttpTimeoutException(
           described("did not end within " + time)
               + "; raise timeout(...), or use endAfter(...) or endWithLoad()");
     }
-    return lacksEvents()
+    return lacksEvents(stage.get())
         ? new HttpTimeoutException(
             "%s had no event within %s of the start of the call".formatted(state.name(), time))
         : null;
   }
 
-  public String described(String what) {
-    return String.format(Locale.ROOT, "%s %s (events: %,d)", state.name(), what, gaps.count());
+  /** A user that joins just before the load ends may get no event from a healthy server. */
+  private boolean lacksEvents(Stage last) {
+    boolean isCutShort = state.isKept() || (loadEnd.isFollowed() && last instanceof Receiving);
+    return gaps.count() == 0 && !allowsEmpty && !isCutShort && !connection.hasOtherContent();
   }
 
-  private long deadline() {
-    return begin + limit.time().toNanos();
+  /** Records the silence of a stream that ends while it has yet to reconnect. */
+  private void recordOutage() {
+    if (reconnects.areLeft()) {
+      recordSilence(limit.cap(System.nanoTime()));
+    }
   }
 
-  private static long earlier(long one, long other) {
-    return one - other < 0 ? one : other;
+  private void recordSilence(long until) {
+    gaps.closed(state.recorder(), loadEnd.cap(until));
+  }
+
+  /** Records the stream's time, unless that only reflects the length of the load. */
+  private void recordStream(long nanos, @Nullable IOException cause) {
+    if (!loadEnd.isFollowed() && !state.isKept()) {
+      ClientIteration.of(state.iteration()).request(name).phase("stream", dueAt, nanos, cause);
+    }
+  }
+
+  private void countIncomplete(End end) {
+    if (connection.hasStream() && end.parser().isInEvent()) {
+      state.iteration().count("sse messages incomplete", 1);
+    }
+  }
+
+  /** All that runs on the reading thread. */
+  private final class Arrivals implements EventReader.Listener {
+    @Override
+    public void event(String type, String data, String id, long nanos) throws IOException {
+      if (isOver(nanos)) {
+        return;
+      }
+      gaps.arrived(state.recorder(), nanos);
+      E event = events.create(type, data, id, dueAt, nanos);
+      long size = (long) OVERHEAD + type.length() + data.length() + id.length();
+      try {
+        if (state.buffer().put(new Message<>(event, size, nanos), state.recorder()::dropped)) {
+          gaps.resumed(System.nanoTime());
+        }
+      } catch (InterruptedException e) {
+        gaps.resumed(System.nanoTime());
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException(state.name() + " is closed");
+      }
+    }
+
+    @Override
+    public void end(End last) {
+      if (isOver(last.nanos())) {
+        return;
+      }
+      IOException cause = last.failure();
+      if (cause == null) {
+        disconnect(last);
+        state.ended("end of stream", () -> new EOFException(described("has ended")));
+      } else {
+        IOException loss = new IOException(described("broke") + ": " + cause.getMessage(), cause);
+        disconnect(new End(last.nanos(), last.parser(), loss));
+        state.lost(reason(cause), () -> loss);
+      }
+    }
+
+    private void disconnect(End end) {
+      stage.updateAndGet(current -> current instanceof Finished ? current : new Disconnected(end));
+    }
+
+    /** Tells whether the test had ended the stream by then, or it has reached {@code endAfter}. */
+    private boolean isOver(long nanos) {
+      if (limit.isNormal() && nanos - limit.deadline() > 0) {
+        state.closed();
+      }
+      return !state.isOpen();
+    }
+
+    /** Leaves out the addresses and counts that would give each loss a reason of its own. */
+    private static String reason(IOException failure) {
+      return switch (failure) {
+        case HttpTimeoutException e -> "silent beyond bodyTimeout, or open beyond callTimeout";
+        case EOFException e -> "connection closed";
+        default ->
+            String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+      };
+    }
   }
 }
