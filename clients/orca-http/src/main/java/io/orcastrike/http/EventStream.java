@@ -226,8 +226,8 @@ public final class EventStream implements Conversation<EventStream.Event> {
       try {
         return wanted.test(message);
       } catch (InvalidJsonException e) {
-        if (e.status() == 0 && !Json.isValid(message.content().utf8())) {
-          return false; // such as a heartbeat
+        if (Json.isNonJsonMessage(e, message.content().utf8())) {
+          return false;
         }
         throw e;
       }

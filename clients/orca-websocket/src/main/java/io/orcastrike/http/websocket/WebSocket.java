@@ -204,8 +204,8 @@ public final class WebSocket implements Conversation<String> {
       try {
         return type.isInstance(content) && wanted.test(type.cast(content));
       } catch (InvalidJsonException e) {
-        if (e.status() == 0 && !Json.isValid(body(content))) {
-          return false; // such as a heartbeat
+        if (Json.isNonJsonMessage(e, body(content))) {
+          return false;
         }
         throw e;
       }

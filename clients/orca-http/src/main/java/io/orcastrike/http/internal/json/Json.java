@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.orcastrike.api.Secret;
+import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import java.io.ByteArrayOutputStream;
@@ -50,8 +51,17 @@ public final class Json {
     return find(body, pointer, /* unquotes= */ false);
   }
 
+  /**
+   * Tells whether a condition could not read a message because that is no JSON, like a heartbeat. A
+   * failure with a status is about a response that the condition has read, and not about the
+   * message.
+   */
+  public static boolean isNonJsonMessage(ResponseDetails failure, byte[] message) {
+    return failure.status() == 0 && !isValid(message);
+  }
+
   /** Tells whether a text is exactly one JSON value. */
-  public static boolean isValid(byte[] text) {
+  private static boolean isValid(byte[] text) {
     try {
       jsonAt(text, "");
       return true;
