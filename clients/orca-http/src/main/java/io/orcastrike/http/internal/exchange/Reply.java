@@ -157,7 +157,8 @@ public record Reply(
   String transcript() {
     return head == null
         ? toString()
-        : "%s\n%s\n%s\n".formatted(head.statusLine(), Transcript.head(head.toString()), text());
+        : "%s\n%s\n%s\n"
+            .formatted(head.statusLine(), Transcript.head(head.toString(), request.mask()), text());
   }
 
   private String text() {

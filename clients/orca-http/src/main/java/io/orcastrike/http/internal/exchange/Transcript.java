@@ -58,16 +58,20 @@ public final class Transcript {
             ? sent.http2Text(request.hop().origin())
             : new String(sent.head(), ISO_8859_1).replace("\r\n", "\n");
     String body = sent.body() == null ? "" : text(sent.body()) + "\n";
-    return request.mask().apply(head(head) + body + outcome);
+    return request.mask().apply(head(head, request.mask()) + body + outcome);
   }
 
   private static String ofLogin(Object outcome) {
     return outcome + " (the headers and bodies of a login are not shown)\n";
   }
 
-  /** Returns the header lines with credentials masked. */
-  static String head(String lines) {
-    return Addresses.maskLogins(CREDENTIAL.matcher(lines).replaceAll("$1" + Tokens.MASK));
+  /**
+   * Returns the header lines with credentials masked. The logins of URLs come last, since what
+   * looks like one may be only the start of a secret.
+   */
+  static String head(String lines, TokenMask mask) {
+    return Addresses.maskLogins(
+        mask.apply(CREDENTIAL.matcher(lines).replaceAll("$1" + Tokens.MASK)));
   }
 
   /** Returns the credentials that {@link #head} masks. */
