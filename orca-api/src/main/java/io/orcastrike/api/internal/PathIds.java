@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 public final class PathIds {
   private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
 
+  /** The middle of an e-mail address, unlike the start of a name such as {@code @me}. */
+  private static final Pattern EMAIL = Pattern.compile("[^@](?:@|%40)\\w");
+
   /** Such as v1, oauth2 or 2fa. */
   private static final Pattern WORD_WITH_DIGIT = Pattern.compile("[a-z]{1,8}\\d|\\d[a-z]{1,8}");
 
@@ -14,11 +17,14 @@ public final class PathIds {
 
   private PathIds() {}
 
-  /** Replaces each segment that looks like an id. Mask secrets first: one may span segments. */
+  /**
+   * Replaces each segment that looks like an id or an e-mail address. Mask secrets first: one may
+   * span segments.
+   */
   public static String fold(String path) {
     String[] segments = path.split("/", -1);
     for (int i = 0; i < segments.length; i++) {
-      if (isId(ESCAPE.matcher(segments[i]).replaceAll(""))) {
+      if (EMAIL.matcher(segments[i]).find() || isId(ESCAPE.matcher(segments[i]).replaceAll(""))) {
         segments[i] = "{id}";
       }
     }

@@ -19,6 +19,12 @@ class RedirectTest {
   }
 
   @Test
+  void foldsEmailAddresses() {
+    assertThat(PathIds.fold("/@me/ann@example.com/bob%40example.com/@@login"))
+        .isEqualTo("/@me/{id}/{id}/@@login");
+  }
+
+  @Test
   void keepsWords() {
     assertThat(List.of("/", "/v2/oauth2/2fa", "/Account/LogOn.aspx", "/caf%C3%A9", "/keys/***"))
         .allSatisfy(path -> assertThat(PathIds.fold(path)).isEqualTo(path));
