@@ -405,7 +405,7 @@ public final class Leader {
   private void begin(LeaderStateMachine machine, Effect.Go go) {
     load = Optional.of(new RunningLoad(go, test, machine, log));
     probes.begin(go.t0());
-    if (!isLocal) {
+    if (!isLocal && TestLifecycle.hasSetUpOrTearDown(test.loaded().test().getClass())) {
       machine.departureWarning().ifPresent(text -> reports.warn(Fault.Topic.RUN, text));
     }
     noteParameters(test.askedParameters(machine.askedParameters()));

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.FinishedRun;
+import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.internal.ParameterNames;
@@ -98,6 +99,17 @@ public final class TestLifecycle {
 
   LoadedBundle loaded() {
     return loaded;
+  }
+
+  /** Tells whether a test overrides {@code setUp} or {@code tearDown}, or may do so. */
+  static boolean hasSetUpOrTearDown(Class<? extends LoadTest> test) {
+    try {
+      return test.getMethod("setUp", Parameters.class).getDeclaringClass() != LoadTest.class
+          || test.getMethod("tearDown", Parameters.class, Map.class).getDeclaringClass()
+              != LoadTest.class;
+    } catch (NoSuchMethodException | LinkageError e) {
+      return true; // another of its methods may name a class that is missing
+    }
   }
 
   /** Returns the names of the parameters that the leader or a drone has asked for, sorted. */
