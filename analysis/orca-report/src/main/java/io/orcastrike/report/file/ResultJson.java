@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time.
  */
 public final class ResultJson implements OutcomeSink {
+  /**
+   * Every release reads the files of all earlier ones. So whoever raises this version must convert
+   * older documents when they are read, here and in a baseline's history.
+   */
   private static final String SCHEMA = "orca.result/9";
+
+  /** The schemas from before the first release. */
+  private static final Pattern UNRELEASED = Pattern.compile("orca\\.result/[0-8]");
 
   private static final String DELIVERIES = "deliveries";
   private static final String BASELINE = "baseline";
@@ -100,7 +108,7 @@ public final class ResultJson implements OutcomeSink {
    * empty. An unknown constant, or an unknown kind of fault or remark, is an error.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
-   *     the version {@link #schema()}; the message says what is wrong, and where
+   *     this or an earlier release; the message says what is wrong, and where
    */
   public static RunReport read(Path file) throws IOException {
     return readConclusion(file).report();
@@ -184,12 +192,24 @@ public final class ResultJson implements OutcomeSink {
     }
     if (!document.path("schema").asText().equals(SCHEMA)) {
       throw new IOException(
-          ("unsupported schema (expected \"%s\", found %s); the file was written by another Orca"
-                  + " version, and its figures are not comparable: %s")
+          "unsupported schema (expected \"%s\", found %s); %s: %s"
               .formatted(
-                  SCHEMA, document.has("schema") ? document.get("schema") : "missing", file));
+                  SCHEMA,
+                  document.has("schema") ? shown(document.path("schema").toString()) : "missing",
+                  whyUnsupported(document),
+                  file));
     }
     return document;
+  }
+
+  private static String whyUnsupported(JsonNode document) {
+    String schema = document.path("schema").asText();
+    if (!schema.startsWith("orca.result/")) {
+      return "the file is not the result of a run";
+    }
+    return UNRELEASED.matcher(schema).matches()
+        ? "the file is from before Orca's first release, and its figures are not comparable"
+        : "the file is from a later release, so upgrade to " + writer(document);
   }
 
   private static String firstLine(@Nullable String text) {

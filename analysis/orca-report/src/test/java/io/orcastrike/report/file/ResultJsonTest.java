@@ -297,6 +297,21 @@ class ResultJsonTest {
   }
 
   @Test
+  void advisesAnUpgradeForALaterSchema() throws IOException {
+    ObjectNode later = document().put("schema", "orca.result/100");
+    ((ObjectNode) later.at("/info")).put("orcaVersion", "7.0.0");
+
+    assertThatThrownBy(() -> read(later.toString())).hasMessageContaining("upgrade to Orca 7.0.0");
+  }
+
+  @Test
+  void blamesNoVersionForAnotherKindOfDocument() {
+    for (String text : List.of("{}", "{\"schema\": \"orca.comparison/4\"}")) {
+      assertThatThrownBy(() -> read(text)).hasMessageContaining("not the result of a run");
+    }
+  }
+
+  @Test
   void reportsLocationOfJsonSyntaxError() {
     assertThatThrownBy(() -> read("{\n  \"schema\": oops}"))
         .isInstanceOf(IOException.class)
