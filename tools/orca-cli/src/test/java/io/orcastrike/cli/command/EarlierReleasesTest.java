@@ -46,7 +46,8 @@ class EarlierReleasesTest {
 
     assertThat(orca(0, "report", "passed")).startsWith("NO CLEAR CHANGE");
     assertThat(orca(0, "report", "failed")).startsWith("WORSE").contains("payment refused");
-    assertThat(orca(0, "report", "diagnosed")).startsWith("FAILED").contains("Evidence");
+    assertThat(orca(0, "report", "diagnosed")).startsWith("FAILED").contains("Cause");
+    assertThat(ResultJson.read(result("diagnosed")).findings()).isNotEmpty();
   }
 
   @ParameterizedTest
