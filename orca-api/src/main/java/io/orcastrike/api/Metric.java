@@ -199,8 +199,8 @@ public sealed interface Metric permits AbstractMetric {
 
   /**
    * Returns what an iteration costs the system under test, after the warm-up and summed over all
-   * watched processes. It is rounded to a tenth, or to as many decimals as the bound has. Only
-   * available for the whole run.
+   * watched processes. It is rounded to a tenth, or to as many decimals as the bound has, but keeps
+   * two significant digits unless the bound is 0. Only available for the whole run.
    */
   @Experimental
   static WithMaximum perIteration(Cost cost) {

@@ -10,6 +10,7 @@ import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -58,8 +59,15 @@ record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
         : result.state(State.FAILED).build();
   }
 
+  /**
+   * Rounds away the service's background work, so that 5.04 statements meet a limit of 5, and 0.04
+   * one of 0. Against any other limit than 0, a small cost keeps two significant digits.
+   */
   private double rounded(double cost) {
     int decimals = Math.max(1, BigDecimal.valueOf(threshold.bound()).stripTrailingZeros().scale());
+    if (threshold.bound() > 0) {
+      decimals = Math.max(decimals, BigDecimal.valueOf(cost).round(new MathContext(2)).scale());
+    }
     return BigDecimal.valueOf(cost).setScale(decimals, RoundingMode.HALF_UP).doubleValue();
   }
 }

@@ -6,6 +6,7 @@ import io.orcastrike.api.Cost;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.CostResultData;
 import java.util.List;
@@ -29,5 +30,21 @@ class CostEvaluatorTest {
     CostResult cost = new CostResultData("sqlStatements", statements, 0.1, coverage, List.of());
 
     assertThat(evaluator.result(cost, 0, hasWarmUp).state()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.0103, 0.5, 0.01, PASSED",
+    "0.0103, 0.01, 0.01, PASSED",
+    "0.014, 0.01, 0.014, FAILED",
+    "1.04, 1, 1, PASSED",
+    "0.04, 0, 0, PASSED"
+  })
+  void keepsTwoDigitsOfASmallCost(double amount, double limit, String shown, State expected) {
+    CostEvaluator evaluator = new CostEvaluator(Metric.perIteration("cpu").atMost(limit));
+
+    assertThat(evaluator.result(new CostResultData("cpu", amount, 0, 1, List.of()), 0, false))
+        .returns(shown, ThresholdResult::observedText)
+        .returns(expected, ThresholdResult::state);
   }
 }
