@@ -316,11 +316,19 @@ public final class Cause {
       return againstDepartures();
     }
     if (failed.isEmpty()) {
-      return Breach.all(report).isEmpty()
-          ? Optional.empty()
-          : Optional.of(NextSteps.say("make sure that the test records what this limit names"));
+      return Breach.all(report).stream().findFirst().map(Cause::againstNoData);
     }
     return knownRemedy().or(() -> Optional.ofNullable(against(failed.getFirst())));
+  }
+
+  private static List<Line> againstNoData(Breach breach) {
+    return NextSteps.say(
+        switch (breach.limit().kind()) {
+          case COST, TARGET ->
+              "make sure that a probe measures what this limit names, in every replica and for the"
+                  + " whole run";
+          default -> "make sure that the test records what this limit names";
+        });
   }
 
   private @Nullable List<Line> against(Breach worst) {

@@ -98,6 +98,16 @@ class RunProbesTest {
   }
 
   @Test
+  void pointsToTheProbesIfACostHasNoData() throws Exception {
+    Probe silent = new Fake("shop", recorder -> () -> {});
+
+    RunReport report = run(silent, perIteration(Cost.SQL_STATEMENTS).atMost(5));
+
+    assertThat(report.answer().next().getFirst().text())
+        .startsWith("Make sure that a probe measures what this limit names, in every replica");
+  }
+
+  @Test
   void warnsAboutFailingProbeAndPasses() throws Exception {
     RunReport report =
         run(
