@@ -186,13 +186,20 @@ final class VerdictRules {
         || end.totals().dropped().total() > 0) {
       return Validity.NOT_AS_PLANNED;
     }
-    if (any(State.UNDECIDED)) {
+    if (any(State.UNDECIDED) || hasUndecidedRequest()) {
       return Validity.UNDECIDED;
     }
     boolean wasLate =
         faults.stream().anyMatch(Fault.Lag.class::isInstance)
             || thresholds.stream().anyMatch(each -> each.bestCase().isPresent());
     return wasLate ? Validity.LATE : Validity.AS_PLANNED;
+  }
+
+  /** A threshold on each request has the state of its worst name, which can hide another's. */
+  private boolean hasUndecidedRequest() {
+    return thresholds.stream()
+        .flatMap(each -> each.requests().stream())
+        .anyMatch(each -> each.state() == State.UNDECIDED);
   }
 
   private static boolean altersLoad(Fault fault) {

@@ -11,11 +11,13 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.result.Answer;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.util.stream.LongStream;
@@ -61,6 +63,25 @@ class RequestThresholdsTest {
     assertThat(shop(Metric.p50().eachRequest().below(ofMillis(50))).result())
         .returns(State.FAILED, ThresholdResult::state)
         .returns("worst: \"pay\"; also failed: \"page\"", ThresholdResult::explanation);
+  }
+
+  @Test
+  void isOnlyRoughIfOneRequestFailedAndAnotherIsUndecided() {
+    ScriptedRun run =
+        ScriptedRun.of(LOAD, Metric.p95().eachRequest().below(ofMillis(300)))
+            .seconds(
+                10,
+                s ->
+                    s.iterations(10, 0, 1_202)
+                        .requests("page", 10, 0, 302)
+                        .requests("pay", 10, 0, 900)
+                        .late(10));
+
+    assertThat(run.result().requests())
+        .map(ThresholdResult::state)
+        .containsExactly(State.FAILED, State.UNDECIDED);
+    assertThat(run.report().validity()).isEqualTo(Validity.UNDECIDED);
+    assertThat(run.report().answer().trust()).isEqualTo(Answer.Trust.ROUGH);
   }
 
   @Test
