@@ -55,6 +55,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
       case Fault.DroneFrozen it -> frozen(it);
       case Fault.Slowdown it -> slowdown(it);
       case Fault.Stall it -> stall(it);
+      case Fault.Hang it -> hang(it);
       case Fault.TooSlow it ->
           List.of(); // has the figures of its threshold, and is checked with it
       case Fault.ThresholdsUndecided it -> List.of(); // has no figures
@@ -291,6 +292,26 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
         .as("%s", fault)
         .anyMatch(row -> row.begin().low() < since + 1_500 && row.mayHaveEnded(until, latest));
     return List.of("for " + it.length().toSeconds() + " s from " + clock(since));
+  }
+
+  /** A hang begins after the second of the last response. A workload needs a success to end it. */
+  private List<String> hang(Fault.Hang it) {
+    Oracle calls = it.isOfWorkload() ? scenario(it.place().scenario()) : calls(it.place());
+    Predicate<Row> isUnanswered =
+        it.isOfWorkload() ? Row::failed : row -> row.has("responseMessage", "timeout");
+    double last =
+        calls.rows().stream()
+            .filter(row -> row.succeeded() || (row.failed() && !isUnanswered.test(row)))
+            .mapToDouble(row -> row.end().low())
+            .max()
+            .orElse(0);
+    double since = (double) it.since().toMillis();
+    check("since of " + fault, since, new Range(last, last + 1_100 + drawn.frozen));
+    assertThat(calls.rows())
+        .as("%s", fault)
+        .filteredOn(isUnanswered.and(row -> row.end().high() >= since))
+        .hasSizeGreaterThanOrEqualTo(it.isOfWorkload() ? 2 : 3);
+    return List.of("after " + clock(since));
   }
 
   private String counts(long count, Range itsRange, long total, Range totalRange) {

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +136,20 @@ class FaultOracleTest {
       checkObserved(rule, result, its, notices);
       checkPeriod(rule, result, its, drawn, report.faults(Fault.Stall.class));
     }
+  }
+
+  @Test
+  void hangAgreesWithTheRequestLog(@TempDir Path logs) throws Exception {
+    TroubledPlan drawn = new TroubledPlan(14, 7_500);
+    drawn.run.requestLog(logs);
+
+    RunReport report = drawn.run.run(drawn.plan.build(), 3);
+
+    Oracle log = Oracle.read(logs, Instant.EPOCH, 0, drawn.loads);
+    assertThat(report.thresholds())
+        .filteredOn(each -> each.faults().stream().anyMatch(Fault.Hang.class::isInstance))
+        .isNotEmpty()
+        .allSatisfy(each -> checkFaults(drawn, log, each.faults(), each.explanation()));
   }
 
   /** A sentence has all the figures of its first fault. */

@@ -48,8 +48,15 @@ final class TroubledPlan {
 
   private final SplittableRandom random;
   private final int cycle;
+  private final long hangsFrom;
 
   TroubledPlan(long seed) {
+    this(seed, Long.MAX_VALUE);
+  }
+
+  /** Draws a plan in which every call of "pay" times out from some time on. */
+  TroubledPlan(long seed, long hangsFrom) {
+    this.hangsFrom = hangsFrom;
     random = new SplittableRandom(seed);
     slowFrom = random.nextInt(8_000, 12_000);
     frozen = seed % 2 == 0 ? 0 : random.nextInt(500, 2_500);
@@ -139,6 +146,9 @@ final class TroubledPlan {
     request.run(
         () -> {
           run.sleep(millis + it.random().nextLong(millis / 10));
+          if (name.equals("pay") && run.millis() >= hangsFrom) {
+            throw new SocketTimeoutException("no answer");
+          }
           if (it.random().nextDouble() < failing) {
             throw switch (it.random().nextInt(4)) {
               case 0 -> new SocketTimeoutException("no answer");
