@@ -107,7 +107,8 @@ class SwarmElasticsearchTest {
     assertIsThere(result.json(), "killed");
     assertThat(delivery.path("text").asText())
         .matches(
-            String.format(Locale.ROOT, "%,d documents( \\(.* already\\))?", documents("killed")));
+            String.format(
+                Locale.ROOT, "%,d documents( \\(.* already indexed\\))?", documents("killed")));
   }
 
   @Test
