@@ -42,7 +42,8 @@ public interface FailurePeriod {
   /**
    * Tells whether the service recovered: the period ended at least 5 s before the load did, and in
    * those last 5 s requests succeeded and every limit held. It is false if the run does not show
-   * that, and always while the run is in progress.
+   * that, and always while the run is in progress. Errors also end if the users who got them leave,
+   * so look for {@link Fault.UsersLeft} too.
    */
   boolean recovered();
 
