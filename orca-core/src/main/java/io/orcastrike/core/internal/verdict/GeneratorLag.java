@@ -72,6 +72,11 @@ final class GeneratorLag {
     return all;
   }
 
+  /** Tells whether short delays are ignored. That is the same in every second of a run. */
+  boolean ignoresSome() {
+    return !maxLag.isZero();
+  }
+
   Second second() {
     return second;
   }

@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
@@ -12,6 +14,43 @@ import java.util.OptionalDouble;
  * the samples up for a window or for the run, and has the sum read.
  */
 sealed interface MetricReader permits ShareReader, StatisticReader, TotalReader {
+  /** How a metric depends on the number of events. */
+  enum Quantity {
+    /** A share or a statistic, which says how the events went and not how many there were. */
+    PER_CASE,
+    /** Events per second. */
+    RATE,
+    /** Events in all. */
+    COUNT
+  }
+
+  /** Returns the reader of a threshold on what the drones measure. */
+  static MetricReader of(Threshold threshold, Selector of) {
+    Metric metric = threshold.metric();
+    return switch (metric.kind()) {
+      case LATENCY, DISTRIBUTION, SHARE -> new StatisticReader(threshold, of);
+      case THROUGHPUT, COUNT, COUNTER ->
+          new TotalReader(metric, of, Selection.hasPeriod(threshold));
+      case ERROR_RATE -> new ShareReader.Errors(of, false);
+      case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
+      case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);
+      case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow());
+      case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));
+      case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow());
+      case SLOWDOWN, TARGET, COST, LEDGER, FINAL_CHECK ->
+          throw new IllegalArgumentException("not read from samples: " + metric);
+    };
+  }
+
+  default Quantity quantity() {
+    return Quantity.PER_CASE;
+  }
+
+  /** Tells whether the metric cannot be judged on the {@link LastSeconds} alone. */
+  default boolean needsWholeRun() {
+    return quantity() == Quantity.COUNT;
+  }
+
   /** Measures a second. */
   Sample sample(RunPlan plan, Second second);
 
@@ -40,6 +79,16 @@ sealed interface MetricReader permits ShareReader, StatisticReader, TotalReader 
   /** Tells whether a default needs several bad cases to fail, because one could be bad luck. */
   default boolean needsCases(Measurements run) {
     return true;
+  }
+
+  /** Returns the figure that the result shows for a judged value. */
+  default OptionalDouble observed(double value, Measurements run) {
+    return OptionalDouble.of(value);
+  }
+
+  /** Tells whether all the failed requests that it counts are errors between the real ones. */
+  default boolean failedOnlyBetweenRequests(Measurements run) {
+    return false;
   }
 
   /** Returns what a reader of the result should know about the value of the whole run. */

@@ -14,6 +14,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.wording.Failures;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,18 @@ sealed interface ShareReader extends MetricReader {
     @Override
     public double known(Sample sample, long missing) {
       return needsSuccess ? reported(sample, missing) : sample.known(missing);
+    }
+
+    @Override
+    public OptionalDouble observed(double value, Measurements run) {
+      return needsSuccess ? run.select(of).errorRate() : OptionalDouble.of(value);
+    }
+
+    @Override
+    public boolean failedOnlyBetweenRequests(Measurements run) {
+      return of.step().isEmpty()
+          && of.scope() != Selector.Scope.ITERATIONS
+          && Failures.failedOnlyBetweenRequests(run.select(of));
     }
   }
 
@@ -197,6 +210,11 @@ sealed interface ShareReader extends MetricReader {
     @Override
     public Sample sample(RunPlan plan, Second second) {
       return new Sample();
+    }
+
+    @Override
+    public boolean needsWholeRun() {
+      return true;
     }
 
     @Override

@@ -78,7 +78,12 @@ record TotalReader(Metric metric, Selector of, boolean hasPeriod) implements Met
         : Optional.of(new Remark.AfterLoad(calls.afterLoad(), calls.count()));
   }
 
-  boolean isRate() {
+  @Override
+  public Quantity quantity() {
+    return isRate() ? Quantity.RATE : Quantity.COUNT;
+  }
+
+  private boolean isRate() {
     return metric.kind() == Threshold.Kind.THROUGHPUT;
   }
 }
