@@ -186,7 +186,7 @@ class HistoryTest {
     assertThat(result.baseline().orElseThrow().warnings())
         .singleElement()
         .asString()
-        .contains("another Orca version", "not comparable", stored.toString());
+        .contains("before Orca's first release", "not comparable", stored.toString());
   }
 
   @Test
