@@ -12,9 +12,13 @@ public final class BoundedCache<K, V> {
   public static final int MAX_ENTRIES = 1_000;
 
   private final ConcurrentHashMap<K, V> values = new ConcurrentHashMap<>();
+  private final Function<K, V> factory;
 
-  /** Returns the cached value of a key, or else one from the factory. */
-  public V of(K key, Function<K, V> factory) {
+  public BoundedCache(Function<K, V> factory) {
+    this.factory = factory;
+  }
+
+  public V of(K key) {
     V known = values.get(key);
     if (known != null) {
       return known;

@@ -25,7 +25,7 @@ public final class BodyFiles {
   private static final int MAX_KEPT_BYTES = 64_000;
 
   private final ClassLoader test;
-  private final BoundedCache<Path, CallBody> ofTest = new BoundedCache<>();
+  private final BoundedCache<Path, CallBody> ofTest = new BoundedCache<>(this::onClassPath);
 
   /** Creates a finder for the test that the calling thread prepares. */
   public BodyFiles() {
@@ -40,7 +40,7 @@ public final class BodyFiles {
    * @throws UsageException if it is missing
    */
   public CallBody find(Path file) {
-    return file.isAbsolute() ? onDisk(file) : ofTest.of(file, this::onClassPath);
+    return file.isAbsolute() ? onDisk(file) : ofTest.of(file);
   }
 
   private static CallBody onDisk(Path file) {

@@ -16,8 +16,9 @@ import io.orcastrike.http.internal.wire.Connections;
 import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireClient;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 
@@ -37,8 +38,8 @@ public final class Client implements AutoCloseable {
   private final TokenMask mask;
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
-  private final BoundedCache<Route.Key, Route> routes = new BoundedCache<>();
-  private final BoundedCache<String, String> destinations = new BoundedCache<>();
+  private final BoundedCache<Route.Key, Route> routes = new BoundedCache<>(this::newRoute);
+  private final Map<String, String> destinations = new ConcurrentHashMap<>();
 
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
@@ -100,10 +101,15 @@ public final class Client implements AutoCloseable {
    * sending it, so the first path stands for all that differ from it only in their ids.
    */
   public String destination(String path, Reply reply) {
-    Function<String, String> masked = key -> reply.redirectPath().orElseThrow();
-    return path.length() > MAX_CACHED
-        ? masked.apply(path)
-        : destinations.of(PathIds.fold(path), masked);
+    String key = PathIds.fold(path);
+    String masked = destinations.get(key);
+    if (masked == null) {
+      masked = reply.redirectPath().orElseThrow();
+      if (path.length() <= MAX_CACHED && destinations.size() < BoundedCache.MAX_ENTRIES) {
+        destinations.put(key, masked);
+      }
+    }
+    return masked;
   }
 
   /** Returns the state of an iteration's user, and creates it on first use. */
@@ -135,7 +141,7 @@ public final class Client implements AutoCloseable {
   /** Returns the route for a method and a path, as the author wrote them. */
   public Route route(String method, String path) {
     Route.Key key = new Route.Key(method, path);
-    return path.length() > MAX_CACHED ? newRoute(key) : routes.of(key, this::newRoute);
+    return path.length() > MAX_CACHED ? newRoute(key) : routes.of(key);
   }
 
   private Route newRoute(Route.Key key) {

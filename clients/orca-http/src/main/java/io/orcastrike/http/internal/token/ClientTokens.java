@@ -24,7 +24,7 @@ public final class ClientTokens {
   private static final Map<Thread, List<String>> IN_ANY_LOGIN = new ConcurrentHashMap<>();
 
   private final Consumer<String> warnings;
-  private final BoundedCache<Object, TokenState> shared = new BoundedCache<>();
+  private final BoundedCache<Object, TokenState> shared = newCache();
   private final Set<Thread> loggingIn = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean renewalFailed = new AtomicBoolean();
   private LongSupplier clock = System::nanoTime;
@@ -35,15 +35,15 @@ public final class ClientTokens {
   }
 
   public TokenState shared(Object key) {
-    return stateIn(shared, key);
+    return shared.of(key);
   }
 
   public TokenState ofUser(Iteration iteration, Object key) {
-    return stateIn(iteration.userState(this, BoundedCache::new), key);
+    return iteration.userState(this, this::newCache).of(key);
   }
 
-  private TokenState stateIn(BoundedCache<Object, TokenState> states, Object key) {
-    return states.of(key, first -> new TokenState(this, clock));
+  private BoundedCache<Object, TokenState> newCache() {
+    return new BoundedCache<>(key -> new TokenState(this, clock));
   }
 
   /** Replaces the time by which tokens expire. For tests, before the first token. */
