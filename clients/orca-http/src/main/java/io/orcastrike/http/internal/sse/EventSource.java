@@ -14,7 +14,7 @@ import io.orcastrike.http.internal.exchange.CallBody;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.session.Session;
 import io.orcastrike.http.internal.sse.EventReader.End;
-import io.orcastrike.http.internal.sse.LoadEnd.Waiting;
+import io.orcastrike.http.internal.sse.LoadEndWatch.Waiting;
 import io.orcastrike.http.internal.wire.HttpTimeoutException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -63,10 +63,10 @@ public final class EventSource<E> {
   private final long dueAt;
 
   private final Gaps gaps;
-  private final LoadEnd loadEnd;
+  private final LoadEndWatch loadEnd;
   private final Reconnects reconnects = new Reconnects();
   private final AtomicReference<Stage> stage = new AtomicReference<>(new Receiving());
-  private volatile TimeLimit limit = TimeLimit.none(begin);
+  private volatile StreamLimit limit = StreamLimit.none(begin);
   private boolean allowsEmpty;
 
   private sealed interface Stage {}
@@ -104,7 +104,7 @@ public final class EventSource<E> {
             "event stream of " + call.request().call(),
             new MessageBuffer<>(
                 Integer.MAX_VALUE, Math.max(session.settings().maxBody(), MIN_BUFFER)));
-    this.loadEnd = new LoadEnd(state);
+    this.loadEnd = new LoadEndWatch(state);
     this.connection = new EventCall(call, session.client(), state, new Arrivals());
   }
 
@@ -129,11 +129,11 @@ public final class EventSource<E> {
   }
 
   public void timeout(Duration time) {
-    limit = new TimeLimit(begin, time, false);
+    limit = new StreamLimit(begin, time, false);
   }
 
   public void endAfter(Duration time) {
-    limit = new TimeLimit(begin, time, true);
+    limit = new StreamLimit(begin, time, true);
     connection.recordUntilHeaders();
   }
 
@@ -176,7 +176,7 @@ public final class EventSource<E> {
 
   private @Nullable E awaitOldest(boolean removes) throws IOException, InterruptedException {
     loadEnd.applyToIteration();
-    TimeLimit read = limitOfRead();
+    StreamLimit read = limitOfRead();
     while (!state.isClosing()) {
       // A step around the reading is waiting for this stream.
       ClientIteration.of(state.iteration()).request(name).mayWait(read.time());
@@ -198,11 +198,11 @@ public final class EventSource<E> {
   }
 
   /** Returns the stream's limit, or the default if nothing else would end a read. */
-  private TimeLimit limitOfRead() {
+  private StreamLimit limitOfRead() {
     if (!limit.isNone() || loadEnd.isFollowed()) {
       return limit;
     }
-    return TimeLimit.byDefault(state.isKept() ? System.nanoTime() : begin);
+    return StreamLimit.byDefault(state.isKept() ? System.nanoTime() : begin);
   }
 
   /** Starts a wait, whose condition passes through the given wrapper. */
@@ -247,7 +247,7 @@ public final class EventSource<E> {
   /** Reconnects a kept stream that has ended, and tries for at most the default time limit. */
   public void resume() throws IOException, InterruptedException {
     connection.recordUntilHeaders();
-    long until = TimeLimit.byDefault(System.nanoTime()).deadline();
+    long until = StreamLimit.byDefault(System.nanoTime()).deadline();
     while (!state.isOpen() && state.isResumable()) {
       if (!advance(until, Waiting.IDLE)) {
         break;
@@ -303,7 +303,7 @@ public final class EventSource<E> {
     boolean isTooLate = limit.isReachedAt(due) || limit.isReachedAt(System.nanoTime());
     // A loss that cannot be repaired in time must not pass as reaching endAfter.
     boolean givesUp = !reconnects.areLeft() || (isTooLate && end.failure() != null);
-    if (givesUp || loadEnd.await(TimeLimit.earlier(due, until), waiting)) {
+    if (givesUp || loadEnd.await(StreamLimit.earlier(due, until), waiting)) {
       finish(end.nanos(), connection.hasStream() ? takeLoss() : end.failure());
     } else if (due - until > 0) {
       return false;
@@ -361,7 +361,7 @@ public final class EventSource<E> {
   }
 
   /** Finishes a stream that has reached a limit. */
-  private void finishAt(TimeLimit reached) throws IOException {
+  private void finishAt(StreamLimit reached) throws IOException {
     finish(reached.deadline(), timedOut(reached));
   }
 
@@ -391,7 +391,7 @@ public final class EventSource<E> {
   }
 
   /** Returns the failure of a stream that has reached a limit, if that is one. */
-  private @Nullable IOException timedOut(TimeLimit reached) {
+  private @Nullable IOException timedOut(StreamLimit reached) {
     String time = Formats.duration(reached.time());
     if (!reached.isNormal()) {
       return new HttpTimeoutException(

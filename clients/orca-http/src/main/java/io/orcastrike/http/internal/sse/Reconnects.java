@@ -29,7 +29,7 @@ final class Reconnects {
    * Returns when to reconnect after an end, or the deadline if that is earlier. A {@code retry}
    * time from the server also applies to later connections.
    */
-  long schedule(End end, TimeLimit limit) {
+  long schedule(End end, StreamLimit limit) {
     if (end.parser().retryMillis() >= 0) {
       delayMillis = end.parser().retryMillis();
     }

@@ -9,16 +9,16 @@ import java.time.Duration;
  *
  * @param isNormal whether reaching the limit is a normal end rather than a timeout
  */
-record TimeLimit(long from, Duration time, boolean isNormal) {
+record StreamLimit(long from, Duration time, boolean isNormal) {
   private static final Duration DEFAULT = Duration.ofMinutes(1);
   private static final Duration FOREVER = Duration.ofDays(36_500);
 
-  static TimeLimit none(long from) {
-    return new TimeLimit(from, FOREVER, true);
+  static StreamLimit none(long from) {
+    return new StreamLimit(from, FOREVER, true);
   }
 
-  static TimeLimit byDefault(long from) {
-    return new TimeLimit(from, DEFAULT, false);
+  static StreamLimit byDefault(long from) {
+    return new StreamLimit(from, DEFAULT, false);
   }
 
   boolean isNone() {

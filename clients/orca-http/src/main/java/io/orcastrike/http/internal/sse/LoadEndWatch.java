@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time, and by the thread that ends the load.
  */
-final class LoadEnd {
+final class LoadEndWatch {
   private final ConversationState<?> state;
   private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
 
@@ -34,7 +34,7 @@ final class LoadEnd {
     IDLE
   }
 
-  LoadEnd(ConversationState<?> state) {
+  LoadEndWatch(ConversationState<?> state) {
     this.state = state;
   }
 
@@ -77,13 +77,13 @@ final class LoadEnd {
   /** Returns the given instant, or when the end closed the stream if that is earlier. */
   long cap(long nanos) {
     Long closed = closedAt;
-    return closed == null ? nanos : TimeLimit.earlier(closed, nanos);
+    return closed == null ? nanos : StreamLimit.earlier(closed, nanos);
   }
 
   /**
    * Returns a future for the end or the limit, whichever is first. Complete it to end its timer.
    */
-  CompletableFuture<Boolean> or(TimeLimit limit) {
+  CompletableFuture<Boolean> or(StreamLimit limit) {
     // A timer costs a thread, and most held streams have no time limit.
     return limit.isNone()
         ? reached.copy()
