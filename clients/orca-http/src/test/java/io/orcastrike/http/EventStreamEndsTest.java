@@ -132,6 +132,23 @@ class EventStreamEndsTest {
   }
 
   @Test
+  void recordsNoStreamAfterAssertionFailsWhileReconnecting() throws Exception {
+    serve("retry: 1\ndata: 1\n\n");
+    HttpCheck onlyOnce =
+        HttpCheck.that(
+            "first call",
+            response -> {
+              assertThat(target.asked()).hasSize(1);
+              return true;
+            });
+    try (EventStream stream = call(it).require(onlyOnce).events("GET", "/s").reconnects(2)) {
+      stream.next();
+      assertThatThrownBy(stream::hasNext).isInstanceOf(AssertionError.class);
+    }
+    assertThat(it.steps()).doesNotContain("s > stream");
+  }
+
+  @Test
   void endsHoldBeforeLateHeadersWithoutFailure() throws Exception {
     target.on("/s", exchange -> awaitProceed());
     try (EventStream stream = call(it).lateHeaders(ofMillis(1)).events("GET", "/s")) {

@@ -333,7 +333,7 @@ public final class EventSource<E> {
       } else {
         stage.set(new Disconnected(new End(limit.cap(now), end.parser(), e)));
       }
-    } catch (InterruptedException | RuntimeException e) {
+    } catch (InterruptedException | RuntimeException | Error e) {
       stage.set(new Finished(null));
       throw e;
     }
