@@ -101,7 +101,8 @@ public final class Client implements AutoCloseable {
    * sending it, so the first path stands for all that differ from it only in their ids.
    */
   public String destination(String path, Reply reply) {
-    String key = PathIds.fold(path);
+    // Folding allocates, and a path without ids is its own key.
+    String key = destinations.containsKey(path) ? path : PathIds.fold(path);
     String masked = destinations.get(key);
     if (masked == null) {
       masked = reply.redirectPath().orElseThrow();
