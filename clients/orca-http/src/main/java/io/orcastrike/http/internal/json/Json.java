@@ -52,7 +52,7 @@ public final class Json {
   }
 
   /**
-   * Tells whether a condition could not read a message because that is no JSON, like a heartbeat. A
+   * Tells whether a condition could not read a message because it is not JSON, like a heartbeat. A
    * failure with a status is about a response that the condition has read, and not about the
    * message.
    */
