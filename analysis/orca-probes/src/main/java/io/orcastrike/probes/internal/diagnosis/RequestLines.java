@@ -36,7 +36,6 @@ final class RequestLines {
   private static final int OVERLOAD = 5;
 
   private final SlowSeconds seconds;
-  private final Queues queues;
   private final Trails trails;
   private final List<ThreadDump> slowDumps = new ArrayList<>();
   private final Map<String, Threads> bySource = new LinkedHashMap<>();
@@ -65,7 +64,6 @@ final class RequestLines {
 
   RequestLines(List<DumpHistory> histories, SlowSeconds seconds, Queues queues) {
     this.seconds = seconds;
-    this.queues = queues;
     this.trails = new Trails(queues);
     Map<DumpHistory, List<ThreadDump>> jvms = new LinkedHashMap<>();
     histories.stream()
