@@ -112,7 +112,7 @@ class LocalRunEndingTest {
     assertThat(report.iterationTotals().balanced()).isTrue();
     Threads.assertGone("orca-");
     assertThat(script.calls("cleanup")).isEqualTo(script.calls("prepare"));
-    assertThat(script.calls("tearDown")).isEqualTo(1);
+    assertThat(script.calls("tearDown")).isEqualTo(script.calls("setUp"));
   }
 
   @Test
