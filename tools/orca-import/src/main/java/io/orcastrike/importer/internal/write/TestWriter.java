@@ -232,9 +232,12 @@ public final class TestWriter {
 
   private String readOrigins() {
     StringBuilder lines = new StringBuilder();
-    String line = "%s = parameters.text(%s, %s);\n";
     origins()
-        .forEach((name, url) -> lines.append(line.formatted(name, literal(name), literal(url))));
+        .forEach(
+            (name, url) ->
+                lines.append(
+                    "%s = parameters.text(%s, %s);\n"
+                        .formatted(name, literal(name), literal(url))));
     return lines.toString();
   }
 
