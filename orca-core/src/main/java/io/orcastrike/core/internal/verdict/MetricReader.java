@@ -1,7 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Metric;
-import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
@@ -22,24 +20,6 @@ sealed interface MetricReader permits ShareReader, StatisticReader, TotalReader 
     RATE,
     /** Events in all. */
     COUNT
-  }
-
-  /** Returns the reader of a threshold on what the drones measure. */
-  static MetricReader of(Threshold threshold, Selector of) {
-    Metric metric = threshold.metric();
-    return switch (metric.kind()) {
-      case LATENCY, DISTRIBUTION, SHARE -> new StatisticReader(threshold, of);
-      case THROUGHPUT, COUNT, COUNTER ->
-          new TotalReader(metric, of, Selection.hasPeriod(threshold));
-      case ERROR_RATE -> new ShareReader.Errors(of, false);
-      case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
-      case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);
-      case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow());
-      case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));
-      case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow());
-      case SLOWDOWN, TARGET, COST, LEDGER, FINAL_CHECK ->
-          throw new IllegalArgumentException("not read from samples: " + metric);
-    };
   }
 
   default Quantity quantity() {

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.core.internal.verdict.Measurements.MIN_CASES;
 
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Schedule;
@@ -36,7 +37,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   /** Creates a tracker with the usual reader of its threshold's metric. */
   ThresholdTracker(Threshold threshold, Origin origin, Selector of) {
-    this(threshold, origin, of, MetricReader.of(threshold, of));
+    this(threshold, origin, of, readerOf(threshold, of));
   }
 
   /**
@@ -133,5 +134,23 @@ final class ThresholdTracker implements ThresholdEvaluator {
     last.seconds =
         run.periods().seconds(makers, LastSeconds.start(run.periods()), Double.POSITIVE_INFINITY);
     return last;
+  }
+
+  /** Returns the reader of a threshold on what the drones measure. */
+  private static MetricReader readerOf(Threshold threshold, Selector of) {
+    Metric metric = threshold.metric();
+    return switch (metric.kind()) {
+      case LATENCY, DISTRIBUTION, SHARE -> new StatisticReader(threshold, of);
+      case THROUGHPUT, COUNT, COUNTER ->
+          new TotalReader(metric, of, Selection.hasPeriod(threshold));
+      case ERROR_RATE -> new ShareReader.Errors(of, false);
+      case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
+      case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);
+      case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow());
+      case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));
+      case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow());
+      case SLOWDOWN, TARGET, COST, LEDGER, FINAL_CHECK ->
+          throw new IllegalArgumentException("not read from samples: " + metric);
+    };
   }
 }
