@@ -244,7 +244,7 @@ record SlowSeconds(
    * @param dumped the second of each dump
    */
   double requestsPerThread(IntStream dumped) {
-    InFlight inFlight = new InFlight(load, failedParts());
+    ConcurrentRequests inFlight = new ConcurrentRequests(load, failedParts());
     ToDoubleFunction<Second> requests = second -> inFlight.at(second.slot.fromSecond());
     double notDelayed = Math.min(mean(fast, requests), mean(slow, requests) / 2);
     double usually = mean(slow, requests) - notDelayed;

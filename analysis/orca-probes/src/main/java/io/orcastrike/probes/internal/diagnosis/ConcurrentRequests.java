@@ -11,11 +11,11 @@ import java.util.TreeMap;
  * Estimates how many requests were in flight in each second. A slot has the time of the requests
  * that ended in it, so that time is spread back to when its slow requests began.
  */
-final class InFlight {
+final class ConcurrentRequests {
   /** By the first second of each slot. */
   private final NavigableMap<Integer, Double> requests = new TreeMap<>();
 
-  InFlight(List<LoadSlot> load, List<Selector> parts) {
+  ConcurrentRequests(List<LoadSlot> load, List<Selector> parts) {
     for (int last = 0; last < load.size(); last++) {
       for (Selector part : parts) {
         spread(load.get(last).part(part), load.subList(0, last + 1));
