@@ -6,7 +6,6 @@ import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.result.Finding.Kind;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Chooses the remedy by the end of a chain, where that says more than the finding's kind. */
 final class Advice {
@@ -97,11 +96,8 @@ final class Advice {
 
   /** A socket whose peer is unknown may lead to the database. */
   private static boolean mayWaitForDatabase(Threads threads) {
-    String description = threads.description();
     return threads.activity() == Activity.SOCKET
-        && Stream.of(Peer.values())
-            .filter(peer -> peer.description().equals(description))
-            .allMatch(Peer::isSqlDatabase);
+        && threads.peer().map(Peer::isSqlDatabase).orElse(true);
   }
 
   private static String ofConnections(Link.Holding holding, Suspect suspect) {

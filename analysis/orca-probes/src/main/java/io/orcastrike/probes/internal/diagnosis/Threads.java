@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.probes.internal.profile.ThreadDump;
@@ -104,9 +105,11 @@ final class Threads {
                 new SampledThread(
                     it.frames(),
                     move.apply(it.site()),
+                    List.of(),
                     it.activity(),
                     it.description(),
                     it.resource(),
+                    it.peer(),
                     it.blocker()),
                 number));
     return moved;
@@ -252,6 +255,11 @@ final class Threads {
   /** Returns their most frequent description. */
   String description() {
     return usual(SampledThread::description).any().description();
+  }
+
+  /** Returns the peer of those with the most frequent description. */
+  Optional<Peer> peer() {
+    return usual(SampledThread::description).any().peer();
   }
 
   /** Returns the handler of most of them; empty if there is none. */

@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.profile;
 
 import io.orcastrike.result.Profile.Frame;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param libraryMethods the labels of those that the site has called, outermost first
  * @param description follows "3 threads were", as in {@code waiting for PostgreSQL}
  * @param resource the name of what it waits for, such as {@code PostgreSQL}; or empty
+ * @param peer what it waits for, if that is a well-known client or server
  * @param blocker a thread that holds what this one waits for, if that is known
  */
 public record SampledThread(
@@ -21,6 +23,7 @@ public record SampledThread(
     Activity activity,
     String description,
     String resource,
+    Optional<Peer> peer,
     @Nullable SampledThread blocker) {
 
   /** The resource of a thread that logs faster than the log's own thread can write. */
@@ -34,7 +37,7 @@ public record SampledThread(
       String description,
       String resource,
       @Nullable SampledThread blocker) {
-    this(frames, site, List.of(), activity, description, resource, blocker);
+    this(frames, site, List.of(), activity, description, resource, Optional.empty(), blocker);
   }
 
   /** Returns the end of the chain of blockers. */
@@ -67,6 +70,7 @@ public record SampledThread(
         activity,
         mask.apply(description),
         mask.apply(resource),
+        peer,
         blocker == null ? null : blocker.masked(mask));
   }
 }

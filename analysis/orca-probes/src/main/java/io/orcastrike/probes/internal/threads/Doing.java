@@ -8,7 +8,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a thread is doing, as far as its own stack tells. */
-record Doing(Activity activity, String description, String resource) {
+record Doing(Activity activity, String description, String resource, Optional<Peer> peer) {
+  Doing(Activity activity, String description, String resource) {
+    this(activity, description, resource, Optional.empty());
+  }
+
   Doing(Activity activity) {
     this(activity, activity.description(), "");
   }
@@ -45,7 +49,7 @@ record Doing(Activity activity, String description, String resource) {
       return parked(stack, hikariPool);
     }
     if (stack.topIs(Role.SOCKET)) {
-      return peer(stack).orElse(new Doing(Activity.SOCKET));
+      return ofPeer(stack).orElse(new Doing(Activity.SOCKET));
     }
     if (stack.topIs(Role.FILE)) {
       return new Doing(Activity.FILE);
@@ -68,16 +72,16 @@ record Doing(Activity activity, String description, String resource) {
       return lock(Call.simpleName(Site.topLevelType(lock.get().frame())));
     }
     if (jdk.has(Role.SOCKET)) {
-      return peer(stack).orElse(new Doing(Activity.SOCKET));
+      return ofPeer(stack).orElse(new Doing(Activity.SOCKET));
     }
 
     if (pool.isPresent()) {
       return pool(stack, pool.get(), hikariPool);
     }
     if (jdk.has(Role.SEMAPHORE)) {
-      return peer(stack).orElse(new Doing(Activity.PERMIT, "waiting for a Semaphore", ""));
+      return ofPeer(stack).orElse(new Doing(Activity.PERMIT, "waiting for a Semaphore", ""));
     }
-    return peer(stack)
+    return ofPeer(stack)
         .orElse(new Doing(jdk.has(Role.FULL_QUEUE) ? Activity.QUEUE : Activity.THREAD));
   }
 
@@ -104,10 +108,12 @@ record Doing(Activity activity, String description, String resource) {
         name);
   }
 
-  private static Optional<Doing> peer(Stack stack) {
+  private static Optional<Doing> ofPeer(Stack stack) {
     return stack.insideLibraries().calls().stream()
         .flatMap(call -> call.peer().stream())
         .findFirst()
-        .map(peer -> new Doing(peer.activity(), peer.description(), peer.resource()));
+        .map(
+            peer ->
+                new Doing(peer.activity(), peer.description(), peer.resource(), Optional.of(peer)));
   }
 }

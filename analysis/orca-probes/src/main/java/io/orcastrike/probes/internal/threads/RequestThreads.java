@@ -270,6 +270,7 @@ final class RequestThreads {
         doing.activity(),
         doing.description(),
         doing.resource(),
+        doing.peer(),
         blocker == null ? null : sample(blocker, depth + 1));
   }
 

@@ -90,7 +90,14 @@ class PlacesTest {
 
   private static SampledThread hashing(String... methods) {
     return new SampledThread(
-        List.of(), HASH.site(), List.of(methods), HASH.activity(), HASH.description(), "", null);
+        List.of(),
+        HASH.site(),
+        List.of(methods),
+        HASH.activity(),
+        HASH.description(),
+        "",
+        HASH.peer(),
+        null);
   }
 
   @Test

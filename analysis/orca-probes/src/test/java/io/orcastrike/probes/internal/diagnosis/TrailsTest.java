@@ -18,6 +18,7 @@ import static io.orcastrike.result.TargetMetric.Kind.NUMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.probes.internal.profile.ThreadDump;
@@ -372,13 +373,16 @@ class TrailsTest {
 
   @Test
   void advisesMovingOnlyCallsToOtherServersOutOfTheTransaction() {
-    assertThat(remedyWhile("waiting for Redis")).contains("out of the transaction");
-    assertThat(remedyWhile("waiting for MySQL")).contains("fewer or faster calls");
-    assertThat(remedyWhile(SOCKET.description())).contains("fewer or faster calls");
+    assertThat(remedyForCallsTo(Optional.of(Peer.REDIS))).contains("out of the transaction");
+    assertThat(remedyForCallsTo(Optional.of(Peer.MYSQL))).contains("fewer or faster calls");
+    assertThat(remedyForCallsTo(Optional.empty())).contains("fewer or faster calls");
   }
 
-  private static String remedyWhile(String doing) {
-    var holder = new SampledThread(RESERVE.frames(), RESERVE.site(), SOCKET, doing, "", null);
+  private static String remedyForCallsTo(Optional<Peer> peer) {
+    String doing = peer.map(Peer::description).orElse(SOCKET.description());
+    var holder =
+        new SampledThread(
+            RESERVE.frames(), RESERVE.site(), List.of(), SOCKET, doing, "", peer, null);
     return first(Map.of(thread("Orders.list", POOL, holder), 200, holder, 10))
         .remedy()
         .orElseThrow();
