@@ -27,6 +27,8 @@ final class VictoriaMetrics implements AutoCloseable {
                 "-httpListenAddr=" + address,
                 "-storageDataPath=" + folder.resolve("data"),
                 "-search.latencyOffset=1ms",
+                // Else a point of a graph that lies in the future repeats the one before it.
+                "-search.maxStepForPointsAdjustment=0s",
                 "-search.disableCache")
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("victoria-metrics.log").toFile())
