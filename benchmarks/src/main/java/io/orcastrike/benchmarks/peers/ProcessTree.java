@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +19,7 @@ final class ProcessTree implements AutoCloseable {
   private static final double TICKS_A_SECOND = 100; // the unit of /proc on every Linux
   private static final int USER_TIME = 11; // index after the name, which may contain spaces
   private static final long PAGE_BYTES = 4_096;
+  private static final Pattern SWITCHES = Pattern.compile("voluntary_ctxt_switches:\\s+(\\d+)");
 
   private final Process process;
 
@@ -48,15 +51,39 @@ final class ProcessTree implements AutoCloseable {
 
   /** Returns the processor time so far of the JIT compilers of its JVMs. */
   double jitSeconds() {
-    double ticks = 0;
+    return threadSeconds(" CompilerThre"); // Linux cuts the name
+  }
+
+  /** Returns the processor time so far of the thread that runs a JVM's serial garbage collector. */
+  double collectorSeconds() {
+    return threadSeconds("VM Thread");
+  }
+
+  /** Returns how often its living threads have left a processor, voluntarily or not. */
+  long contextSwitches() {
+    return readThreads("status").stream()
+        .flatMap(status -> SWITCHES.matcher(status).results())
+        .mapToLong(match -> Long.parseLong(match.group(1)))
+        .sum();
+  }
+
+  private double threadSeconds(String endOfName) {
+    return readThreads("stat").stream()
+        .filter(stat -> stat.contains(endOfName + ")"))
+        .mapToDouble(stat -> ticks(stat, 2) / TICKS_A_SECOND)
+        .sum();
+  }
+
+  /** Reads the file of this name for each thread. */
+  private List<String> readThreads(String name) {
+    List<String> texts = new ArrayList<>();
     for (ProcessHandle one : all()) {
       String[] threads = Path.of("/proc", Long.toString(one.pid()), "task").toFile().list();
       for (String thread : threads == null ? new String[0] : threads) {
-        String stat = read(one, "task/" + thread + "/stat");
-        ticks += stat.contains(" CompilerThre)") ? ticks(stat, 2) : 0; // Linux cuts the name
+        texts.add(read(one, "task/" + thread + "/" + name));
       }
     }
-    return ticks / TICKS_A_SECOND;
+    return texts;
   }
 
   /** Adds up so many of: user time, system time, and the same of children that have ended. */

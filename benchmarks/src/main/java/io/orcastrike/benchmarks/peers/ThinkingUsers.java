@@ -62,9 +62,15 @@ record ThinkingUsers(
       patience.untilFirst(nginx::hasRequests);
       long memory = peakBytes(tree, patience, cold.toSeconds());
       double cpuBefore = tree.cpuSeconds();
+      double jitBefore = tree.jitSeconds();
+      double collectorBefore = tree.collectorSeconds();
+      long switchesBefore = tree.contextSwitches();
       Instant begin = Instant.now();
       memory = Math.max(memory, peakBytes(tree, patience, seconds));
       double cpu = tree.cpuSeconds() - cpuBefore;
+      double jit = tree.jitSeconds() - jitBefore;
+      double collector = tree.collectorSeconds() - collectorBefore;
+      long switches = tree.contextSwitches() - switchesBefore;
       Instant end = Instant.now();
       patience.untilEnded(SLACK);
       long requests = nginx.stop(begin, end).requests();
@@ -81,6 +87,12 @@ record ThinkingUsers(
           requests / planned * 100,
           "cpu",
           cpu / requests * 1e6,
+          "jit",
+          jit / requests * 1e6,
+          "collector",
+          collector / requests * 1e6,
+          "switches",
+          (double) switches / requests,
           "memory",
           memory / 1e6);
     }
@@ -105,6 +117,9 @@ record ThinkingUsers(
         new Column.Of("errors", "errors"),
         new Column.Of("load % of plan", "load"),
         new Column.Of("CPU µs per request", "cpu"),
+        new Column.Of("of it compiling", "jit"),
+        new Column.Of("collecting", "collector"),
+        new Column.Of("context switches", "switches"),
         new Column.Of("memory MB", "memory"),
         new Column.Times("memory × Gatling", "memory", "gatling"));
   }
