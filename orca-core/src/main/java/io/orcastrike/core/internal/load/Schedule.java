@@ -51,6 +51,7 @@ public final class Schedule {
   private final ScenarioMix mix;
   private final Feeders feeders;
   private final Optional<UserCurve> userCurve;
+  private final @Nullable RateCurve rateCurve;
 
   /** The users of the workloads before it in the plan. Its own go to the next drones in turn. */
   private final long usersBefore;
@@ -106,6 +107,7 @@ public final class Schedule {
             : earlier.mix;
     this.feeders = feeders;
     this.userCurve = UserCurve.of(profile, scale);
+    this.rateCurve = profile instanceof ArrivalRate rate ? RateCurve.of(rate, scale) : null;
     this.usersBefore = usersBefore;
     this.planned =
         earlier != null && earlier.profile.equals(profile) ? earlier.planned : plannedArrivals();
@@ -259,9 +261,7 @@ public final class Schedule {
 
   /** Returns the {@linkplain #targetAt target} some seconds after the workload's own start. */
   public double ownTarget(double seconds) {
-    return profile instanceof ArrivalRate rate
-        ? RateCurve.of(rate, scale).rate(seconds)
-        : userCurve().active((long) (seconds * 1e9));
+    return rateCurve != null ? rateCurve.rate(seconds) : userCurve().active((long) (seconds * 1e9));
   }
 
   /** Returns the rate over time, of profiles that have one. */
