@@ -166,11 +166,16 @@ public final class EventStream implements Conversation<EventStream.Event> {
   /**
    * Sends the call again, with {@code Last-Event-ID}, when the test reads, waits or holds and finds
    * that the stream has ended or was lost. It first waits for the server's {@code retry} time, or 3
-   * s. Status 204 ends the stream, and a rejected response fails it. A call without a response is a
-   * failed step, and uses up one reconnect. A loss still counts as one, but does not fail the
-   * iteration.
+   * s. Status 204 ends the stream, and a rejected response fails it. A call without a response uses
+   * up one reconnect. It counts as {@code http retries}, or as a failed step if it was the last. A
+   * loss still counts as one, but does not fail the iteration if the stream resumes.
    *
-   * <p>{@link Http#keep} reconnects, too. Once no reconnect is left, it opens a new stream.
+   * <p>The stream's {@link #timeout} and that of a wait also limit the wait for a reconnect's
+   * headers. {@link #endAfter} and the end of the load do not: the call goes on until its response
+   * or {@link HttpBuilder#firstByteTimeout}, so that a server that hangs fails the stream.
+   *
+   * <p>{@link Http#keep} reconnects, too. It tries for up to a minute, even if the load ends
+   * meanwhile. Once no reconnect is left, it opens a new stream.
    *
    * @param max how many more times; 0 by default
    * @throws IllegalArgumentException if it is negative, or the request body cannot be resent

@@ -4,6 +4,7 @@ import static io.orcastrike.fixtures.Await.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,17 +12,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.http.internal.wire.HttpTimeoutException;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -118,6 +122,50 @@ class EventStreamEndsTest {
     assertThat(it.failedSteps()).containsExactly("s");
     assertThat(it.counters()).containsEntry("http retries", 2L);
     assertThat(it.lostConnections()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(20) // less than firstByteTimeout
+  void endsHangingReconnectAtTimeoutOfStream() throws Exception {
+    EventStream stream = reconnecting(http, () -> {}).timeout(ofSeconds(2));
+    assertThatIOException().isThrownBy(stream::hasNext).isInstanceOf(HttpTimeoutException.class);
+  }
+
+  @Test
+  @Timeout(20) // less than firstByteTimeout
+  void endsHangingReconnectAtTimeoutOfWait() throws Exception {
+    EventStream stream = reconnecting(http, () -> {});
+    assertThatThrownBy(() -> stream.await("w", ofMillis(200), event -> true))
+        .hasMessageContaining("timed out after 200 ms");
+    assertThat(it.failedSteps()).containsExactly("w");
+    assertThat(it.counters()).containsKey("http retries");
+
+    proceed.release(2);
+    assertThat(stream.next().data()).isEqualTo("2");
+  }
+
+  @Test
+  @Tag("slow")
+  void failsWhenReconnectHangsBeyondLoad() throws Exception {
+    try (Http impatient =
+        Protocol.to(target.url()).connectionsPerUser(1).firstByteTimeout(ofSeconds(2)).open()) {
+      EventStream stream = reconnecting(impatient, it::endLoad);
+      assertThatIOException().isThrownBy(stream::hold).withMessageContaining("first byte");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void acceptsReconnectThatIsAnsweredAfterNormalEnd() throws Exception {
+    EventStream stream =
+        reconnecting(
+            http,
+            () ->
+                CompletableFuture.delayedExecutor(2500, TimeUnit.MILLISECONDS)
+                    .execute(proceed::release));
+    assertThat(stream.endAfter(ofSeconds(2)).hasNext()).isFalse();
+    assertThat(it.failedSteps()).isEmpty();
   }
 
   @Test
@@ -302,6 +350,24 @@ class EventStreamEndsTest {
                 throw e.getCause();
               }
             }));
+  }
+
+  /**
+   * Returns a stream that has ended, and whose reconnects get no headers until {@link #proceed}.
+   */
+  private EventStream reconnecting(Http client, Runnable onReconnect) throws Exception {
+    serve("retry: 1\ndata: 1\n\n");
+    EventStream stream = client.user(it).step("s").events("GET", "/s").reconnects(5);
+    stream.next();
+    until(() -> !stream.isOpen());
+    target.on(
+        "/s",
+        exchange -> {
+          onReconnect.run();
+          awaitProceed();
+          Target.answer(exchange, 200, "data: 2\n\n", "Content-Type", TYPE);
+        });
+    return stream;
   }
 
   private void serve(String body) {
