@@ -36,6 +36,10 @@ final class ComparisonWording {
     return "run %s is incomplete: data is missing".formatted(run.info().runId());
   }
 
+  static String endedEarly(RunReport run) {
+    return "run %s failed and ended early".formatted(run.info().runId());
+  }
+
   static String figure(Change change, List<Selector> among) {
     return change.figure() + " of " + Subjects.words(change.key(), among);
   }

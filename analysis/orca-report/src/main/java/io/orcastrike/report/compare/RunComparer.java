@@ -11,6 +11,7 @@ import io.orcastrike.report.internal.redirect.RedirectChanges;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Limits;
 import java.util.ArrayList;
@@ -172,6 +173,11 @@ public final class RunComparer {
 
     List<String> doubts =
         new ArrayList<>(all.stream().flatMap(RunComparer::validityProblems).distinct().toList());
+    all.stream()
+        .filter(run -> run.verdict() == Verdict.FAILED && run.validity() == Validity.PARTIAL)
+        .map(ComparisonWording::endedEarly)
+        .distinct()
+        .forEach(doubts::add);
     if (changes.isEmpty()) {
       doubts.add(ComparisonWording.NO_SHARED_SCENARIO);
     }

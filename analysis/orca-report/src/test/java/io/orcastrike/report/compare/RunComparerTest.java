@@ -13,10 +13,12 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.RunReportDataBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -347,6 +349,25 @@ class RunComparerTest {
     }
     assertThat(compare(good, new SimulatedRun(2).incomplete().report()).outcome())
         .isEqualTo(Outcome.NOT_COMPARABLE);
+  }
+
+  @Test
+  void ratesARunThatEndedEarlyAsNotComparableUnlessItIsWorse() {
+    RunReport aborted = endedEarly(new SimulatedRun(1));
+    Comparison same = compare(aborted, endedEarly(new SimulatedRun(2)));
+    RunReport good = new SimulatedRun(1).report();
+
+    assertThat(same.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+    assertThat(same.doubts().getFirst()).endsWith("failed and ended early");
+    assertThat(compare(aborted, good).outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+    assertThat(compare(good, endedEarly(new SimulatedRun(2).slower(2))).outcome())
+        .isEqualTo(Outcome.WORSE);
+  }
+
+  private static RunReport endedEarly(SimulatedRun run) {
+    return RunReportDataBuilder.builder((RunReportData) run.verdict(Verdict.FAILED).report())
+        .validity(Validity.PARTIAL)
+        .build();
   }
 
   @Test
