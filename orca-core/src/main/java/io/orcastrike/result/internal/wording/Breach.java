@@ -268,10 +268,18 @@ public record Breach(RunReport report, ThresholdResult limit) {
               "no request of %s succeeded after %s"
                   .formatted(quote(it.workload()), Period.clock(it.since()));
           case Fault.ConnectionsLost it ->
-              FaultWording.of(it.lost(), it.total()) + " connections were lost";
+              "%s connections%s were lost"
+                  .formatted(FaultWording.of(it.lost(), it.total()), whose(it));
           case Fault.TooSlow it -> null;
           default -> FaultWording.ALONE.sentence(fault).text();
         });
+  }
+
+  /** Names the scenario, unless no other has connections. */
+  private String whose(Fault.ConnectionsLost lost) {
+    return report.connections().stream().allMatch(each -> each.scenario().equals(lost.scenario()))
+        ? ""
+        : " of " + quote(lost.scenario());
   }
 
   private String at(Fault.Place place) {

@@ -51,6 +51,15 @@ class LostConnectionsTest {
   }
 
   @Test
+  void headlineNamesTheScenarioIfOthersHaveConnections() {
+    ScriptedRun run = losing(7, 10, lostConnections().atMost(0));
+    assertThat(run.report().answer().headline()).contains("7 of 10 connections were lost");
+
+    run.second(s -> s.opened("b", "sse", 10).lost("b", "sse", 3, "reset"));
+    assertThat(run.report().answer().headline()).contains("7 of 10 connections of \"a\" were lost");
+  }
+
+  @Test
   void blamesTargetUnlessDroneWasFrozen() {
     assertThat(losing(0, 10).second(s -> s.late(2_000).lost("a", "websocket", 9, "idle")).state())
         .isEqualTo(State.UNDECIDED);
