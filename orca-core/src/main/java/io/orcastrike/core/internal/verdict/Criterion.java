@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.verdict.MetricReader.Quantity;
 import java.util.Optional;
@@ -42,6 +43,14 @@ record Criterion(Threshold threshold, Selector of, MetricReader reader) {
   /** Tells whether it is a minimum rate or count, which only a whole window or run can fail. */
   boolean isMinimumTotal() {
     return isTotal() && threshold.comparison().isMinimum();
+  }
+
+  /** Tells whether it is a minimum on the highest value, which any later value can still meet. */
+  boolean isMinimumPeak() {
+    Statistic statistic = threshold.metric().statistic().orElse(null);
+    return threshold.comparison().isMinimum()
+        && (statistic instanceof Statistic.Max
+            || (statistic instanceof Statistic.Percentile(double percent) && percent == 100));
   }
 
   /** Tells whether it is a count whose bound applies to each window instead of the whole run. */

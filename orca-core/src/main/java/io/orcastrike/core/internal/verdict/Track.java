@@ -102,6 +102,7 @@ final class Track {
   private boolean abortsOnSum() {
     return criterion.threshold().aborts()
         && !criterion.isMinimumTotal()
+        && !criterion.isMinimumPeak()
         && criterion.hasCases(sum, MIN_CASES) // much cheaper than a percentile
         && figure(sum, MIN_CASES, 0).filter(Figure::fails).isPresent();
   }

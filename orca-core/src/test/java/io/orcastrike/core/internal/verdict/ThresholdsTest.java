@@ -295,6 +295,33 @@ class ThresholdsTest {
   }
 
   @Test
+  void doesNotAbortForAMaximumThatCanStillRise() {
+    UnaryOperator<Slices> low = s -> s.value("v", 1, 1, 1);
+    for (var peak : List.of(Metric.maxOf("v"), Metric.percentileOf("v", 100))) {
+      Threshold minimum = peak.atLeast(50).abort();
+      ScriptedRun run = ScriptedRun.of(minimum).seconds(3, low);
+
+      assertThat(run.aborts()).isFalse();
+      assertThat(run.state()).isEqualTo(State.FAILED);
+      assertThat(run.second(s -> s.value("v", 100)).state()).isEqualTo(State.PASSED);
+      assertThat(ScriptedRun.of(minimum.over(ofSeconds(2))).seconds(2, low).aborts()).isTrue();
+      assertThat(ScriptedRun.of(peak.below(0.5).abort()).second(low).aborts()).isTrue();
+    }
+  }
+
+  @Test
+  void endsAPeriodWithTheLastWindowThatCanBeJudged() {
+    LoadProfile load = users(1).hold(ofSeconds(16));
+    Threshold never = Metric.counter("n").atLeast(1).over(ofSeconds(2));
+    ScriptedRun exact = ScriptedRun.of(load, never).seconds(17, GOOD);
+    ScriptedRun merged =
+        ScriptedRun.of(load, never).seconds(15, GOOD).add(0, GOOD.apply(Slices.of(15, 17)));
+
+    assertThat(exact.period().until()).isEmpty();
+    assertThat(merged.period().until()).hasValue(ofSeconds(15));
+  }
+
+  @Test
   void appliesTheLimitOfACountToEachWindow() {
     ScriptedRun run =
         ScriptedRun.of(Metric.counter("n").below(10).over(ofSeconds(2)))
