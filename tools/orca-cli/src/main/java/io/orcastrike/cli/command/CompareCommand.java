@@ -54,7 +54,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "BEFORE",
-      description = "The baseline: a run's folder or result.json, or a folder of several runs.")
+      description = "The earlier run's folder or result.json, or a folder of several runs.")
   private Path before = Path.of("");
 
   @Parameters(

@@ -39,7 +39,8 @@ public record ConclusionAnswer(Conclusion run) {
   private List<Line> fixOrAccept(BaselineResult result, StyledAnswer answer) {
     NextSteps steps = new NextSteps(run.report().info());
     if (result.isUnreadable()) {
-      return steps.accept("restore the baseline or, after an upgrade of Orca, accept a run");
+      return steps.accept(
+          "restore the baseline or use an Orca that can read it; to begin again, accept a run");
     }
     boolean hasRemedy = comparison().filter(ComparisonAnswer::hasRemedy).isPresent();
     boolean isOnlyStep = !hasRemedy && result.comparison().orElseThrow().outcome() == Outcome.WORSE;
