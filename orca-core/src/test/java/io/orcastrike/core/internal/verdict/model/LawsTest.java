@@ -32,9 +32,14 @@ class LawsTest {
         (run, outage) -> run.reportWith(outage, strict));
   }
 
+  /**
+   * The outage must be what failed the run. If a plan allows all errors and is slightly too slow
+   * anyway, the requests that a longer outage leaves can be fast enough by chance.
+   */
   @Test
   void aLongerOutageNeverPasses() {
     assertNeverPasses(
+        run -> !FAILED.test(run.baseline()),
         FAILED,
         (run, outage) ->
             run.reportWith(
@@ -51,14 +56,21 @@ class LawsTest {
     assertNeverPasses(FAILED, (run, outage) -> run.reportWithLostDrone(outage));
   }
 
-  /** Gives each plan an outage, and checks a variant of the runs that the outage failed. */
   private static void assertNeverPasses(
       Predicate<RunReport> hasFailed, BiFunction<ModelRun, Fault, RunReport> variant) {
+    assertNeverPasses(run -> true, hasFailed, variant);
+  }
+
+  /** Gives each chosen plan an outage, and checks a variant of the runs that then fail. */
+  private static void assertNeverPasses(
+      Predicate<ModelRun> isChosen,
+      Predicate<RunReport> hasFailed,
+      BiFunction<ModelRun, Fault, RunReport> variant) {
     int checked = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       ModelRun run = ModelRun.of(seed);
       Fault outage = outage(new SplittableRandom(seed).split(), run.design());
-      if (!run.hasPeriod() && hasFailed.test(run.reportWith(outage))) {
+      if (!run.hasPeriod() && isChosen.test(run) && hasFailed.test(run.reportWith(outage))) {
         checked++;
         assertThat(variant.apply(run, outage).verdict())
             .as("%s instead of the fault of %s", outage, run)
