@@ -170,12 +170,12 @@ public final class EventStream implements Conversation<EventStream.Event> {
    * up one reconnect. It counts as {@code http retries}, or as a failed step if it was the last. A
    * loss still counts as one, but does not fail the iteration if the stream resumes.
    *
-   * <p>The stream's {@link #timeout} and that of a wait also limit the wait for a reconnect's
-   * headers. {@link #endAfter} and the end of the load do not: the call goes on until its response
-   * or {@link HttpBuilder#firstByteTimeout}, so that a server that hangs fails the stream.
+   * <p>A reconnect that has begun goes on until its response or a timeout of the client, such as
+   * {@link HttpBuilder#firstByteTimeout}. So if the server hangs, a read, wait or hold can last
+   * beyond its own limit, and then fails.
    *
-   * <p>{@link Http#keep} reconnects, too. It tries for up to a minute, even if the load ends
-   * meanwhile. Once no reconnect is left, it opens a new stream.
+   * <p>{@link Http#keep} reconnects, too. It starts attempts for up to a minute, even if the load
+   * ends meanwhile. Once no reconnect is left, it opens a new stream.
    *
    * @param max how many more times; 0 by default
    * @throws IllegalArgumentException if it is negative, or the request body cannot be resent

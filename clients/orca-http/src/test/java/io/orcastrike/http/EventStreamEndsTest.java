@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.http.internal.wire.HttpTimeoutException;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
@@ -122,27 +121,6 @@ class EventStreamEndsTest {
     assertThat(it.failedSteps()).containsExactly("s");
     assertThat(it.counters()).containsEntry("http retries", 2L);
     assertThat(it.lostConnections()).isEmpty();
-  }
-
-  @Test
-  @Tag("slow")
-  @Timeout(20) // less than firstByteTimeout
-  void endsHangingReconnectAtTimeoutOfStream() throws Exception {
-    EventStream stream = reconnecting(http, () -> {}).timeout(ofSeconds(2));
-    assertThatIOException().isThrownBy(stream::hasNext).isInstanceOf(HttpTimeoutException.class);
-  }
-
-  @Test
-  @Timeout(20) // less than firstByteTimeout
-  void endsHangingReconnectAtTimeoutOfWait() throws Exception {
-    EventStream stream = reconnecting(http, () -> {});
-    assertThatThrownBy(() -> stream.await("w", ofMillis(200), event -> true))
-        .hasMessageContaining("timed out after 200 ms");
-    assertThat(it.failedSteps()).containsExactly("w");
-    assertThat(it.counters()).containsKey("http retries");
-
-    proceed.release(2);
-    assertThat(stream.next().data()).isEqualTo("2");
   }
 
   @Test

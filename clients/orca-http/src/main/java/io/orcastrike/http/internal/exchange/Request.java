@@ -76,10 +76,6 @@ public record Request(
     return new Request(route, hop.to(target), changed, body, timeouts, upgrade, mask);
   }
 
-  public Request withTimeouts(Timeouts other) {
-    return new Request(route, hop, headers, body, other, upgrade, mask);
-  }
-
   public Request withMask(TokenMask other) {
     return new Request(route, hop, headers, body, timeouts, upgrade, other);
   }

@@ -15,7 +15,6 @@ import io.orcastrike.http.internal.call.ReplyException;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.exchange.DecodedBody;
 import io.orcastrike.http.internal.exchange.Reply;
-import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.session.Client;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
@@ -144,16 +143,14 @@ final class EventCall implements Receiver {
    *
    * @param isLast whether a failure ends the stream, even if it is no {@linkplain #isRejection
    *     rejection}
-   * @param maxNanos shortens the timeout for the response's headers
    */
-  void resume(String id, boolean isLast, long maxNanos) throws IOException, InterruptedException {
+  void resume(String id, boolean isLast) throws IOException, InterruptedException {
     hasAttemptsLeft = !isLast;
     lastId = id;
     reader = null;
     phase.set(Phase.CALLING);
     String header = id.isEmpty() ? null : new String(id.getBytes(UTF_8), ISO_8859_1);
-    Request request = call.request().withHeader("Last-Event-ID", header);
-    send(call.withRequest(request.withTimeouts(request.timeouts().withFirstByteWithin(maxNanos))));
+    send(call.withRequest(call.request().withHeader("Last-Event-ID", header)));
   }
 
   /** A test that stops waiting for late headers does not fail the step. */

@@ -310,23 +310,12 @@ public final class EventSource<E> {
     } else if (isTooLate) {
       finishAt(limit);
     } else {
-      reconnect(end, nanosUntilTimeout(until, waiting));
+      reconnect(end);
     }
     return true;
   }
 
-  /**
-   * Returns the time until the test's call fails whatever the server does. A normal end sets no
-   * such time, since only the outcome of a reconnect tells a healthy server from one that hangs.
-   */
-  private long nanosUntilTimeout(long until, Waiting waiting) {
-    long now = System.nanoTime();
-    long ofStream = limit.isNormal() ? Long.MAX_VALUE : limit.deadline() - now;
-    boolean hasOwnTimeout = waiting == Waiting.FOR_EVENT && until != limit.deadline();
-    return hasOwnTimeout ? Math.min(ofStream, until - now) : ofStream;
-  }
-
-  private void reconnect(End end, long maxNanos) throws IOException, InterruptedException {
+  private void reconnect(End end) throws IOException, InterruptedException {
     countIncomplete(end);
     if (connection.hasStream() && state.isLost()) {
       recordStream(end.nanos(), takeLoss());
@@ -335,7 +324,7 @@ public final class EventSource<E> {
     boolean isLast = !reconnects.areLeft();
     stage.set(new Receiving());
     try {
-      connection.resume(end.parser().lastId(), isLast, maxNanos);
+      connection.resume(end.parser().lastId(), isLast);
     } catch (IOException e) {
       long now = System.nanoTime();
       if (isLast || EventCall.isRejection(e)) {

@@ -60,14 +60,6 @@ public record Timeouts(
     return new Timeouts(waiting, connect, tls, timeout, body, timeout);
   }
 
-  /** Returns a copy that waits at most this long for the first byte, rounded up to 1 ms. */
-  public Timeouts withFirstByteWithin(long nanos) {
-    Duration time = Duration.ofMillis(Math.max(1, Math.ceilDiv(nanos, 1_000_000)));
-    return time.compareTo(firstByte) < 0
-        ? new Timeouts(waiting, connect, tls, time, body, call)
-        : this;
-  }
-
   public Duration shortest() {
     return Stream.of(waiting, connect, tls, firstByte, body, whole())
         .min(naturalOrder())
