@@ -244,7 +244,10 @@ public final class Threshold {
     return when.over;
   }
 
-  /** Aborts the run as soon as this threshold is breached. */
+  /**
+   * Aborts the run as soon as this threshold is breached. Without a window, the figure so far is
+   * judged, but a minimum on a count, a throughput or a highest value waits for the end of the run.
+   */
   @CheckReturnValue
   public Threshold abort() {
     return with(new When(from(), until(), over(), true));

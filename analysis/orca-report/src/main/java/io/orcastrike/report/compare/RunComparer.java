@@ -173,6 +173,7 @@ public final class RunComparer {
 
     List<String> doubts =
         new ArrayList<>(all.stream().flatMap(RunComparer::validityProblems).distinct().toList());
+    // Only a doubt: what a run measured before it was aborted can still show that it is worse.
     all.stream()
         .filter(run -> run.verdict() == Verdict.FAILED && run.validity() == Validity.PARTIAL)
         .map(ComparisonWording::endedEarly)
