@@ -66,6 +66,7 @@ start() {
 
 # ended NAME: waits until it has ended, and sets status to how.
 ended() {
+  timeout 180 tail --pid "${pid_of[$1]}" -f /dev/null || fail "$1 did not end within 180 s: $(tail -n 5 "$work/$1.log")"
   status=0
   wait "${pid_of[$1]}" || status=$?
   unset "pid_of[$1]"
@@ -84,6 +85,7 @@ await() {
 # start_unit HOST UNIT INSTANCE OPTIONS: starts what the unit says, in its environment; what it writes is in INSTANCE.log.
 # Its credentials are those in the folder etc/USER, where ORCA_REDIS_USER names the user.
 start_unit() {
+  rm -f "$work/$3.log" # or the caller could still read the log of the previous process
   (become_unit "$@") >"$work/$3.log" 2>&1 &
   pid_of[$3]=$!
 }
@@ -91,7 +93,7 @@ start_unit() {
 become_unit() {
   local host=$1 file="$units/$2@.service" instance=$3 line words
   local state=$work/state/$instance cache=$work/cache/$instance
-  local known=(-e "s,%i,$instance,g" -e "s,%d,$work/etc/$ORCA_REDIS_USER,g" -e "s,/opt/orca/,$orca/,g")
+  local known=(-e "s,%l,$host,g" -e "s,%i,$instance,g" -e "s,%d,$work/etc/$ORCA_REDIS_USER,g" -e "s,/opt/orca/,$orca/,g")
   known+=(-e "s,%S/orca/[a-z]*-$instance,$state,g" -e "s,%C/orca/[a-z]*-$instance,$cache,g")
   while IFS= read -r line; do export "${line?}"; done < <(sed -n 's/^Environment=//p' "$file" | sed "${known[@]}")
   line=$(sed -n 's/^ExecStart=//p' "$file" | sed "${known[@]}" -e "s,\$ORCA_[A-Z]*_OPTIONS,$4,")

@@ -36,7 +36,7 @@ lost() {
   ended "$run"
   # INCONCLUSIVE, or INVALID where this machine is too busy to be believed: 98 is both.
   must "exit code of $run" "$status" 98
-  must "reasons of $run" "$(result "$run" '.reasons[]' | grep -c "without $drone, .* undelivered")" 1
+  must "reasons of $run" "$(result "$run" '.reasons[]' | grep -c "without $drone-$drone, .* undelivered")" 1
   must "balance of $run" "$(result "$run" '.totals | .planned - .started - .undelivered - .notReached
     - ([.dropped[]] | add)')" 0
   must "visits of $run that were duplicated" "$(twice "$run")" 0
@@ -48,6 +48,8 @@ lost() {
     fail "$drone kept running for $((last - cut)) ms without its leader"
   fi
   say "$run: $(result "$run" '.reasons[0]'); its last visit was due $((last - cut)) ms after the cut"
+  next_drones d1 d2 d3
   lead "after-$run" shop 3 '--param length=2s'
   complete "after-$run" d1 d2 d3
+  next_drones d1 d2 d3
 }

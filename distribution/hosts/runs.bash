@@ -20,7 +20,8 @@ redis_up() {
   await redis 'Ready to accept connections' 10
 }
 
-# drone HOST TEAM [USER]: starts one on that host, as that user of the Redis.
+# drone HOST TEAM [USER]: starts one on that host, as that user of the Redis. The instance is named after the
+# host, so the unit names the drone HOST-HOST.
 drone() {
   ORCA_REDIS_USER=${3:-$2-drone} start_unit "$1" orca-drone "$1" "--on redis://redis --namespace $2 \
 --trust $work/etc/leader.pub --accept-inline --time-scale $time_scale"
@@ -39,6 +40,17 @@ ready() {
     if [ "$tenths" = 0 ]; then fail "$1 was not ready within a minute: $(tail -n 4 "$work/$1.log")"; fi
     sleep 0.1
   done
+}
+
+# next_drones HOST…: each drone of the team shop exits after its run, and a new one takes its place, as under systemd.
+next_drones() {
+  local host
+  for host in "$@"; do
+    ended "$host"
+    must "exit code of $host after its run ($(tail -n 4 "$work/$host.log"))" "$status" 0
+    drone "$host" shop
+  done
+  for host in "$@"; do ready "$host" shop; done
 }
 
 # lead RUN TEAM QUORUM OPTIONS: starts the leader of a run. All hosts share the processors of this machine, which may be
@@ -69,12 +81,12 @@ complete() {
   ended "$run"
   must "exit code of $run ($(result "$run" '.reasons[]' 2>&1 || tail -n 3 "$work/$run.log"))" "$status" 0
   must "verdict of $run" "$(result "$run" '.verdict')" PASSED
-  must "team of $run" "$(result "$run" '.drones[].name' | sort | xargs)" "$*"
+  must "team of $run" "$(result "$run" '.drones[].name' | cut -d- -f1 | sort | xargs)" "$*"
   must "visits of $run" "$(seen "$run" | wc -l)" "$(result "$run" .totals.planned)"
   must "visits of $run that were duplicated" "$(twice "$run")" 0
   for drone in "$@"; do
     must "visits by $drone of $run" "$(seen "$run" "$drone" | wc -l)" \
-      "$(result "$run" ".drones[] | select(.name == \"$drone\") | .totals.succeeded")"
+      "$(result "$run" ".drones[] | select(.name == \"$drone-$drone\") | .totals.succeeded")"
   done
   say "$run: $(result "$run" '"\(.verdict), \(.totals.started) visits by \(.drones | length) drones, the same at the target, " +
     "begun within \([.drones[].startSkewMicros | numbers] | max - min | . / 10 | round / 100) ms of each other, by clocks known to " +
