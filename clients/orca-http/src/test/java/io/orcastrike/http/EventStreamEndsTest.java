@@ -126,10 +126,30 @@ class EventStreamEndsTest {
   @Test
   @Tag("slow")
   void failsWhenReconnectHangsBeyondLoad() throws Exception {
-    try (Http impatient =
-        Protocol.to(target.url()).connectionsPerUser(1).firstByteTimeout(ofSeconds(2)).open()) {
+    try (Http impatient = impatient()) {
       EventStream stream = reconnecting(impatient, it::endLoad);
       assertThatIOException().isThrownBy(stream::hold).withMessageContaining("first byte");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void failsWhenReconnectHangsBeyondTimeoutOfStream() throws Exception {
+    try (Http impatient = impatient()) {
+      EventStream stream = reconnecting(impatient, () -> {}).timeout(ofSeconds(2));
+      assertThatIOException().isThrownBy(stream::hasNext).withMessageContaining("first byte");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void failsWhenReconnectHangsBeyondTimeoutOfWait() throws Exception {
+    try (Http impatient = impatient()) {
+      EventStream stream = reconnecting(impatient, () -> {});
+      assertThatThrownBy(() -> stream.await("w", ofSeconds(2), event -> true))
+          .hasMessageContaining("timed out after 2 s");
+      assertThat(it.failedSteps()).containsExactly("w");
+      assertThat(it.counters()).containsEntry("http retries", 1L);
     }
   }
 
@@ -381,5 +401,9 @@ class EventStreamEndsTest {
     } catch (InterruptedException e) {
       throw new IOException(e);
     }
+  }
+
+  private Http impatient() {
+    return Protocol.to(target.url()).connectionsPerUser(1).firstByteTimeout(ofSeconds(3)).open();
   }
 }
