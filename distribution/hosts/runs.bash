@@ -27,30 +27,22 @@ drone() {
 --trust $work/etc/leader.pub --accept-inline --time-scale $time_scale"
 }
 
-# ready HOST TEAM: waits until its drone waits for runs. As the unit does, it starts one anew that found no Redis.
-ready() {
-  local tenths=600
-  until grep -qs 'waiting for runs' "$work/$1.log"; do
-    if ! kill -0 "${pid_of[$1]}" 2>/dev/null; then
-      ended "$1"
-      must "exit code of $1 ($(tail -n 4 "$work/$1.log"))" "$status" 3
-      drone "$1" "$2"
-    fi
-    tenths=$((tenths - 1))
-    if [ "$tenths" = 0 ]; then fail "$1 was not ready within a minute: $(tail -n 4 "$work/$1.log")"; fi
-    sleep 0.1
-  done
+ready() { await "$1" 'waiting for runs' 60; }
+
+# served HOST: its drone exits normally after its run.
+served() {
+  ended "$1"
+  must "exit code of $1 after its run ($(tail -n 4 "$work/$1.log"))" "$status" 0
 }
 
 # next_drones HOST…: each drone of the team shop exits after its run, and a new one takes its place, as under systemd.
 next_drones() {
   local host
   for host in "$@"; do
-    ended "$host"
-    must "exit code of $host after its run ($(tail -n 4 "$work/$host.log"))" "$status" 0
+    served "$host"
     drone "$host" shop
   done
-  for host in "$@"; do ready "$host" shop; done
+  for host in "$@"; do ready "$host"; done
 }
 
 # lead RUN TEAM QUORUM OPTIONS: starts the leader of a run. All hosts share the processors of this machine, which may be
@@ -74,7 +66,7 @@ must() { # WHAT ACTUAL EXPECTED
   if [ "$2" != "$3" ]; then fail "$1: expected $3, was $2"; fi
 }
 
-# complete RUN TEAM… : it passed, with all of its team, and result and target tell the same, drone by drone.
+# complete RUN HOST…: it passed, with the drones of these hosts, and result and target tell the same, drone by drone.
 complete() {
   local run=$1 drone
   shift
