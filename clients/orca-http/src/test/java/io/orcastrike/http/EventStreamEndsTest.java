@@ -129,6 +129,7 @@ class EventStreamEndsTest {
     try (Http impatient = impatient()) {
       EventStream stream = reconnecting(impatient, it::endLoad);
       assertThatIOException().isThrownBy(stream::hold).withMessageContaining("first byte");
+      assertThat(it.counters()).containsEntry("http retries", 1L);
     }
   }
 
@@ -138,6 +139,7 @@ class EventStreamEndsTest {
     try (Http impatient = impatient()) {
       EventStream stream = reconnecting(impatient, () -> {}).timeout(ofSeconds(2));
       assertThatIOException().isThrownBy(stream::hasNext).withMessageContaining("first byte");
+      assertThat(it.counters()).containsEntry("http retries", 1L);
     }
   }
 
