@@ -142,6 +142,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <runOrder>reversealphabetical</runOrder>
+          <systemPropertyVariables>
+            <!-- Unloading a load test's Netty would break the gRPC servers in this JVM. See docs/guides/embed.md. -->
+            <io.grpc.netty.shaded.io.netty.transport.noNative>true</io.grpc.netty.shaded.io.netty.transport.noNative>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
