@@ -449,7 +449,7 @@ class GrpcRunTest {
     return repository.deploy(test, jar(Path.of("target/test-classes"), file -> true));
   }
 
-  /** Unloading a second copy of Netty's native code would disable the copy of the other tests. */
+  /** Copies a jar without its native code, whose unloading would break Netty for later tests. */
   private static byte[] withoutNativeCode(Path library) throws IOException {
     try (FileSystem files = FileSystems.newFileSystem(library)) {
       return jar(files.getPath("/"), file -> !file.startsWith("/META-INF/native"));
