@@ -11,6 +11,7 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +44,7 @@ public record Period(
     return limit
         .period()
         .filter(any -> limit.state() == State.FAILED)
-        .flatMap(it -> of(report, it, earliestEnd(report, limit)))
+        .flatMap(it -> of(report, it, limit))
         .filter(it -> it.until.isEmpty() || !onlySeemsOver(report, Limits.worst(limit)));
   }
 
@@ -64,7 +65,8 @@ public record Period(
     return judged.succeeded() == 0 || 2 * ofLeavers > judged.failed();
   }
 
-  private static Optional<Period> of(RunReport report, FailurePeriod failed, Duration earliest) {
+  private static Optional<Period> of(
+      RunReport report, FailurePeriod failed, ThresholdResult limit) {
     Duration end = loadEnd(report);
     Duration from = failed.from();
     Optional<Fault.Stall> stall =
@@ -76,7 +78,7 @@ public record Period(
     Duration slack = Collections.min(List.of(SLACK, failed.until().orElse(end).minus(from)));
     return Optional.of(
         new Period(
-            Optional.of(from).filter(it -> it.compareTo(earliest.plus(slack)) > 0),
+            beganAtStart(report, limit, from, slack) ? Optional.empty() : Optional.of(from),
             failed.until().filter(it -> !isNear(it, end)),
             wasOnce && failed.recovered(),
             report.info().peak().with(failed.arrivalRate(), failed.users()),
@@ -84,10 +86,32 @@ public record Period(
             failed.bursts()));
   }
 
-  /** A request counts when it ends, so no failure can show before the fastest one has ended. */
-  private static Duration earliestEnd(RunReport report, ThresholdResult limit) {
+  /**
+   * A request counts when it ends. So no failure can show before the fastest request has ended, and
+   * a failure that slow requests show began when they did.
+   */
+  private static boolean beganAtStart(
+      RunReport report, ThresholdResult limit, Duration from, Duration slack) {
     Stats requests = limit.step().map(report.measured()::step).orElse(report.measured());
-    return loadStart(report).plus(requests.includingFailures().min().orElse(Duration.ZERO));
+    Duration shown = from.minus(loadStart(report));
+    Duration fastest = requests.includingFailures().min().orElse(Duration.ZERO);
+    // The timeline has the times of all names together.
+    Duration slowest =
+        Collections.min(List.of(slowestAt(report, from), requests.max().orElse(Duration.ZERO)));
+    return shown.compareTo(
+            (limit.kind() == Threshold.Kind.LATENCY
+                    ? Collections.max(List.of(fastest, slowest))
+                    : fastest)
+                .plus(slack))
+        <= 0;
+  }
+
+  private static Duration slowestAt(RunReport report, Duration time) {
+    return report.timeline().stream()
+        .filter(each -> each.toSecond() > time.toSeconds())
+        .findFirst()
+        .map(each -> Duration.of(each.requestTimesMicros().max().orElse(0), ChronoUnit.MICROS))
+        .orElse(Duration.ZERO);
   }
 
   /** Returns when the measured load began. */
