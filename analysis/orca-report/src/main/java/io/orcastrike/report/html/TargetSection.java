@@ -17,18 +17,13 @@ import io.orcastrike.result.RunReport;
  */
 final class TargetSection {
   private static final String HEADING = "Inside the target";
-  private static final int MAX_STATEMENTS = 20;
-  private static final int MAX_STATEMENT = 600;
 
   private TargetSection() {}
 
   static void write(HtmlWriter html, RunReport report) {
     Lanes lanes = report.timeline().isEmpty() ? Lanes.NONE : Lanes.of(report);
     Table<CostResult> costs = CostTables.of(report.costs());
-    if (lanes.all().isEmpty()
-        && report.profiles().isEmpty()
-        && costs.rows().isEmpty()
-        && report.statements().isEmpty()) {
+    if (lanes.all().isEmpty() && report.profiles().isEmpty() && costs.rows().isEmpty()) {
       return;
     }
     html.section("target", HEADING);
@@ -42,11 +37,6 @@ final class TargetSection {
     }
     report.profiles().forEach(profile -> profile(html, profile, flamesId(report, profile)));
     HtmlTable.write(html, "costs-table", "The target's cost per iteration", costs);
-    HtmlTable.write(
-        html,
-        "statements-table",
-        "The heaviest statements",
-        CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
     html.end();
   }
 
