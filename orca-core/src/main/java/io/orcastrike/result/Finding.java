@@ -4,6 +4,8 @@ import io.orcastrike.api.Experimental;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something in the system under test that coincided with slow responses. It need not be the cause.
@@ -18,9 +20,22 @@ public interface Finding {
   /** Returns a few clauses that support it. The wording may change. */
   List<String> evidence();
 
-  /** Returns the culprit and the evidence, as lines that are separated by {@code \n}. */
+  /**
+   * Returns a clause for each of the heaviest SQL statements, if this is the first finding that
+   * uses a watched database. They may come from any code. The wording may change.
+   */
+  default List<String> statements() {
+    return List.of();
+  }
+
+  /**
+   * Returns the culprit, the evidence and the statements, as lines that are separated by {@code
+   * \n}.
+   */
   default String text() {
-    return evidence().isEmpty() ? culprit() : culprit() + "\n" + String.join("\n", evidence());
+    return Stream.of(List.of(culprit()), evidence(), statements())
+        .flatMap(List::stream)
+        .collect(Collectors.joining("\n"));
   }
 
   /**

@@ -169,9 +169,8 @@ public interface RunReport {
   List<TargetSeries> targetSeries();
 
   /**
-   * Returns why responses were slow: any deadlock, then what accounts for at least half of the
-   * delayed requests, or else a capacity that was used up, and then at most one finding on garbage
-   * collection and a lack of processors.
+   * Returns why responses were slow: any deadlock, and then the largest causes, the most important
+   * first. At most one finding is on garbage collection and a lack of processors.
    */
   @Experimental
   List<Finding> findings();

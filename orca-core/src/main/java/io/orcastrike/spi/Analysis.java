@@ -11,7 +11,6 @@ import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.TargetSeries;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Explains a run from what its {@linkplain Probe probes} have recorded. The module {@code
@@ -35,15 +34,16 @@ public interface Analysis {
    *
    * @param load the slots after the warm-up, in order
    * @param series of all probes, with a point for each slot; they include the warm-up
-   * @param failed the scenarios and steps in which a threshold on time or throughput failed. {@link
-   *     Selector#ALL} stands for any other such threshold
+   * @param failed the {@linkplain LoadSlot#parts parts} in which a threshold on time or throughput
+   *     failed. {@link Selector#ALL} stands for any other such threshold. The value is the lowest
+   *     limit on a request's time that the part broke, in seconds, or infinity if it broke none
    * @param countedUntil for the name of each cost, the second of the run at which counting ended
    */
   @Experimental
   record Run(
       List<LoadSlot> load,
       List<TargetSeries> series,
-      Set<Selector> failed,
+      Map<Selector, Double> failed,
       List<CostResult> costs,
       Map<String, Double> countedUntil) {}
 

@@ -41,7 +41,10 @@ public interface LoadSlot {
    */
   int slowSeconds();
 
-  /** Returns the same three figures for each scenario and step with a threshold of its own. */
+  /**
+   * Returns the same three figures for each scenario and step with a threshold of its own, and for
+   * the slot's 20 slowest request names. Those have the scope {@link Selector.Scope#EACH_REQUEST}.
+   */
   Map<Selector, Part> parts();
 
   /**
@@ -56,11 +59,14 @@ public interface LoadSlot {
     }
   }
 
-  /** Returns the figures of one of the {@link #parts}, or of {@link Selector#ALL}; else zeros. */
+  /**
+   * Returns the figures of one of the {@link #parts}, or of {@link Selector#ALL}. Any other part
+   * has no time.
+   */
   default Part part(Selector of) {
     return of.equals(Selector.ALL)
         ? new Part(latency(), waited(), slowSeconds())
-        : parts().getOrDefault(of, new Part(0, 0, 0));
+        : parts().getOrDefault(of, new Part(0, 0, seconds()));
   }
 
   /** Returns the slot's length. */

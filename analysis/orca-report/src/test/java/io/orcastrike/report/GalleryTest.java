@@ -445,6 +445,33 @@ class GalleryTest {
   }
 
   @Test
+  void offersAWarmUpIfOnlyTheFirstCallsWereSlow() throws Exception {
+    plan.load("visitors", users(4).hold(ofSeconds(10)))
+        .scenario(
+            "visit",
+            it -> {
+              call(it, "home", run.millis() < 2_000 ? 2_200 : 4);
+              it.pause(ofSeconds(2));
+            })
+        .threshold(p95().eachRequest().below(ofSeconds(1)));
+
+    RunReportDataBuilder report = report();
+    TargetMetric locks =
+        new TargetMetric("shop", "locks", TargetMetric.Kind.WAITING, "waiting")
+            .withCause(Finding.Kind.LOCK);
+
+    assertAnswer("failed-first-calls", report);
+    assertThat(
+            report
+                .findings(List.of(FindingData.builder("a lock", locks, 1).build()))
+                .build()
+                .answer()
+                .next()
+                .toString())
+        .containsSubsequence("warmUp(", "If it is not", "locked block");
+  }
+
+  @Test
   void failsOnAStall() throws Exception {
     plan.load("clerks", users(5).hold(ofSeconds(30)))
         .scenario("work", it -> call(it, "search", run.millis() / 1_000 == 14 ? 7_000 : 200))

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 public record FindingData(
     String culprit,
     List<String> evidence,
+    List<String> statements,
     Optional<String> remedy,
     Finding.Kind kind,
     Optional<String> method,
@@ -21,9 +22,10 @@ public record FindingData(
     TargetMetric metric,
     double share)
     implements Finding {
-  /** Copies the list. */
+  /** Copies the lists. */
   public FindingData {
     evidence = List.copyOf(evidence);
+    statements = List.copyOf(statements);
   }
 
   /** Begins a finding with the kind of its metric. */
@@ -40,6 +42,7 @@ public record FindingData(
     return new FindingData(
         it.culprit(),
         it.evidence(),
+        it.statements(),
         it.remedy(),
         it.kind(),
         it.method(),

@@ -128,6 +128,42 @@ class IncidentsTest {
   }
 
   @Test
+  void ranksSeveralFaultsWithTheHeaviestStatements() throws Exception {
+    assertThat(cause("jhipster-several"))
+        .containsSubsequence(
+            "% of the delay was in OperationRepository",
+            "% of the delay was in BankAccountRepository",
+            "order by o1_0.date",
+            "select count",
+            "10,000 rows");
+    assertThat(next("jhipster-several")).contains("the heaviest statement", "index");
+  }
+
+  @Test
+  void explainsThePageThatBrokeItsLimit() throws Exception {
+    assertThat(cause("jhipster-accounts"))
+        .contains("from bank_account")
+        .doesNotContain("OperationRepository");
+    assertThat(next("jhipster-accounts")).contains("fetch fewer rows");
+  }
+
+  @Test
+  void namesContentionAndThenTheCode() throws Exception {
+    assertThat(cause("petclinic-busy"))
+        .containsSubsequence(
+            "other processes", "ResourceUrlEncodingFilter", "OwnerController", "last_name like");
+    assertThat(next("petclinic-busy")).containsSubsequence("another machine", "a setting");
+  }
+
+  @Test
+  void keepsTheCallerOfALibrarysLockInTheFlameGraph() throws Exception {
+    assertThat(report("petclinic-links").profiles().getFirst().stacks())
+        .filteredOn(stack -> stack.activity().contains("UrlJarFiles"))
+        .anyMatch(stack -> stack.frames().stream().anyMatch(at -> at.method().equals("encodeURL")));
+    assertThat(next("petclinic-links")).doesNotContain("locked block");
+  }
+
+  @Test
   void knowsThatAppenderIsAsynchronousAlready() throws Exception {
     assertThat(cause("async-log")).contains("Payments.pay");
     assertThat(next("async-log")).contains("its queue is full");
@@ -163,6 +199,9 @@ class IncidentsTest {
           async-executor, QuoteService.quote, limit of 8 threads, so let more of them work
           nested-transaction, TicketService.assign, a second connection, REQUIRES_NEW
           keycloak-login, Argon2, using the CPU, add processors
+          petclinic-links, ResourceUrlEncodingFilter, held a lock, inside a library
+          petclinic-search, findPaginatedForOwnersLastName, last_name like, explain analyze
+          jhipster-count, OperationRepository, select count, explain analyze
           """)
   void advisesByTheEndOfTheChain(String name, String place, String fact, String advice)
       throws Exception {
@@ -205,7 +244,7 @@ class IncidentsTest {
           reverse-dns  | EVENT_LOOP      | getHostByAddr                 | off the event loop
           hidden-retry | SLEEP           | HttpRequestRetryExec          | retry
           one-replica  | SLEEP           | on 127.0.0.1:26012            | retry
-          jwks         | LOCK            | CachingJWKSetSource           | locked block
+          jwks         | LOCK            | CachingJWKSetSource           | inside a library
           http-leak    | CONNECTION_LEAK | AbstractConnPool              | try-with-resources
           auto-flush   | CPU             | flushEntities                 | read-only
           pinned       | CARRIER_THREAD  | Partners.price                | ReentrantLock

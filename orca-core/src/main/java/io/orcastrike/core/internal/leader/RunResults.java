@@ -99,7 +99,7 @@ public final class RunResults {
     target.add(
         interval,
         second.counts().times(key -> key.kind() == SeriesKey.Kind.REQUEST),
-        parts.times(second));
+        target.hasSeries() ? parts.times(second) : Map.of());
     seconds.accept(interval);
   }
 

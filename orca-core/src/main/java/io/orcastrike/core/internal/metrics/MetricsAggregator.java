@@ -230,6 +230,16 @@ public final class MetricsAggregator {
     return sum.build();
   }
 
+  /** Merges like {@link #times(Predicate)}, but looks only at the series of one step. */
+  public Distribution times(String step, Predicate<SeriesKey> selected) {
+    mergeTimes();
+    DistributionBuilder all = new DistributionBuilder();
+    keysByStep.getOrDefault(step, List.of()).stream()
+        .filter(selected)
+        .forEach(key -> all.add(sum(key).times()));
+    return all.build();
+  }
+
   /** Returns how many iterations or steps ended in series. */
   public long count(Predicate<SeriesKey> selected) {
     return sums.count(selected);

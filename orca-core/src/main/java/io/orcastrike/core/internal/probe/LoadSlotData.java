@@ -5,6 +5,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Interval;
 import io.orcastrike.spi.LoadSlot;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -27,6 +28,9 @@ public record LoadSlotData(
     int slowSeconds,
     Map<Selector, Part> parts)
     implements LoadSlot {
+
+  /** A slot keeps only its slowest request names, so that many names take no more memory. */
+  public static final int MAX_NAMES = 20;
 
   /** Seconds that are this many times faster than a slot's slowest are not among its slow ones. */
   private static final double CONTRAST = 3;
@@ -65,7 +69,7 @@ public record LoadSlotData(
         .latency(all.latency())
         .waited(all.waited())
         .slowSeconds(all.slowSeconds())
-        .parts(measured)
+        .parts(withSlowestNames(measured))
         .build();
   }
 
@@ -73,7 +77,8 @@ public record LoadSlotData(
   public LoadSlotData join(LoadSlotData later) {
     Part all = joinParts(part(Selector.ALL), later.part(Selector.ALL));
     Map<Selector, Part> joined = new HashMap<>(parts);
-    later.parts.forEach((part, times) -> joined.merge(part, times, LoadSlotData::joinParts));
+    joined.putAll(later.parts);
+    joined.replaceAll((of, any) -> joinParts(part(of), later.part(of)));
     return LoadSlotDataBuilder.builder(later)
         .fromSecond(fromSecond)
         .started(started + later.started)
@@ -83,7 +88,17 @@ public record LoadSlotData(
         .latency(all.latency())
         .waited(all.waited())
         .slowSeconds(all.slowSeconds())
-        .parts(joined)
+        .parts(withSlowestNames(joined))
         .build();
+  }
+
+  private static Map<Selector, Part> withSlowestNames(Map<Selector, Part> parts) {
+    Map<Selector, Part> kept = new HashMap<>(parts);
+    parts.entrySet().stream()
+        .filter(each -> each.getKey().scope() == Selector.Scope.EACH_REQUEST)
+        .sorted(Comparator.comparingDouble(each -> -each.getValue().latency()))
+        .skip(MAX_NAMES)
+        .forEach(each -> kept.remove(each.getKey()));
+    return Map.copyOf(kept);
   }
 }

@@ -131,6 +131,11 @@ public final class TargetHistory {
     return instances;
   }
 
+  /** Tells whether a probe has recorded anything yet. */
+  public boolean hasSeries() {
+    return !series.isEmpty();
+  }
+
   /** Returns the seconds of the run so far. */
   public int seconds() {
     return end;

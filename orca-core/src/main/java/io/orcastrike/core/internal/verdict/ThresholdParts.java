@@ -1,26 +1,30 @@
 package io.orcastrike.core.internal.verdict;
 
-import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toMap;
 
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Durations;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.probe.LoadSlotData;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.spi.Analysis;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The scenarios and steps that have a threshold on latency of their own. Findings concentrate on
- * the parts whose threshold failed.
+ * Divides the load into parts: the scenarios and steps that have a threshold on latency of their
+ * own, and the requests of each name. Findings concentrate on the parts whose threshold failed.
  *
  * <p>Immutable.
  */
@@ -33,6 +37,11 @@ public final class ThresholdParts {
 
   private final Set<Selector> parts = new HashSet<>();
 
+  /**
+   * The scenarios that have a limit on each request, so that their names are parts of their own.
+   */
+  private final Set<String> scenarios = new HashSet<>();
+
   /** Takes a plan's thresholds. */
   public ThresholdParts(List<Threshold> thresholds) {
     for (Threshold threshold : thresholds) {
@@ -40,6 +49,9 @@ public final class ThresholdParts {
         Selector part =
             new Selector(
                 Inspection.selector(latency).scenario(), Inspection.selector(latency).step());
+        if (Inspection.selector(latency).scope() == Selector.Scope.EACH_REQUEST) {
+          part.scenario().ifPresent(scenarios::add);
+        }
         if (!part.equals(Selector.ALL)) {
           parts.add(part);
         }
@@ -49,7 +61,26 @@ public final class ThresholdParts {
 
   /** Returns the times of each part's requests that ended in a second, in microseconds. */
   public Map<Selector, Distribution> times(Second second) {
-    return parts.stream().collect(toMap(part -> part, part -> second.counts().times(series(part))));
+    Set<Selector> all = new HashSet<>(parts);
+    second.measured().requests().forEach(each -> all.add(named(Optional.empty(), each.name())));
+    for (String scenario : scenarios) {
+      second
+          .measured()
+          .scenario(scenario)
+          .requests()
+          .forEach(each -> all.add(named(Optional.of(scenario), each.name())));
+    }
+    return all.stream().collect(toMap(part -> part, part -> times(second.counts(), part)));
+  }
+
+  private static Distribution times(MetricsAggregator counts, Selector part) {
+    return part.step()
+        .map(step -> counts.times(step, series(part)))
+        .orElseGet(() -> counts.times(series(part)));
+  }
+
+  private static Selector named(Optional<String> scenario, String request) {
+    return new Selector(scenario, Selector.Scope.EACH_REQUEST, Optional.of(request));
   }
 
   private static Predicate<SeriesKey> series(Selector part) {
@@ -60,22 +91,48 @@ public final class ThresholdParts {
   }
 
   /**
-   * Returns the parts in which a threshold on time or throughput failed. {@link Selector#ALL}
-   * stands for any other such threshold.
+   * Returns the parts that failed with their limits, as {@link Analysis.Run#failed} defines them.
    */
-  public Set<Selector> failed(List<ThresholdResult> results) {
-    return results.stream()
-        .filter(
-            each ->
-                each.state() == ThresholdResult.State.FAILED
-                    && Inspection.measuresSpeed(each.kind()))
-        .map(this::part)
-        .collect(toCollection(LinkedHashSet::new));
+  public Map<Selector, Double> failed(List<ThresholdResult> results) {
+    Map<Selector, Double> limits = new LinkedHashMap<>();
+    for (ThresholdResult result : failures(results)) {
+      List<ThresholdResult> requests = failures(result.requests());
+      if (result.kind() != Threshold.Kind.LATENCY) {
+        limits.putIfAbsent(Selector.ALL, Double.POSITIVE_INFINITY);
+      } else if (requests.size() > LoadSlotData.MAX_NAMES) {
+        limits.merge(Selector.ALL, limit(result), Math::min);
+      } else if (requests.isEmpty()) {
+        limits.merge(ownPart(result).orElse(Selector.ALL), limit(result), Math::min);
+      } else {
+        for (ThresholdResult request : requests) {
+          Selector part =
+              ownPart(request)
+                  .orElse(
+                      named(
+                          request.scenario().filter(scenarios::contains),
+                          request.step().orElseThrow()));
+          limits.merge(part, limit(request), Math::min);
+        }
+      }
+    }
+    return limits;
   }
 
-  private Selector part(ThresholdResult result) {
-    Selector part =
-        new Selector(result.scenario(), result.step().filter(any -> result.requests().isEmpty()));
-    return result.kind() == Threshold.Kind.LATENCY && parts.contains(part) ? part : Selector.ALL;
+  private static List<ThresholdResult> failures(List<ThresholdResult> results) {
+    return results.stream()
+        .filter(each -> each.state() == ThresholdResult.State.FAILED)
+        .filter(each -> Inspection.measuresSpeed(each.kind()))
+        .toList();
+  }
+
+  /** A limit on whole iterations does not say how long a request may take. */
+  private static double limit(ThresholdResult result) {
+    return result.ofIterations()
+        ? Double.POSITIVE_INFINITY
+        : Durations.seconds(result.boundTime().orElseThrow());
+  }
+
+  private Optional<Selector> ownPart(ThresholdResult result) {
+    return Optional.of(new Selector(result.scenario(), result.step())).filter(parts::contains);
   }
 }

@@ -16,6 +16,7 @@ import io.orcastrike.result.Profile;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class Cause {
   private static final int MAX_ERRORS = 2;
   private static final int MAX_QUOTE = 400;
+
+  /** After a longer slow start, a measured cause is likelier than a cold service. */
+  private static final Duration MAX_COLD_START = Duration.ofMinutes(1);
 
   /** A throughput within this share of the rate that was sent has kept up with it. */
   private static final double RATE_TOLERANCE = 0.1;
@@ -271,19 +275,41 @@ public final class Cause {
       return List.of(Line.sentence(pool.getFirst().text()));
     }
     List<Finding> findings = findings(report);
-    if (findings.isEmpty()) {
-      return List.of();
+    List<Line> lines = new ArrayList<>();
+    findings.stream()
+        .takeWhile(Cause::isContention)
+        .forEach(each -> lines.add(Line.sentence(each.culprit())));
+    List<Finding> causes = findings.stream().dropWhile(Cause::isContention).toList();
+    if (causes.stream().limit(1).anyMatch(Cause::isSmallPlace)) {
+      causes.forEach(each -> lines.add(Line.sentence(each.culprit())));
+    } else if (!causes.isEmpty()) {
+      lines.addAll(evidence(causes.getFirst()));
+      causes.stream().skip(1).forEach(each -> lines.add(Line.sentence("also, " + each.culprit())));
     }
-    List<Line> lines = new ArrayList<>(evidence(findings.getFirst()));
-    findings.stream().skip(1).forEach(each -> lines.add(Line.sentence("also, " + each.culprit())));
+    causes.stream()
+        .flatMap(each -> each.statements().stream())
+        .forEach(each -> lines.add(Line.sentence(each)));
     return List.copyOf(lines);
   }
 
-  /** Returns the findings, but not that the machine was shared, which is for Trust to say. */
+  /**
+   * Returns the findings. That the machine was shared is for Trust to say, unless it outranks a
+   * cause.
+   */
   public static List<Finding> findings(RunReport report) {
-    return report.findings().stream()
-        .filter(each -> each.kind() != Finding.Kind.CPU_CONTENTION)
-        .toList();
+    return report.findings().reversed().stream().dropWhile(Cause::isContention).toList().reversed();
+  }
+
+  /** The share of a pause or a capacity is no share of the delay. */
+  private static boolean isSmallPlace(Finding finding) {
+    TargetMetric.Kind measured = finding.metric().kind();
+    return finding.share() < 0.5
+        && measured != TargetMetric.Kind.PAUSED
+        && measured != TargetMetric.Kind.SHARE;
+  }
+
+  static boolean isContention(Finding finding) {
+    return finding.kind() == Finding.Kind.CPU_CONTENTION;
   }
 
   private static List<Line> evidence(Finding finding) {
@@ -318,7 +344,16 @@ public final class Cause {
     if (failed.isEmpty()) {
       return Breach.all(report).stream().findFirst().map(Cause::againstNoData);
     }
-    return knownRemedy().or(() -> Optional.ofNullable(against(failed.getFirst())));
+    Breach worst = failed.getFirst();
+    Optional<List<Line>> known = knownRemedy();
+    if (known.isEmpty()) {
+      return Optional.ofNullable(against(worst));
+    }
+    // What the probes see in a cold service may be gone once it is warm.
+    return slowOnlyUntil(worst)
+        .filter(end -> end.compareTo(MAX_COLD_START) <= 0)
+        .map(end -> NextSteps.either(NextSteps.warmUp(end), "If it is not", known.get()))
+        .or(() -> known);
   }
 
   private static List<Line> againstNoData(Breach breach) {
@@ -414,11 +449,16 @@ public final class Cause {
     };
   }
 
+  private Optional<Duration> slowOnlyUntil(Breach worst) {
+    return worst
+        .period()
+        .filter(it -> isSlow() && it.from().isEmpty() && it.recovered())
+        .flatMap(Period::until);
+  }
+
   private List<Line> againstSlowness(Breach worst) {
     Optional<Period> period = worst.period();
-    Optional<Duration> coldUntil =
-        period.filter(it -> it.from().isEmpty() && it.recovered()).flatMap(Period::until);
-    return coldUntil
+    return slowOnlyUntil(worst)
         .map(NextSteps::warmUp)
         .or(() -> againstDisturbance().map(step -> againstSuddenChange(worst).orElse(step)))
         .or(

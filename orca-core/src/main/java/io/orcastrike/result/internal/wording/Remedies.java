@@ -14,9 +14,15 @@ public final class Remedies {
 
   /** Returns the step against the first of some findings, if there is one. */
   public static Optional<List<Line>> of(List<Finding> findings) {
-    return findings.stream()
-        .findFirst()
-        .map(it -> NextSteps.say(it.remedy().orElseGet(() -> of(it))));
+    if (findings.size() > 1 && Cause.isContention(findings.getFirst())) {
+      return Optional.of(
+          NextSteps.either(remedy(findings.getFirst()), "If you cannot", remedy(findings.get(1))));
+    }
+    return findings.stream().findFirst().map(Remedies::remedy);
+  }
+
+  private static List<Line> remedy(Finding finding) {
+    return NextSteps.say(finding.remedy().orElseGet(() -> of(finding)));
   }
 
   private static String of(Finding finding) {

@@ -2,10 +2,12 @@ package io.orcastrike.core.internal.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
@@ -16,8 +18,10 @@ import io.orcastrike.spi.LoadSlot;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -203,6 +207,27 @@ class TargetHistoryTest {
     points(1);
 
     assertThat(history.thinned().toString() + buffer.warnings()).doesNotContain("hun");
+  }
+
+  @Test
+  void keepsOnlyTheSlowestOf200NamesAlsoInMergedSlots() {
+    Map<Selector, Distribution> first = new HashMap<>();
+    Map<Selector, Distribution> second = new HashMap<>();
+    for (int page = 1; page <= 200; page++) {
+      DistributionBuilder micros = new DistributionBuilder();
+      micros.record(page);
+      (page % 2 == 0 ? first : second)
+          .put(
+              new Selector(
+                  Optional.empty(), Selector.Scope.EACH_REQUEST, Optional.of("page " + page)),
+              micros.build());
+    }
+
+    LoadSlotData slot = LoadSlotData.of(interval(0), Distribution.EMPTY, first);
+    LoadSlotData merged = slot.join(LoadSlotData.of(interval(1), Distribution.EMPTY, second));
+
+    assertThat(slot.parts()).hasSize(20);
+    assertThat(merged.parts().values()).hasSize(20).allMatch(part -> part.latency() > 180e-6);
   }
 
   private List<Point> points(int seconds) throws Exception {

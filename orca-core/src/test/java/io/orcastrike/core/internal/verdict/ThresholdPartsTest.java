@@ -8,7 +8,9 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -54,9 +56,33 @@ class ThresholdPartsTest {
     assertThat(failed("p95 < 1 s", State.FAILED)).containsExactly(Selector.ALL);
   }
 
+  @Test
+  void givesEachRequestThatFailedItsLimit() {
+    assertThat(failedOf200Pages(1))
+        .containsExactly(
+            Map.entry(
+                new Selector(Optional.empty(), Selector.Scope.EACH_REQUEST, Optional.of("page 0")),
+                0.3));
+    assertThat(failedOf200Pages(21)).containsExactly(Map.entry(Selector.ALL, 0.3));
+  }
+
+  private static Map<Selector, Double> failedOf200Pages(int failed) {
+    Threshold threshold = Threshold.parse("p95(each request) < 300 ms");
+    List<ThresholdResult> pages = new ArrayList<>();
+    for (int page = 0; page < 200; page++) {
+      pages.add(
+          ThresholdResultData.builder(
+                  threshold, Origin.PLAN, page < failed ? State.FAILED : State.PASSED)
+              .step(Optional.of("page " + page))
+              .build());
+    }
+    return new ThresholdParts(List.of(threshold))
+        .failed(List.of(ThresholdResultData.toBuilder(pages.getFirst()).requests(pages).build()));
+  }
+
   private static Set<Selector> failed(String rule, State state) {
     Threshold threshold = Threshold.parse(rule);
     ThresholdResult result = ThresholdResultData.builder(threshold, Origin.PLAN, state).build();
-    return new ThresholdParts(List.of(threshold)).failed(List.of(result));
+    return new ThresholdParts(List.of(threshold)).failed(List.of(result)).keySet();
   }
 }

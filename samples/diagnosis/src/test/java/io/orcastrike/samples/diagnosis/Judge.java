@@ -35,8 +35,11 @@ import java.util.stream.Stream;
 
 /** Runs draws, each against a new process and database, and judges findings and tables. */
 final class Judge {
-  /** These belong in the line on garbage collection and processors, which is the last finding. */
+  /** These belong in the line on garbage collection and processors, wherever that is. */
   private static final Set<Fault> CONDITIONS = Set.of(Fault.FULL_HEAP, Fault.BUSY_MACHINE);
+
+  private static final Set<Finding.Kind> OF_CONDITIONS =
+      Set.of(Finding.Kind.HEAP, Finding.Kind.GARBAGE_COLLECTION, Finding.Kind.CPU_CONTENTION);
 
   /** No thread need be seen at the line of these. */
   private static final Set<Fault> WITHOUT_LINE =
@@ -121,7 +124,11 @@ final class Judge {
   private static Outcome judge(Draw draw, RunReport report, List<Integer> rows) throws IOException {
     List<Finding> findings = report.findings();
     Optional<Finding> finding =
-        (CONDITIONS.contains(draw.fault()) ? findings.reversed() : findings).stream().findFirst();
+        findings.stream()
+            .filter(
+                each -> CONDITIONS.contains(draw.fault()) && OF_CONDITIONS.contains(each.kind()))
+            .findFirst()
+            .or(() -> findings.stream().findFirst());
     List<ThresholdResult> p95 =
         report.thresholds().stream()
             .filter(threshold -> threshold.origin() == ThresholdResult.Origin.PLAN)

@@ -4,7 +4,6 @@ import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.result.RequestLocation;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,8 +12,8 @@ import java.util.Optional;
  * requests were at a line of code. Of the rest, some were in the largest queue that the metrics
  * show, or in a call to another service. The remainder was not seen.
  *
- * <p>A cause accounts for at least half of these requests. If the number of busy threads has a
- * {@link Limit}, it also accounts for the requests that had no thread.
+ * <p>Each suspect accounts for a share of these requests. If the number of busy threads has a
+ * {@link Limit}, they also account for the requests that had no thread.
  */
 final class Accounting {
   static final double HALF = 0.5;
@@ -90,11 +89,13 @@ final class Accounting {
     return unseen / delayed;
   }
 
-  /**
-   * Returns the causes among threads and queues, the largest first. There can be two, as when one
-   * watched service calls another.
-   */
-  List<Suspect> causes() {
+  /** Returns all request threads of the slow seconds. */
+  Threads threads() {
+    return lines.all();
+  }
+
+  /** Returns the places among threads and queues at which requests were delayed. */
+  List<Suspect> places() {
     // A queue for connections is a cause of its own. Any other may be the queue of a limit.
     boolean hasLimit = lines.hasLimit() || pool.filter(each -> each.limit() > 0).isPresent();
     Optional<Queues.Queue> ofLimit = queue.filter(each -> hasLimit && !each.isForConnections());
@@ -117,9 +118,7 @@ final class Accounting {
           .map(it -> queues.suspect(it, (it.isFull() ? queued + unseen : queued) / delayed))
           .ifPresent(it -> addQueue(it, suspects));
     }
-    suspects.removeIf(each -> each.share() < HALF);
-    suspects.sort(Comparator.comparingDouble(each -> -each.share()));
-    return suspects.stream().limit(2).toList();
+    return suspects;
   }
 
   /** The threads that wait for a pool say more than its queue, so they take its requests. */
@@ -133,13 +132,12 @@ final class Accounting {
             () -> suspects.add(queue));
   }
 
-  /** Returns the calls to another service, if they are a cause, with any notable queue. */
+  /** Returns the calls to another service, with any notable queue. */
   Optional<Suspect> slowCalls() {
     Optional<Link> before =
         queue.filter(any -> queued >= NOTABLE * delayed).map(Queues.Queue::link);
     return calls
         .map(it -> queues.suspect(it, calling / delayed))
-        .filter(it -> it.share() >= HALF)
         .map(it -> before.map(it::delaying).orElse(it));
   }
 }

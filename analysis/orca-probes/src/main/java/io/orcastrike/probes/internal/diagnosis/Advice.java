@@ -3,9 +3,11 @@ package io.orcastrike.probes.internal.diagnosis;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Finding.Kind;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Chooses the remedy by the end of a chain, where that says more than the finding's kind. */
 final class Advice {
@@ -14,7 +16,26 @@ final class Advice {
   private Advice() {}
 
   static Optional<String> of(Suspect suspect) {
-    return suspect.shortage().map(it -> against(it, suspect)).or(() -> ofEnd(suspect));
+    return suspect
+        .shortage()
+        .map(it -> against(it, suspect))
+        .or(() -> suspect.heaviest().flatMap(it -> ofHeaviest(it, suspect)))
+        .or(() -> ofEnd(suspect));
+  }
+
+  /** Points at a heavy statement that could not be tied to the place. */
+  private static Optional<String> ofHeaviest(Link.Heaviest heaviest, Suspect suspect) {
+    // Without a flaw, a statement behind a full pool may be as fast as it can be.
+    return heaviest
+        .likeliest()
+        .filter(it -> !suspect.mentions(it) && !suspect.endsAtJobs())
+        .filter(it -> it.flaw() != Link.Flaw.NONE || suspect.blame().kind() == Kind.NETWORK_IO)
+        .map(
+            it ->
+                "start with %s: %s"
+                    .formatted(
+                        Sentences.title(it, heaviest),
+                        ofStatement(it).orElse("read its plan with explain analyze")));
   }
 
   private static String against(Link.Measured shortage, Suspect suspect) {
@@ -56,6 +77,15 @@ final class Advice {
       case Link.Holding it when it.waiting().activity() == Activity.POOL ->
           Optional.of(ofConnections(it, suspect));
       case Link.Holding it
+          when it.waiting().waitInLibrary() && !it.threads().areCalledBy(it.waiting()) ->
+          Optional.of(againstLibraryLock(it.waiting()));
+      case Link.AtLine it when it.threads().waitInLibrary() ->
+          Optional.of(againstLibraryLock(it.threads()));
+      case Link.AtLine it when suspect.blame().kind() == Kind.CPU && it.site().path().isEmpty() ->
+          Optional.of(
+              "look for a setting that turns off the work in %s, or caches its result. Or give that library less data"
+                  .formatted(it.site().label()));
+      case Link.Holding it
           when it.waiting().activity() == Activity.LOCK && suspect.isPoolOrQueue() ->
           Optional.of("move slow work out of the locked block, which keeps the pool occupied");
       case Link.OfThreads it
@@ -70,6 +100,16 @@ final class Advice {
     };
   }
 
+  private static String againstLibraryLock(Threads waiting) {
+    Site caller = waiting.site();
+    String call = waiting.libraryEntry().orElseThrow();
+    return "the lock is inside a library, and %s reaches it through %s. "
+            .formatted(caller.label(), call)
+        + (caller.path().isEmpty()
+            ? "Look for a setting that avoids that call, or caches its result"
+            : "Make that call less often or faster, for example by reusing its result");
+  }
+
   private static Optional<String> ofStatement(Link.Statement statement) {
     return switch (statement.flaw()) {
       case REPEATED ->
@@ -78,19 +118,20 @@ final class Advice {
                   + " entity graph, or write them in one batch");
       case RETURNS_TOO_MUCH ->
           Optional.of(
-              "fetch fewer rows: let the statement filter, count or page them. Hibernate pages in"
-                  + " memory if a query also fetches a collection");
+              "fetch fewer rows, by letting the statement filter, count or page them. Hibernate"
+                  + " pages in memory if a query also fetches a collection");
       case READS_TOO_MUCH ->
           Optional.of(
-              "read the statement's plan with explain analyze. Often an index is missing. If the"
-                  + " statement needs all those rows, as a count does, cache the result or do"
-                  + " without it");
+              "read the statement's plan with explain analyze. Often an index is missing, or is not"
+                  + " used. If no index can help, cache the result or do without it");
       case NONE -> Optional.empty();
     };
   }
 
   private static boolean notes(Suspect suspect, Link.Flaw flaw) {
-    return suspect.context().stream()
+    return Stream.concat(
+            suspect.context().stream(),
+            suspect.heaviest().stream().flatMap(it -> it.all().limit(1)))
         .anyMatch(link -> link instanceof Link.Statement it && it.flaw() == flaw);
   }
 
@@ -103,7 +144,7 @@ final class Advice {
   private static String ofConnections(Link.Holding holding, Suspect suspect) {
     if (holding.wantsSecondConnection()) {
       return "do not ask for a connection while holding one, as REQUIRES_NEW does inside a"
-          + " transaction";
+          + " transaction, or in a listener that runs after its commit";
     }
     if (suspect.endsAtJobs()) {
       return "run fewer of those background tasks at once, or give them a pool of their own";

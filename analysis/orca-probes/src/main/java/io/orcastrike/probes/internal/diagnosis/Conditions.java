@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * Describes, in one finding, conditions that slow down all of a target's code: garbage collection
  * and a lack of processors. They may be the cause of a slow run or its effect, and measurements
- * cannot tell which. So they are stated as measured, after the other findings.
+ * cannot tell which. So they are stated as measured, and usually after the other findings.
  */
 final class Conditions {
   /** A capacity counts as used up from this share on. */
@@ -114,8 +114,12 @@ final class Conditions {
     return cause.chain().getLast() instanceof Link.InParts it
         && it.breakdown().spansMethods()
         && it.threads().activity() == Activity.RUNNING
-        && condition.blame().kind() != Kind.CPU_CONTENTION
-        && !isMildThrottling(condition);
+        && isSevere(condition);
+  }
+
+  /** Tells whether the target's own lack of memory or processors could explain the slowness. */
+  static boolean isSevere(Suspect condition) {
+    return condition.blame().kind() != Kind.CPU_CONTENTION && !isMildThrottling(condition);
   }
 
   /** Tells whether a finding is about throttling that explains too little of the slowness. */

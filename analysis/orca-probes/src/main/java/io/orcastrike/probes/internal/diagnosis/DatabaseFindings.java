@@ -8,6 +8,7 @@ import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.State;
+import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.TargetMetric;
@@ -17,14 +18,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Continues a chain that ends in a watched database, to the statement or lock that took the time.
+ * Continues a chain that ends in a watched database, to the statement or lock that took the time. A
+ * dump does not show a thread's statement, so that needs a place that the database mostly worked
+ * for. The first place that uses the database gets its heaviest statements.
  */
 final class DatabaseFindings {
+  private static final int MAX_HEAVIEST = 2;
+
+  /**
+   * A statement with less than this share of the time that is spent on the database is not heavy.
+   */
+  private static final double MIN_HEAVY = 0.1;
+
   /** More sessions than a single background job has. */
   private static final double SEVERAL = 1.5;
 
@@ -50,19 +62,19 @@ final class DatabaseFindings {
       boolean fillsPool,
       boolean isNotable) {}
 
+  /** The request threads that used the database, at any place. */
+  private final Threads clients;
+
   private final SlowSeconds seconds;
   private final List<DatabaseHistory> databases;
   private final Optional<Cause> busiest;
   private final Optional<Link.Statement> wasteful;
 
-  private DatabaseFindings(SlowSeconds seconds, List<DatabaseHistory> databases) {
+  private DatabaseFindings(Threads requests, SlowSeconds seconds, List<DatabaseHistory> databases) {
+    clients = requests.only(DatabaseFindings::isUsedBy);
     this.seconds = seconds;
     this.databases = databases;
-    Optional<Cause> cause = cause(seconds, databases);
-    busiest =
-        cause.filter(Cause::isNotable).isEmpty() && seconds.neverFast()
-            ? cause(seconds.withoutFast(), databases)
-            : cause;
+    busiest = cause(seconds, databases);
     wasteful =
         databases.stream()
             .flatMap(each -> new StatementFlaws(each, seconds).mostWasteful().stream())
@@ -71,8 +83,11 @@ final class DatabaseFindings {
 
   /** Returns the suspects with what the databases add to them, the most important first. */
   static List<Suspect> addTo(
-      List<Suspect> others, SlowSeconds seconds, List<DatabaseHistory> databases) {
-    return new DatabaseFindings(seconds, databases).continueOneOf(others);
+      List<Suspect> others,
+      Threads requests,
+      SlowSeconds seconds,
+      List<DatabaseHistory> databases) {
+    return new DatabaseFindings(requests, seconds, databases).continueOneOf(others);
   }
 
   private List<Suspect> continueOneOf(List<Suspect> others) {
@@ -82,12 +97,14 @@ final class DatabaseFindings {
         each ->
             each.blame().kind() == Kind.CONNECTION_LEAK
                 && busiest.filter(Cause::fillsPool).isPresent());
-    List<Suspect> symptoms = all.stream().filter(each -> end(each).isPresent()).toList();
+    List<Suspect> symptoms = all.stream().filter(this::leadsToDatabase).toList();
     if (symptoms.isEmpty()) {
-      all.replaceAll(
-          each -> each.lastThreads().flatMap(this::usualStatement).map(each::noting).orElse(each));
       busiest
           .filter(it -> it.isNotable && it.share >= Accounting.HALF)
+          .filter(
+              it ->
+                  !(it.end instanceof Link.Statement)
+                      || all.stream().noneMatch(DatabaseFindings::isUsedBy))
           .ifPresent(it -> addAlone(it, all));
     } else {
       Suspect start = Collections.min(symptoms, comparing(each -> each.blame().site().isEmpty()));
@@ -96,20 +113,34 @@ final class DatabaseFindings {
       all.add(place, continued(start, end(start).orElseThrow()));
     }
     all.replaceAll(each -> idleTransactions(each).map(each::noting).orElse(each));
+    all.stream()
+        .filter(DatabaseFindings::isUsedBy)
+        .findFirst()
+        .ifPresent(first -> all.set(all.indexOf(first), first.noting(heaviest(first))));
     return all;
   }
 
   /**
-   * Ranks a statement below any method in which requests were seen, since it may be another
+   * Ranks a statement below any method in which most requests were seen, since it may be another
    * client's.
    */
   private static void addAlone(Cause cause, List<Suspect> all) {
     long place =
         all.stream()
-            .takeWhile(each -> each.blame().site().isPresent() || each.share() >= cause.share)
+            .takeWhile(
+                each ->
+                    (each.blame().site().isPresent() && each.isDominant())
+                        || each.share() >= cause.share)
             .count();
     TargetMetric metric = DatabaseHistory.metric(cause.source, cause.sessions.usual().state());
     all.add((int) place, new Suspect(metric, List.of(cause.end), cause.share, blame(cause.end)));
+  }
+
+  /** The share of a small place is not that of a statement, so only a lock continues its chain. */
+  private boolean leadsToDatabase(Suspect place) {
+    return end(place)
+        .filter(it -> place.isDominant() || blame(it).kind() == Kind.DATABASE_LOCK)
+        .isPresent();
   }
 
   /** Returns what a chain leads to in the database, if anything. */
@@ -133,25 +164,104 @@ final class DatabaseFindings {
     }
     // Time inside the database points to a statement, and time outside it to round trips and rows.
     double count = threads.get().count();
-    return wasteful
-        .filter(it -> busyBeside(it) < Accounting.HALF * count)
-        .map(Link.class::cast)
-        .or(
-            () ->
-                busiest
-                    .filter(it -> it.sessions.count() >= Accounting.NOTABLE * count)
-                    .map(Cause::end));
+    Set<String> methods = threads.get().by(thread -> thread.site().method()).keySet();
+    double elsewhere = clients.only(thread -> !methods.contains(thread.site().method())).count();
+    if (elsewhere < Accounting.HALF * count
+        && wasteful.filter(it -> busyBeside(it) < Accounting.HALF * count).isPresent()) {
+      return Optional.of(wasteful.get());
+    }
+    // Some sessions worked for these threads only if the other threads cannot account for them all.
+    return busiest
+        .filter(it -> it.sessions.count() - elsewhere >= Accounting.NOTABLE * count)
+        .map(Cause::end);
+  }
+
+  private Link heaviest(Suspect place) {
+    List<Link.Statement> byTime =
+        databases.stream()
+            .flatMap(this::heavy)
+            .sorted(comparingDouble(each -> -each.perIteration() * each.millis()))
+            .limit(MAX_HEAVIEST)
+            .toList();
+    Optional<Link.Statement> byUse =
+        byTime.isEmpty() && place.share() >= Accounting.NOTABLE
+            ? wasteful.or(this::mostUsed)
+            : wasteful;
+    return new Link.Heaviest(
+        byTime,
+        byUse,
+        place
+            .lastThreads()
+            .filter(DatabaseFindings::isUsedBy)
+            .flatMap(it -> likeliest(it, byTime)));
+  }
+
+  private Stream<Link.Statement> heavy(DatabaseHistory database) {
+    Map<String, Double> sessions = additional(database, seconds);
+    double least = MIN_HEAVY * Math.max(sum(sessions), clients.count());
+    return new StatementFlaws(database, seconds)
+        .all().stream().filter(each -> sessions.getOrDefault(each.text(), 0.0) > least);
+  }
+
+  private Optional<Link.Statement> mostUsed() {
+    return databases.stream()
+        .flatMap(each -> new StatementFlaws(each, seconds).mostUsed().stream())
+        .findFirst();
   }
 
   /**
-   * Returns the likeliest statement of threads that spend their time on the way to an idle
-   * database.
+   * Time inside the database points to a heavy statement, and time outside it to a wasteful one.
    */
-  private Optional<Link.Statement> usualStatement(Threads threads) {
-    return databases.stream()
-        .flatMap(each -> new StatementFlaws(each, seconds).mostUsed().stream())
-        .filter(it -> isUsedBy(threads) && busyBeside(it) < Accounting.HALF * threads.count())
-        .findFirst();
+  private Optional<Link.Statement> likeliest(Threads threads, List<Link.Statement> byTime) {
+    double busy =
+        databases.stream().mapToDouble(each -> sum(busyWith(each, seconds.isSlow()))).sum();
+    return computeInClient(threads) || busy < Accounting.HALF * threads.count()
+        ? wasteful
+        : byTime.stream().findFirst();
+  }
+
+  /**
+   * Returns how many more sessions each statement kept busy in the slow seconds than in the fast
+   * ones.
+   */
+  private static Map<String, Double> additional(DatabaseHistory database, SlowSeconds seconds) {
+    Map<String, Double> before = busyWith(database, seconds.isFast());
+    Map<String, Double> more = busyWith(database, seconds.isSlow());
+    more.replaceAll((text, count) -> Math.max(0, count - before.getOrDefault(text, 0.0)));
+    return more;
+  }
+
+  /** Returns the average number of sessions that ran each statement, or were blocked in it. */
+  private static Map<String, Double> busyWith(DatabaseHistory database, IntPredicate seconds) {
+    Map<Session, Double> sessions = mean(database, seconds);
+    sessions.keySet().removeIf(session -> !isBusy(session));
+    return by(sessions, Session::statement);
+  }
+
+  /** Returns a database's statements as places, if together they have half of the delay. */
+  static List<Suspect> asPlaces(DatabaseHistory database, SlowSeconds seconds) {
+    Map<String, Double> more = additional(database, seconds);
+    if (!couldExplain(sum(more), seconds)
+        || database.samples(seconds.isSlow()).size() < Accounting.MIN_SAMPLES) {
+      return List.of();
+    }
+    double whole = Math.max(sum(more), seconds.delayed());
+    TargetMetric metric = DatabaseHistory.metric(database.source(), State.RUNNING);
+    return new StatementFlaws(database, seconds)
+        .all().stream()
+            .map(
+                each ->
+                    new Suspect(
+                        metric,
+                        List.of(each),
+                        more.getOrDefault(each.text(), 0.0) / whole,
+                        blame(each)))
+            .toList();
+  }
+
+  /** If far more sessions are busy than requests are waiting, they work for another client. */
+  private static boolean couldExplain(double sessions, SlowSeconds seconds) {
+    return sessions >= Accounting.HALF * seconds.delayed() && sessions <= 1.5 * seconds.waiting();
   }
 
   /**
@@ -168,14 +278,23 @@ final class DatabaseFindings {
 
   /** Tells whether most of the threads wait for PostgreSQL, or compute in its client. */
   static boolean isUsedBy(Threads threads) {
-    return threads
-        .only(
-            thread ->
-                thread.resource().equals(DatabaseRecorder.POSTGRESQL)
-                    || (thread.activity() == Activity.RUNNING
-                        && thread.frames().stream()
-                            .anyMatch(at -> CLIENT.matcher(at.type()).lookingAt())))
-        .isMostOf(threads);
+    return threads.only(DatabaseFindings::isUsedBy).isMostOf(threads);
+  }
+
+  private static boolean isUsedBy(SampledThread thread) {
+    return thread.resource().equals(DatabaseRecorder.POSTGRESQL)
+        || (thread.activity() == Activity.RUNNING
+            && thread.frames().stream().anyMatch(at -> CLIENT.matcher(at.type()).lookingAt()));
+  }
+
+  private static boolean isUsedBy(Suspect place) {
+    return place.blame().kind() == Kind.STATEMENT
+        || place
+            .lastThreads()
+            .filter(
+                it ->
+                    it.only(DatabaseFindings::isUsedBy).count() >= Accounting.NOTABLE * it.count())
+            .isPresent();
   }
 
   /** Tells whether the threads compute in the client for longer than round trips would explain. */
@@ -276,18 +395,15 @@ final class DatabaseFindings {
     Session group = largest(more);
     double excess = more.getOrDefault(group, 0.0);
     double count = during.getOrDefault(group, 0.0);
-    if (excess < Math.max(sum(more), 1) / 2 || count * samples < Accounting.MIN_SAMPLES) {
+    if (excess < sum(more) / 2 || count * samples < Accounting.MIN_SAMPLES) {
       return Optional.empty();
     }
     boolean hasDoubled = excess >= count / 2;
     double ofConnections = count / sum(slow);
     boolean fillsPool = hasDoubled && ofConnections > 0.5 && count > 1;
     double ofWaiting = excess / seconds.delayed();
-    // If far more sessions are busy than requests are waiting, they work for another client.
     boolean isNotable =
-        fillsPool
-            || (hasDoubled && excess >= SEVERAL)
-            || (ofWaiting >= 0.5 && excess <= 1.5 * seconds.waiting());
+        fillsPool || (hasDoubled && excess >= SEVERAL) || couldExplain(excess, seconds);
     slow.keySet().removeIf(session -> !group(session).equals(group));
     String statement = largest(by(slow, Session::statement));
     Session blocker =
@@ -358,7 +474,7 @@ final class DatabaseFindings {
     return counts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow().getKey();
   }
 
-  private static double sum(Map<Session, Double> counts) {
+  private static double sum(Map<?, Double> counts) {
     return counts.values().stream().mapToDouble(Double::doubleValue).sum();
   }
 }

@@ -12,6 +12,7 @@ import io.orcastrike.spi.LoadSlot;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -19,7 +20,8 @@ import java.util.function.IntPredicate;
 /**
  * What the probes say about a run.
  *
- * @param findings deadlocks, then the causes, and then the {@link Conditions}
+ * @param findings deadlocks, and then the causes and the {@link Conditions}, the most important
+ *     first
  * @param locations of the delayed requests; none if the run was not slow
  * @param warnings about leaks, and about a slow run that has too few dumps or no cause
  * @param disturbances what made a slow run slower, through no fault of the target
@@ -39,14 +41,15 @@ record Diagnosis(
    * @param series with points as long as the slots; they may include warm-up
    * @param dumps the history of each JVM; one without dumps may still show where threads were
    *     pinned
-   * @param failed the parts of the load in which a threshold on time or throughput failed
+   * @param failed the parts of the load in which a threshold on time or throughput failed, with
+   *     their limits
    */
   static Diagnosis of(
       List<LoadSlot> load,
       List<TargetSeries> series,
       List<DumpHistory> dumps,
       List<DatabaseHistory> databases,
-      Set<Selector> failed) {
+      Map<Selector, Double> failed) {
     if (series.isEmpty() || load.isEmpty()) {
       return new Diagnosis(List.of(), List.of(), List.of(), List.of(), List.of());
     }
@@ -73,22 +76,27 @@ record Diagnosis(
     }
 
     SlownessCauses causes = new SlownessCauses(seconds, evidence, queues, dumps, databases);
-    if (causes.list().isEmpty() && seconds.neverFast()) {
-      SlownessCauses ofWholeRun =
-          new SlownessCauses(seconds.withoutFast(), evidence, queues, dumps, databases);
-      causes = ofWholeRun.list().isEmpty() ? causes : ofWholeRun;
-    }
     Optional<Suspect> conditions = Conditions.of(series, evidence, seconds);
-    for (Suspect cause : causes.list()) {
-      if (conditions.filter(it -> Conditions.explains(it, cause)).isPresent()) {
-        continue;
-      }
-      found.add(Conditions.withShortage(cause, series, evidence, seconds).finding(seconds.when()));
+    List<Suspect> ranked =
+        causes.list().stream()
+            .filter(cause -> conditions.filter(it -> Conditions.explains(it, cause)).isEmpty())
+            .toList();
+    int first = found.size();
+    for (Suspect cause : ranked) {
+      Suspect noted = Conditions.withShortage(cause, series, evidence, seconds);
+      found.add(
+          causes.isMinor(cause)
+              ? noted.findingWithShare(seconds.when())
+              : noted.finding(seconds.when()));
     }
     if (found.isEmpty() && conditions.filter(Conditions::isMildThrottling).isPresent()) {
       found.add(conditions.get().finding(causes.whyUnknown(), seconds.when()));
-    } else {
-      conditions.ifPresent(one -> found.add(one.finding(seconds.when())));
+    } else if (conditions.isPresent()) {
+      boolean comesFirst =
+          ranked.stream().limit(1).anyMatch(causes::lacksProcessors)
+              || (Conditions.isSevere(conditions.get())
+                  && ranked.stream().allMatch(causes::isMinor));
+      found.add(comesFirst ? first : found.size(), conditions.get().finding(seconds.when()));
     }
     Set<String> silent = silent(series, evidence);
     List<String> unknown = tooFewDumps(dumps, seconds, silent);

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -48,6 +49,12 @@ final class RequestLines {
 
   /** The increase of all other threads, including those at lines too rare to be blamed. */
   private final double totalIncrease;
+
+  /**
+   * What a share is a part of: the delayed requests, or the additional threads if those are more. A
+   * request can have a thread in each JVM, as when one watched service calls another.
+   */
+  private final double whole;
 
   /** The other threads, the largest increase first. */
   private final List<Group> groups = new ArrayList<>();
@@ -117,6 +124,8 @@ final class RequestLines {
                         now,
                         weight
                             * (now.count() - before.getOrDefault(cause, new Threads()).count()))));
+    double gained = groups.stream().mapToDouble(group -> Math.max(0, group.increase)).sum();
+    whole = Math.max(seconds.delayed(), gained / Math.max(1, jvms.size()));
     groups.removeIf(group -> group.increase <= 0 || mayBeChance(group));
     groups.sort(Comparator.comparingDouble(group -> -group.increase));
   }
@@ -131,14 +140,17 @@ final class RequestLines {
   }
 
   /**
-   * Leaves out the handlers that seem to serve requests that kept their limits. Running threads
-   * stay, because they may have taken the processors from the others.
+   * Leaves out the handlers that seem to serve requests that kept their limits. Their running
+   * threads stay unless the remaining threads mostly wait, because they may have taken the
+   * processors.
    */
   private Predicate<SampledThread> mayServeFailedRequests() {
-    Map<String, Threads> others = slow.by(thread -> thread.site().entry());
-    others.values().removeIf(threads -> !seconds.fitsOtherRequests(threads.count()));
-    return thread ->
-        thread.activity() == Activity.RUNNING || !others.containsKey(thread.site().entry());
+    Set<String> others =
+        new OtherRequests(slow, seconds).threads().by(thread -> thread.site().entry()).keySet();
+    Predicate<SampledThread> isOwn = thread -> !others.contains(thread.site().entry());
+    Predicate<SampledThread> runs = thread -> thread.activity() == Activity.RUNNING;
+    Threads own = slow.only(isOwn);
+    return own.only(runs.negate()).isMostOf(own) ? isOwn : isOwn.or(runs);
   }
 
   private boolean mayBeChance(Group group) {
@@ -194,6 +206,10 @@ final class RequestLines {
   double delayed() {
     return limited.count()
         + Math.max(totalIncrease, groups.stream().mapToDouble(Group::increase).sum());
+  }
+
+  Threads all() {
+    return slow;
   }
 
   /** Returns how many threads had an activity in the slow seconds. */
@@ -315,8 +331,7 @@ final class RequestLines {
     Map<String, Double> sources = new LinkedHashMap<>();
     bySource.forEach((source, all) -> sources.put(source, all.only(threads::contains).count()));
     String fullest = Collections.max(sources.entrySet(), Map.Entry.comparingByValue()).getKey();
-    return new Suspect(
-            threads.activity().metric(fullest), chain, requests / seconds.delayed(), blame)
+    return new Suspect(threads.activity().metric(fullest), chain, requests / whole, blame)
         .on(sources);
   }
 

@@ -38,6 +38,54 @@ final class Sentences {
     return clauses;
   }
 
+  /** The same, with a first clause that has the share of the delay, and suits a list of places. */
+  static List<String> withShare(Suspect suspect) {
+    String share = Math.round(100 * suspect.share()) + "% of the delay";
+    List<String> clauses = of(suspect);
+    if (suspect.chain().getLast() instanceof Link.AtLine end && end.limit().isEmpty()) {
+      String doing =
+          end.threads().largeActivities().stream().map(Sentences::briefly).collect(joining(" or "));
+      clauses.addFirst(
+          "%s was in %s, %s%s"
+              .formatted(share, end.site().label(), doing, where(suspect.sources())));
+    } else {
+      clauses.set(0, clauses.getFirst() + " (" + share + ")");
+    }
+    return clauses;
+  }
+
+  /** A wait describes itself, but running threads need their library's method. */
+  private static String briefly(Threads threads) {
+    return threads.activity() == Activity.RUNNING
+        ? threads.description() + threads.libraryMethod().map(" in "::concat).orElse("")
+        : threads.description();
+  }
+
+  /**
+   * Returns a clause for each of the heaviest statements that a suspect's other clauses leave out.
+   */
+  static List<String> of(Link.Heaviest heaviest, Suspect suspect) {
+    return heaviest
+        .all()
+        .filter(each -> !suspect.mentions(each))
+        .map(
+            each ->
+                "%s, %s, ran %s"
+                    .formatted(title(each, heaviest), quoted(each.text()), figures(each)))
+        .toList();
+  }
+
+  static String title(Link.Statement statement, Link.Heaviest heaviest) {
+    return switch (heaviest.byTime().indexOf(statement)) {
+      case 0 -> "the heaviest statement";
+      case 1 -> "the second heaviest statement";
+      default ->
+          statement.flaw() == Link.Flaw.NONE
+              ? "the most used statement"
+              : "the most wasteful statement";
+    };
+  }
+
   private static List<String> of(Link link) {
     return switch (link) {
       case Link.Measured it -> List.of(measured(it.metric(), it.value()) + inUse(it.inUse()));
@@ -68,7 +116,9 @@ final class Sentences {
               it.threads().callers());
       case Link.Deadlocked it -> List.of(deadlock(it.threads()));
       case Link.Sessions it -> sessions(it);
-      case Link.Statement it -> List.of(statement(it));
+      case Link.Statement it ->
+          List.of("the database ran %s %s".formatted(quoted(it.text()), figures(it)));
+      case Link.Heaviest it -> List.of(); // a finding lists them separately
     };
   }
 
@@ -244,7 +294,7 @@ final class Sentences {
     };
   }
 
-  private static String statement(Link.Statement it) {
+  private static String figures(Link.Statement it) {
     String rows = rounded(it.rows(), "row");
     String work =
         switch (it.flaw()) {
@@ -254,8 +304,12 @@ final class Sentences {
           case NONE, REPEATED -> "";
         };
     String time = it.millis() < 1 ? "less than 1" : Formats.count(Math.round(it.millis()));
-    return "the database ran %s about %s, and each call %stook %s ms"
-        .formatted(quoted(it.text()), howOften(it.perIteration()), work, time);
+    String all =
+        it.flaw() == Link.Flaw.REPEATED
+            ? " (an iteration ran %s in all)".formatted(rounded(it.allPerIteration(), "statement"))
+            : "";
+    return "about %s%s, and each call %stook %s ms"
+        .formatted(howOften(it.perIteration()), all, work, time);
   }
 
   private static String howOften(double perIteration) {

@@ -15,9 +15,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -27,11 +26,11 @@ import java.util.stream.IntStream;
  * @param load all slots after the warm-up
  * @param slow empty in a healthy run
  * @param fast empty if the run was slow throughout
- * @param failed the parts in which a threshold on time or throughput failed; their latency decides
- *     which seconds are slow
+ * @param failed the parts in which a threshold on time or throughput failed, with their limits on
+ *     time; their latency decides which seconds are slow
  */
 record SlowSeconds(
-    List<LoadSlot> load, List<Second> slow, List<Second> fast, Set<Selector> failed) {
+    List<LoadSlot> load, List<Second> slow, List<Second> fast, Map<Selector, Double> failed) {
   /** A p95 below this is never slow. */
   private static final double FLOOR = 0.05;
 
@@ -72,34 +71,57 @@ record SlowSeconds(
    * One slot of the load.
    *
    * @param latency the p95 of the requests that were under way
+   * @param ofLimit the highest ratio of such a p95 to the limit that its part broke; 0 without one
    * @param waiting the average number of requests that waited for the target, by Little's law
    * @param slowTime for how much of the slot requests were about that slow
    */
-  record Second(LoadSlot slot, double latency, double waiting, double slowTime) {}
+  record Second(LoadSlot slot, double latency, double ofLimit, double waiting, double slowTime) {}
 
   /**
-   * Chooses the slow seconds. Usually they are the peaks: the seconds that are several times slower
-   * than the run's best tenth. If the run was slow throughout, nearly all seconds after a cold
-   * start are slow, and none is fast.
+   * Chooses the slow seconds: those after a cold start whose p95 exceeds a limit that failed.
+   * Seconds below half of every such limit are fast. If no second exceeds one, they are compared
+   * with each other.
+   */
+  static SlowSeconds of(List<LoadSlot> load, Map<Selector, Double> failed) {
+    List<Second> all = underWay(load.stream().map(slot -> measure(slot, failed)).toList());
+    if (all.isEmpty()) {
+      return new SlowSeconds(load, List.of(), List.of(), failed);
+    }
+    Predicate<Second> isSlow = second -> second.ofLimit > 1;
+    double peak = CONTRAST * bestTenth(all);
+    List<Second> warm =
+        withoutColdStart(
+            withoutColdStart(all, isSlow), isSlow.and(second -> second.latency >= peak));
+    List<Second> slow = warm.stream().filter(isSlow).toList();
+    return slow.isEmpty()
+        ? byContrast(all, load, failed)
+        : new SlowSeconds(
+            load, slow, fastSeconds(warm, slow, second -> second.ofLimit < 0.5, load), failed);
+  }
+
+  /**
+   * Chooses the peaks: the seconds that are several times slower than the run's best tenth. If the
+   * run was slow throughout, nearly all seconds after a cold start are slow, and none is fast.
    *
    * <p>The constants are tuned, not derived. {@code SlowSecondsTest} has the kinds of runs that
    * they must tell apart, and {@code IncidentsTest} checks the resulting findings on recorded runs
    * with known faults.
    */
-  static SlowSeconds of(List<LoadSlot> load, Set<Selector> failed) {
-    List<Second> all = underWay(load.stream().map(slot -> measure(slot, failed)).toList());
-    if (all.isEmpty()) {
-      return new SlowSeconds(load, List.of(), List.of(), failed);
-    }
+  private static SlowSeconds byContrast(
+      List<Second> all, List<LoadSlot> load, Map<Selector, Double> failed) {
     double floor = failed.isEmpty() ? Math.max(FLOOR_IF_PASSED, 2 * byDesign(load)) : FLOOR;
     double best = bestTenth(all);
     double limit = Math.max(floor, CONTRAST * best);
-    List<Second> warm = withoutColdStart(all, limit);
+    List<Second> warm = withoutColdStart(all, second -> second.latency >= limit);
     List<Second> peaks = peaks(warm, limit, failed.isEmpty() ? SECONDS_IF_PASSED : 1);
     if (best >= floor && wasSlowThroughout(all, warm, peaks)) {
       return new SlowSeconds(load, atLeast(warm, best), List.of(), failed);
     }
-    return new SlowSeconds(load, worst(peaks), fastSeconds(warm, limit, load), failed);
+    return new SlowSeconds(
+        load,
+        worst(peaks),
+        fastSeconds(warm, peaks, second -> second.latency < limit / 2, load),
+        failed);
   }
 
   private static double bestTenth(List<Second> all) {
@@ -129,6 +151,7 @@ record SlowSeconds(
   private static double byDesign(List<LoadSlot> load) {
     return load.stream()
         .flatMap(slot -> slot.parts().entrySet().stream())
+        .filter(part -> part.getKey().scope() != Selector.Scope.EACH_REQUEST)
         .filter(part -> part.getValue().latency() > 0)
         .collect(groupingBy(Map.Entry::getKey))
         .values()
@@ -142,20 +165,6 @@ record SlowSeconds(
     return sum(part, Second::waiting) / sum(all, Second::waiting);
   }
 
-  SlowSeconds withoutFast() {
-    return new SlowSeconds(load, slow, List.of(), failed);
-  }
-
-  /**
-   * Tells whether even the fast seconds may have been slow. The second before a slow one can look
-   * fast because its slowest requests have not ended.
-   */
-  boolean neverFast() {
-    IntPredicate isSlow = isSlow();
-    return fast.stream()
-        .allMatch(second -> second.latency >= FLOOR || isSlow.test(second.slot.toSecond()));
-  }
-
   /** Returns the clause with which a finding describes the slow seconds. */
   String when() {
     if (2 * sum(slow, s -> s.slot.failed()) > sum(slow, s -> s.slot.requests())) {
@@ -164,8 +173,8 @@ record SlowSeconds(
     double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
     BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));
     List<String> names =
-        failed.stream()
-            .filter(part -> !failed.contains(Selector.ALL) && waiting(part) < waiting())
+        failed.keySet().stream()
+            .filter(part -> !failed.containsKey(Selector.ALL) && waiting(part) < waiting())
             .map(part -> part.step().or(part::scenario).orElseThrow())
             .toList();
     String parts =
@@ -177,7 +186,8 @@ record SlowSeconds(
             Formats.duration(Duration.ofNanos(round.movePointRight(9).longValue())));
   }
 
-  private double waiting(Selector part) {
+  /** Returns how many requests of a part were in flight in the slow seconds. */
+  double waiting(Selector part) {
     return waiting(slow, part);
   }
 
@@ -186,8 +196,9 @@ record SlowSeconds(
   }
 
   /** Returns the scenarios and steps whose own thresholds failed, or else all requests. */
-  private List<Selector> failedParts() {
-    List<Selector> parts = failed.stream().filter(part -> !part.equals(Selector.ALL)).toList();
+  List<Selector> failedParts() {
+    List<Selector> parts =
+        failed.keySet().stream().filter(part -> !part.equals(Selector.ALL)).toList();
     return parts.isEmpty() ? List.of(Selector.ALL) : parts;
   }
 
@@ -199,26 +210,6 @@ record SlowSeconds(
   private double waitingInFailed(List<Second> seconds) {
     double sum = failedParts().stream().mapToDouble(part -> waiting(seconds, part)).sum();
     return Math.min(sum, mean(seconds, Second::waiting));
-  }
-
-  /**
-   * Tells whether a handler seems to serve requests that kept their limits. A handler has about as
-   * many threads as its step has requests in flight. So its threads must be within a factor of two
-   * of such a step, and further from every step that failed.
-   */
-  boolean fitsOtherRequests(double threads) {
-    if (failedParts().contains(Selector.ALL)) {
-      return false;
-    }
-    DoubleUnaryOperator distance = requests -> Math.abs(Math.log1p(threads) - Math.log1p(requests));
-    double nearestOther =
-        load.getFirst().parts().keySet().stream()
-            .filter(part -> !failed.contains(part))
-            .mapToDouble(part -> distance.applyAsDouble(waiting(part)))
-            .reduce(distance.applyAsDouble(waiting() - waitingInFailed()), Math::min);
-    return nearestOther <= Math.log(2)
-        && failedParts().stream()
-            .allMatch(part -> distance.applyAsDouble(waiting(part)) > nearestOther);
   }
 
   /** Returns how many requests were in flight in the slow seconds. */
@@ -305,6 +296,11 @@ record SlowSeconds(
     return second -> second >= 0 && numbers.get(second); // a reading may precede the load
   }
 
+  /** Tells whether the slow seconds broke no limit, and made few requests fail. */
+  boolean wereTolerated() {
+    return failed.isEmpty() && !hasFailures();
+  }
+
   /** Tells whether a twentieth of the requests or more failed in the slow seconds. */
   boolean hasFailures() {
     return sum(slow, second -> second.slot.failed()) * 20
@@ -336,36 +332,44 @@ record SlowSeconds(
     List<Second> seconds = new ArrayList<>();
     double began = Double.MAX_VALUE;
     double spanning = 0;
+    double spanningOfLimit = 0;
     for (Second own : measured.reversed()) {
       LoadSlot slot = own.slot;
       boolean spanned = began < slot.toSecond() - 0.25; // more than its very end
       double latency = Math.max(own.latency, spanned ? spanning : 0);
+      double ofLimit = Math.max(own.ofLimit, spanned ? spanningOfLimit : 0);
       double ownTime = CONTRAST * own.latency < latency ? 0 : own.slowTime;
       double slowTime = Math.clamp(Math.max(ownTime, slot.toSecond() - began), 1, slot.seconds());
       double ownBegan = (slot.fromSecond() + slot.toSecond()) / 2.0 - own.latency;
       if (ownBegan < began) {
         began = ownBegan;
         spanning = own.latency;
+        spanningOfLimit = own.ofLimit;
       }
       if (latency > 0) {
-        seconds.add(new Second(slot, latency, own.waiting, slowTime));
+        seconds.add(new Second(slot, latency, ofLimit, own.waiting, slowTime));
       }
     }
     return seconds.reversed();
   }
 
-  private static Second measure(LoadSlot slot, Set<Selector> failed) {
+  private static Second measure(LoadSlot slot, Map<Selector, Double> failed) {
     LoadSlot.Part slowest =
-        failed.stream()
+        failed.keySet().stream()
             .map(slot::part)
             .max(comparingDouble(LoadSlot.Part::latency))
             .orElse(slot.part(Selector.ALL));
     double slowTime = Math.max(slowest.slowSeconds(), slowest.latency());
-    return new Second(slot, slowest.latency(), slot.waited() / slot.seconds(), slowTime);
+    double ofLimit =
+        failed.entrySet().stream()
+            .mapToDouble(each -> slot.part(each.getKey()).latency() / each.getValue())
+            .max()
+            .orElse(0);
+    return new Second(slot, slowest.latency(), ofLimit, slot.waited() / slot.seconds(), slowTime);
   }
 
-  private static List<Second> withoutColdStart(List<Second> all, double limit) {
-    List<Second> warm = all.stream().dropWhile(second -> second.latency >= limit).toList();
+  private static List<Second> withoutColdStart(List<Second> all, Predicate<Second> isSlow) {
+    List<Second> warm = all.stream().dropWhile(isSlow).toList();
     boolean recovered = warm.size() > all.size() / 2;
     return recovered && warm.getFirst().slot.fromSecond() <= COLD_SECONDS ? warm : all;
   }
@@ -387,12 +391,17 @@ record SlowSeconds(
    * The first seconds of an overload are the fastest, but the target is already saturated, so they
    * are no fair comparison.
    */
-  private static List<Second> fastSeconds(List<Second> warm, double limit, List<LoadSlot> load) {
-    List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
+  private static List<Second> fastSeconds(
+      List<Second> warm, List<Second> slow, Predicate<Second> isWellBelow, List<LoadSlot> load) {
+    List<Second> fast = warm.stream().filter(isWellBelow).toList();
     IntPredicate isFast = contains(fast);
     double began = load.stream().mapToDouble(slot -> beganIn(isFast, slot)).sum();
     boolean keptUp = sum(fast, second -> second.slot.requests()) >= (1 - LITTLE) * began;
-    return keptUp ? fast : List.of();
+    // The second before a slow one can look fast because its slowest requests have not ended.
+    IntPredicate isSlow = contains(slow);
+    return keptUp
+        ? fast.stream().filter(second -> !isSlow.test(second.slot.toSecond())).toList()
+        : List.of();
   }
 
   /** Estimates from their mean time how many of a slot's requests began in the selected seconds. */

@@ -14,14 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses the causes of a run that has slow seconds. */
+/** Ranks the causes of a run that has slow seconds. */
 final class SlownessCauses {
+  private static final int MAX_PLACES = 3;
+
+  /** A place with less of the delay is not worth repairing. */
+  private static final double MIN_SHARE = 0.05;
+
   private final SlowSeconds seconds;
   private final List<DumpHistory> dumps;
   private final List<Evidence> evidence;
   private final Accounting accounting;
-  private final boolean lacksProcessors;
-  private final List<Suspect> causes = new ArrayList<>();
+  private final Optional<Suspect> pause;
+  private final List<Suspect> places;
+  private final Optional<Suspect> capacity;
 
   SlownessCauses(
       SlowSeconds seconds,
@@ -33,30 +39,77 @@ final class SlownessCauses {
     this.dumps = dumps;
     this.evidence = evidence;
     accounting = new Accounting(seconds, queues, dumps);
-    List<Suspect> found = new ArrayList<>(pause().stream().toList());
-    found.addAll(accounting.causes());
-    if (found.isEmpty()) {
-      // Calls also look slow if the service lacks the capacity to read their responses.
-      fullCapacity().ifPresent(found::add);
+    pause = pause();
+    List<Suspect> found = new ArrayList<>(accounting.places());
+    boolean isExplained = pause.isPresent() || found.stream().anyMatch(Suspect::isDominant);
+    // Calls also look slow if the service lacks the capacity to read their responses.
+    capacity = isExplained ? Optional.empty() : fullCapacity();
+    if (!isExplained) {
       accounting.slowCalls().ifPresent(found::add);
     }
-    causes.addAll(DatabaseFindings.addTo(found, seconds, databases));
-    // Threads that wait for a processor look like running ones.
-    lacksProcessors =
-        causes.removeIf(
-            each -> each.blame().kind() == Finding.Kind.CPU && isCrowded(each.metric().source()));
+    // Small places count only in a run that failed, and only if most requests were seen.
+    boolean mayRank = !seconds.wereTolerated() && pause.isEmpty();
+    found.removeIf(each -> !each.isDominant() && !(mayRank && accounting.unseenShare() < HALF));
+    List<Suspect> seen =
+        DatabaseFindings.addTo(largest(found), accounting.threads(), seconds, databases);
+    places =
+        seen.isEmpty() && mayRank
+            ? largest(
+                databases.stream()
+                    .flatMap(each -> DatabaseFindings.asPlaces(each, seconds).stream())
+                    .toList())
+            : seen.stream().limit(MAX_PLACES).toList();
   }
 
-  /** Each source counts for itself, since a busy replica is another process to its neighbor. */
-  private boolean isCrowded(String source) {
-    return Conditions.busyMachine(
-            evidence.stream().filter(one -> one.metric().source().equals(source)).toList())
-        .isPresent();
+  private static List<Suspect> largest(List<Suspect> found) {
+    List<Suspect> ranked = found.stream().sorted(comparingDouble(each -> -each.share())).toList();
+    return ranked.stream()
+        .filter(each -> matters(each, ranked.getFirst()))
+        .limit(MAX_PLACES)
+        .toList();
   }
 
-  /** Returns the causes, the most important first. */
+  /**
+   * Beside a dominant place, a smaller one matters only if it is large, and delays another handler.
+   */
+  private static boolean matters(Suspect place, Suspect largest) {
+    if (place.isDominant() || !largest.isDominant()) {
+      return place.share() >= MIN_SHARE;
+    }
+    return place.share() >= NOTABLE && !place.blame().handler().equals(largest.blame().handler());
+  }
+
+  /** Tells whether a cause is running code whose threads may only have waited for a processor. */
+  boolean lacksProcessors(Suspect cause) {
+    // Each source counts for itself, since a busy replica is another process to its neighbor.
+    String source = cause.metric().source();
+    return cause.blame().kind() == Finding.Kind.CPU
+        && Conditions.busyMachine(
+                evidence.stream().filter(one -> one.metric().source().equals(source)).toList())
+            .isPresent();
+  }
+
+  /**
+   * Returns the causes, the most important first. A full capacity says less than lines or
+   * statements that have half of the delay.
+   */
   List<Suspect> list() {
-    return causes;
+    List<Suspect> all = new ArrayList<>(pause.stream().toList());
+    all.addAll(places);
+    double atLines =
+        places.stream()
+            .filter(each -> !(each.chain().getLast() instanceof Link.Measured))
+            .mapToDouble(Suspect::share)
+            .sum();
+    capacity
+        .filter(it -> !lacksProcessors(it))
+        .ifPresent(it -> all.add(atLines >= HALF ? all.size() : 0, it));
+    return all;
+  }
+
+  /** Tells whether a cause is a place with less than half of the delay. */
+  boolean isMinor(Suspect cause) {
+    return places.contains(cause) && !cause.isDominant();
   }
 
   List<RequestLocation> locations() {
@@ -104,12 +157,12 @@ final class SlownessCauses {
 
   /** Says how many requests were not seen, and what could show them. */
   String whyUnknown() {
-    if (lacksProcessors) {
+    if (capacity.filter(this::lacksProcessors).isPresent()) {
       return "the requests needed processors, but other programs took most of them";
     }
     String unseen = Formats.percent(accounting.unseenShare());
     if (accounting.unseenShare() < HALF) {
-      return "no line of code and no queue had half of the delayed requests, and %s were not seen"
+      return "no line of code and no queue stood out in enough samples, and %s of the delayed requests were not seen"
           .formatted(unseen);
     }
     String advice =

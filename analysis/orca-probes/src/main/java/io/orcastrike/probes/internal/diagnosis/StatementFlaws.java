@@ -39,6 +39,7 @@ final class StatementFlaws {
     Map<String, Usage> totals = database.statements(Double.MAX_VALUE);
     double requests = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::requests).sum());
     double iterations = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::started).sum());
+    long allCalls = totals.values().stream().mapToLong(Usage::calls).sum();
     double many = Math.max(MANY_CALLS * iterations, CALLS_PER_REQUEST * requests);
     Map<String, Double> millis = database.rates(seconds.isSlow(), Usage::millis);
     Map<String, Double> allRows = database.rates(seconds.isSlow(), Usage::rows);
@@ -56,6 +57,7 @@ final class StatementFlaws {
                       text,
                       flaw,
                       total / iterations,
+                      allCalls / iterations,
                       millis.getOrDefault(text, 0.0) / calls,
                       rows,
                       blocks));
@@ -94,6 +96,10 @@ final class StatementFlaws {
   /** Returns the statement with the most round trips and rows. */
   Optional<Statement> mostUsed() {
     return statements.stream().max(Comparator.comparingDouble(StatementFlaws::trips));
+  }
+
+  List<Statement> all() {
+    return statements;
   }
 
   private static double allTrips(List<Statement> statements) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param chain the waits that lead from the delayed requests to the culprit, which comes last
  * @param context what else was measured on the way, but is not blamed
  * @param sources where it happened; none if only one source was watched
- * @param share of the delayed requests that it accounts for; above 1 if it has more threads
+ * @param share of the delayed requests that it accounts for
  */
 record Suspect(
     TargetMetric metric,
@@ -61,6 +61,11 @@ record Suspect(
     return new Suspect(metric, chain, concat(context, List.of(other)), sources, share, blame);
   }
 
+  /** Tells whether it accounts for at least half of the delay. */
+  boolean isDominant() {
+    return share >= Accounting.HALF;
+  }
+
   /** Returns the threads at the end of the chain, if it ends at threads. */
   Optional<Threads> lastThreads() {
     return chain.getLast() instanceof Link.OfThreads end
@@ -94,24 +99,47 @@ record Suspect(
         .findFirst();
   }
 
+  /** Returns the database's heaviest statements, if they were noted. */
+  Optional<Link.Heaviest> heaviest() {
+    return context.stream()
+        .filter(Link.Heaviest.class::isInstance)
+        .map(Link.Heaviest.class::cast)
+        .findAny();
+  }
+
+  boolean mentions(Link link) {
+    return chain.contains(link) || context.contains(link);
+  }
+
   static <T> List<T> concat(List<T> first, List<T> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   /**
-   * Returns its finding. Line breaks within a clause are removed, so that a name from the target
-   * cannot forge a line.
+   * Returns its finding.
    *
    * @param remarks clauses about the run, which end the evidence
    */
   Finding finding(String... remarks) {
-    List<String> clauses =
-        concat(Sentences.of(this), List.of(remarks)).stream()
-            .map(each -> each.replaceAll("\\R", " "))
-            .toList();
+    return finding(concat(Sentences.of(this), List.of(remarks)));
+  }
+
+  /** Returns its finding as one of several places, whose culprit states its share of the delay. */
+  Finding findingWithShare(String remark) {
+    return finding(concat(Sentences.withShare(this), List.of(remark)));
+  }
+
+  /** Removes line breaks, so that a name from the target cannot forge a line. */
+  private static List<String> oneLineEach(List<String> clauses) {
+    return clauses.stream().map(each -> each.replaceAll("\\R", " ")).toList();
+  }
+
+  private Finding finding(List<String> sentences) {
+    List<String> clauses = oneLineEach(sentences);
     int line = blame.site.map(Site::line).orElse(0);
     return FindingData.builder(clauses.getFirst(), metric, Math.min(1, share))
         .evidence(clauses.subList(1, clauses.size()))
+        .statements(oneLineEach(heaviest().map(it -> Sentences.of(it, this)).orElse(List.of())))
         .remedy(Advice.of(this))
         .kind(blame.kind)
         .method(blame.site.map(Site::method))

@@ -5,6 +5,7 @@ import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.probes.internal.profile.ThreadDump;
+import io.orcastrike.result.Profile.Frame;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -78,6 +79,10 @@ final class Threads {
 
   Threads only(Predicate<SampledThread> wanted) {
     return by(wanted::test).getOrDefault(true, new Threads());
+  }
+
+  Threads without(Threads others) {
+    return only(thread -> !others.contains(thread));
   }
 
   <K> Map<K, Threads> by(Function<SampledThread, K> key) {
@@ -185,6 +190,28 @@ final class Threads {
   /** Returns the innermost library method that most of them share. */
   Optional<String> libraryMethod() {
     return sharedLibraryMethods().reversed().stream().findFirst();
+  }
+
+  /** Returns the outermost library method that most of them share, below their site. */
+  Optional<String> libraryEntry() {
+    String site = site().label();
+    return sharedLibraryMethods().stream().filter(name -> !name.equals(site)).findFirst();
+  }
+
+  /** Tells whether they wait for a lock that a library takes. */
+  boolean waitInLibrary() {
+    return activity() == Activity.LOCK && libraryEntry().isPresent();
+  }
+
+  /**
+   * Tells whether they are in code of the application below the line of other threads, as in a
+   * cache's loader.
+   */
+  boolean areCalledBy(Threads others) {
+    List<Frame> path = site().path();
+    List<Frame> line = others.site().path();
+    return !path.isEmpty()
+        && (line.isEmpty() || path.subList(0, path.size() - 1).contains(line.getLast()));
   }
 
   /**

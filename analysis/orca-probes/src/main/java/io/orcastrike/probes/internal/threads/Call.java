@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toCollection;
 
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.probes.internal.profile.Peer;
+import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Profile.Frame;
 import java.util.EnumSet;
 import java.util.List;
@@ -78,6 +79,10 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
   /** Returns the full name of its method. */
   String name() {
     return frame.type() + "." + frame.method();
+  }
+
+  Site asSite() {
+    return new Site(name(), frame.label());
   }
 
   boolean is(Role role) {

@@ -48,7 +48,9 @@ record Doing(Activity activity, String description, String resource, Optional<Pe
     if (thread.isParked()) {
       return parked(stack, hikariPool);
     }
-    if (stack.topIs(Role.SOCKET)) {
+    // Java 17 writes to a socket with its code for files.
+    if (stack.topIs(Role.SOCKET)
+        || (stack.topIs(Role.FILE) && stack.insideJdk().has(Role.SOCKET))) {
       return ofPeer(stack).orElse(new Doing(Activity.SOCKET));
     }
     if (stack.topIs(Role.FILE)) {

@@ -113,8 +113,9 @@ final class RequestThreads {
     if (waitsForConnection(thread)) {
       Stack asking = stack.outsideDataSource();
       Stack libraries = asking.insideLibraries();
-      return (libraries.calls().isEmpty() || libraries.has(Role.BEGINS_TRANSACTION))
-          && asking.outsideNewTransaction().has(Role.TRANSACTION);
+      boolean asksAnew = libraries.calls().isEmpty() || libraries.has(Role.BEGINS_TRANSACTION);
+      return asking.has(Role.INSIDE_TRANSACTION)
+          || (asksAnew && asking.outsideNewTransaction().has(Role.TRANSACTION));
     }
     return stack.has(Role.BORROWED) || (stack.has(Role.DRIVER) && thread.handlesRequest());
   }
@@ -266,12 +267,26 @@ final class RequestThreads {
     return new SampledThread(
         thread.stack.folded(),
         thread.stack.outsideLogger().site(),
-        thread.stack.libraryMethods(onStack(thread).activity()),
+        libraryMethods(thread),
         doing.activity(),
         doing.description(),
         doing.resource(),
         doing.peer(),
         blocker == null ? null : sample(blocker, depth + 1));
+  }
+
+  /**
+   * A monitor is taken by the innermost method, even if that is in a basic class such as Hashtable.
+   */
+  private List<String> libraryMethods(DumpedThread thread) {
+    List<String> methods = thread.stack.libraryMethods(onStack(thread).activity());
+    boolean locksInJdk =
+        !thread.monitorType.isEmpty()
+            && thread.stack.topIs(Role.BASIC)
+            && !thread.stack.topIs(Role.PARK);
+    return methods.isEmpty() && locksInJdk
+        ? List.of(thread.stack.insideJdk().calls().getLast().frame().label())
+        : methods;
   }
 
   /**

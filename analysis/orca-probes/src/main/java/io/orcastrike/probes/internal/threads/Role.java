@@ -47,6 +47,8 @@ enum Role {
   LOG_QUEUE,
   TRANSACTION,
   BEGINS_TRANSACTION,
+  /** It runs only while an outer transaction still has its connection. */
+  INSIDE_TRANSACTION,
   /** Above it, a thread runs a task that another has submitted. */
   TASK,
   TAKES_WORK,

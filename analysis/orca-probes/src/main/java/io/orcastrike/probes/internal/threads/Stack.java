@@ -97,11 +97,14 @@ record Stack(List<Call> calls) {
         .orElseGet(this::library);
   }
 
-  /** Returns the application's innermost method, or else a library's filter or the library. */
+  /**
+   * Returns the application's innermost method, or else a library's filter or method, or the
+   * library.
+   */
   Site site() {
     List<Call> own = ownCalls();
     if (own.isEmpty()) {
-      return filter().orElseGet(this::library);
+      return filter().or(this::calledByLibrary).orElseGet(this::library);
     }
     return Site.of(withoutMiddle(own.reversed().stream().map(Call::frame).toList()));
   }
@@ -112,7 +115,25 @@ record Stack(List<Call> calls) {
         .takeWhile(call -> call.is(Role.FILTER))
         .reduce((outer, inner) -> inner)
         .filter(any -> has(Role.CHAIN))
-        .map(call -> new Site(call.name(), call.frame().label()));
+        .map(Call::asSite);
+  }
+
+  /**
+   * Returns the method through which a library has called back into the server's handling of the
+   * request, as a template engine does to encode a link.
+   */
+  private Optional<Site> calledByLibrary() {
+    List<Call> handling =
+        calls.stream()
+            .takeWhile(call -> !call.is(Role.CHAIN))
+            .filter(call -> !call.is(Role.JDK))
+            .toList();
+    List<Call> server = handling.stream().takeWhile(call -> call.is(Role.SERVER)).toList();
+    return has(Role.CHAIN)
+            && server.size() < handling.size()
+            && new Stack(server).has(Role.DISPATCHER)
+        ? Optional.of(server.getLast().asSite())
+        : Optional.empty();
   }
 
   /** Returns the library that the server called, such as a template engine, or else the server. */
@@ -153,7 +174,7 @@ record Stack(List<Call> calls) {
 
   /**
    * Returns the frames of a profile. The innermost library keeps each of its methods, and the
-   * others only their entry. Of a very deep stack, the middle is left out.
+   * others only their entry and the {@link #site}. Of a very deep stack, the middle is left out.
    */
   List<Frame> folded() {
     List<Call> inside =
@@ -166,13 +187,18 @@ record Stack(List<Call> calls) {
     List<Frame> frames = new ArrayList<>();
     Set<String> entered = new HashSet<>();
     int depth = insideLibraries().calls.size();
+    String site = site().method();
     for (int at = calls.size() - 1; at >= 0; at--) {
       Call call = calls.get(at);
       if (call.isApplication()) {
         entered.clear();
       }
       boolean isInnermost = at < depth && innermost.remove(call.frame());
-      boolean isNew = call.isApplication() || entered.add(call.library()) || isInnermost;
+      boolean isNew =
+          call.isApplication()
+              || entered.add(call.library())
+              || isInnermost
+              || call.name().equals(site);
       if (isNew && (frames.isEmpty() || !frames.getLast().equals(call.frame()))) {
         frames.add(call.frame());
       }

@@ -84,12 +84,13 @@ class BreakdownTest {
   void blamesNoWrapperAroundLambdas() {
     spread(HTTP, "Web.a Timer.time Web.a", "Web.b Timer.time Web.b", "Web.c Timer.time Web.c");
 
-    assertThat(texts(target)).isEmpty();
+    assertThat(methods(target)).containsExactly("Web.a", "Web.b", "Web.c");
   }
 
   @Test
   void blamesNoMethodForLocksThatOthersHold() {
-    assertThat(texts(spread(LOCK, "Web.buy A.get", "Web.buy B.get", "Web.buy C.get"))).isEmpty();
+    assertThat(methods(spread(LOCK, "Web.buy A.get", "Web.buy B.get", "Web.buy C.get")))
+        .containsExactly("A.get", "B.get", "C.get");
   }
 
   @Test
@@ -104,7 +105,7 @@ class BreakdownTest {
                 at(HTTP, "Web.list"),
                 90)));
 
-    assertThat(texts(target)).isEmpty();
+    assertThat(methods(target)).containsExactly("A.get", "Web.list", "B.get");
   }
 
   @Test

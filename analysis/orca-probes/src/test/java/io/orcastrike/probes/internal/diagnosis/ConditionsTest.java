@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,10 +72,12 @@ class ConditionsTest {
   }
 
   @Test
-  void blamesNoRunningThreadsWhileOtherProcessesTakeTheProcessors() {
+  void namesOtherProcessesBeforeTheRunningThreads() {
     target.threads(whenSlow(Map.of(HASH, 200))).series(OTHERS, "others", s -> 0.9);
 
-    assertThat(target.findings(true)).extracting(Finding::kind).containsExactly(CPU_CONTENTION);
+    assertThat(target.findings(true))
+        .extracting(Finding::kind)
+        .containsExactly(CPU_CONTENTION, Finding.Kind.CPU);
   }
 
   @ParameterizedTest
@@ -133,7 +134,7 @@ class ConditionsTest {
       pauses.add(new Point(from, from + 16, isSlow ? pausedSeconds / 16 : 0, isSlow ? 1 : 0));
     }
     List<TargetSeries> series = List.of(new TargetSeries(PAUSES, pauses));
-    return Diagnosis.of(load, series, List.of(), List.of(), Set.of()).findings();
+    return Diagnosis.of(load, series, List.of(), List.of(), Map.of()).findings();
   }
 
   @Test

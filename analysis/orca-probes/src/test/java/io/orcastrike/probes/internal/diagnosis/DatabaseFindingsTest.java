@@ -18,7 +18,6 @@ import io.orcastrike.spi.LoadSlot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,7 +214,9 @@ class DatabaseFindingsTest {
     Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
     Usage loop = new Usage(2_500, 2_500, 0, 10);
 
-    assertThat(join(sessions, loop, pool)).containsExactly(pool.finding());
+    assertThat(join(sessions, loop, pool))
+        .extracting(Finding::kind, Finding::culprit, Finding::remedy)
+        .containsExactly(tuple(Kind.CONNECTION_POOL, pool.finding().culprit(), Optional.empty()));
     assertThat(join(Map.of(WAITER, 9), loop, pool).getFirst().kind()).isEqualTo(Kind.DATABASE_LOCK);
   }
 
@@ -240,7 +241,7 @@ class DatabaseFindingsTest {
   @Test
   void doesNotAssumeThatAnAggregateLacksAnIndex() {
     Link sum =
-        new Link.Statement("select sum(a) from t", Link.Flaw.READS_TOO_MUCH, 1, 90, 1, 4_000);
+        new Link.Statement("select sum(a) from t", Link.Flaw.READS_TOO_MUCH, 1, 1, 90, 1, 4_000);
     Suspect suspect = barePool().leadingTo(sum, new Suspect.Blame(Kind.STATEMENT, ""));
 
     assertThat(suspect.finding().remedy().orElseThrow()).contains("cache the result");
@@ -257,9 +258,70 @@ class DatabaseFindingsTest {
         .returns(Link.Flaw.NONE, Link.Statement::flaw);
   }
 
+  @Test
+  void ranksStatementsIfThereAreNoDumps() {
+    assertThat(occupiedBy(40, 35, 25).findings(true))
+        .extracting(each -> each.resource().orElseThrow())
+        .containsExactly("select a", "select b", "select c");
+    assertThat(occupiedBy(4, 3, 2).findings(true)).isEmpty();
+  }
+
+  @Test
+  void tiesNoStatementToALineIfOtherLinesCouldHaveSentIt() {
+    TargetModel target =
+        occupiedBy(45, 20, 15)
+            .threads(s -> Map.of(querying("Pets.find"), 55, querying("Vets.list"), 45));
+
+    Finding first = target.findings(true).getFirst();
+
+    assertThat(first.kind()).isEqualTo(Kind.NETWORK_IO);
+    assertThat(first.statements())
+        .hasSize(2)
+        .first()
+        .asString()
+        .startsWith("the heaviest statement, \"select a\"");
+  }
+
+  @Test
+  void putsALockBeforeSmallPlacesThatDoNotUseTheDatabase() {
+    TargetModel target =
+        spike()
+            .sessions(s -> s >= 15 && s < 26 ? Map.of(WAITER, 80) : Map.of(IDLE, 3))
+            .threads(
+                s ->
+                    s >= 15 && s < 26
+                        ? Map.of(DumpExamples.JOB, 35, DumpExamples.HASH, 30, DumpExamples.LIST, 25)
+                        : Map.of());
+
+    assertThat(target.findings(true))
+        .extracting(Finding::kind)
+        .containsExactly(Kind.DATABASE_LOCK, Kind.SLEEP, Kind.CPU);
+  }
+
+  private static SampledThread querying(String method) {
+    return new SampledThread(
+        List.of(), DumpExamples.site(method), Activity.SOCKET, "waiting", "PostgreSQL", null);
+  }
+
+  /**
+   * Returns a target with 100 requests in flight, and so many sessions in each of three statements.
+   */
+  private static TargetModel occupiedBy(int a, int b, int c) {
+    return new TargetModel(time -> 1)
+        .sessions(s -> Map.of(IDLE, 100))
+        .statements(
+            Map.of(
+                "select a",
+                new Usage(100, 0, 0, a * 1e3),
+                "select b",
+                new Usage(100, 0, 0, b * 1e3),
+                "select c",
+                new Usage(100, 0, 0, c * 1e3)));
+  }
+
   private static SlowSeconds slow(LoadSlot slot) {
     return new SlowSeconds(
-        List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100, 1)), List.of(), Set.of());
+        List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 0, 100, 1)), List.of(), Map.of());
   }
 
   private static Suspect barePool() {
@@ -291,7 +353,8 @@ class DatabaseFindingsTest {
             .requests(1_000)
             .waited(1_000)
             .build();
-    return DatabaseFindings.addTo(List.of(others), slow(slot), List.of(database)).stream()
+    return DatabaseFindings.addTo(List.of(others), new Threads(), slow(slot), List.of(database))
+        .stream()
         .map(each -> each.finding())
         .toList();
   }

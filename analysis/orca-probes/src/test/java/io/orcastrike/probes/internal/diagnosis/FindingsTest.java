@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Selector;
 import io.orcastrike.result.Finding;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class FindingsTest {
@@ -55,7 +55,7 @@ class FindingsTest {
     assertThat(target.findings(false)).isEmpty();
     assertThat(target.findings(true)).isEmpty();
     assertThat(
-            Diagnosis.of(List.of(), List.of(), List.of(), List.of(), Set.of(Selector.ALL))
+            Diagnosis.of(List.of(), List.of(), List.of(), List.of(), Map.of(Selector.ALL, 0.5))
                 .findings())
         .isEmpty();
   }

@@ -21,11 +21,10 @@ import io.orcastrike.spi.LoadSlot;
 import io.orcastrike.spi.LoadSlot.Part;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -87,12 +86,12 @@ class RecordedRunsTest {
     return load;
   }
 
-  private List<Finding> findings(List<LoadSlot> load, Set<Selector> failed) {
+  private List<Finding> findings(List<LoadSlot> load, Map<Selector, Double> failed) {
     var any = new TargetSeries(new TargetMetric("jvm", "threads", NUMBER, "threads"), List.of());
     return Diagnosis.of(load, List.of(any), List.of(dumps), List.of(), failed).findings();
   }
 
-  /** Both handlers have 23 threads in these dumps, so neither can be ruled out. */
+  /** Both handlers have 23 threads in these dumps, so only their names tell them apart. */
   @Test
   void namesFailedStepBesideSlowPageWithAsManyThreads() {
     List<LoadSlot> load =
@@ -113,9 +112,9 @@ class RecordedRunsTest {
     dump(88, 1, 1, 0);
     dump(92, 3, 3, 1);
 
-    assertThat(findings(load, Set.of(CANCEL)))
+    assertThat(findings(load, Map.of(CANCEL, 1.0)))
         .extracting(finding -> finding.method().orElseThrow())
-        .containsExactlyInAnyOrder("Bookings.refund", "Partner.call");
+        .containsExactly("Bookings.refund");
   }
 
   @Test
@@ -128,17 +127,18 @@ class RecordedRunsTest {
     Map.of(29, 17, 32, 25, 35, 21, 41, 17, 46, 9, 62, 0, 70, 0, 79, 1)
         .forEach((second, threads) -> dump(second, threads, 0, 0));
 
-    assertThat(findings(load, Set.of())).isEmpty();
-    assertThat(findings(load, Set.of(BROCHURE))).isNotEmpty();
+    assertThat(findings(load, Map.of())).isEmpty();
+    assertThat(findings(load, Map.of(BROCHURE, 1.0))).isNotEmpty();
   }
 
   @Test
   void saysThatMoreStepsFailedThanItNames() {
     List<LoadSlot> load = load("9 9 9 9 9 9", "9 9 9 9 9 9");
-    Set<Selector> failed = new LinkedHashSet<>(List.of(CANCEL, BROCHURE, step("pay")));
+    Map<Selector, Double> failed = new LinkedHashMap<>();
+    List.of(CANCEL, BROCHURE, step("pay")).forEach(part -> failed.put(part, 1.0));
     assertThat(SlowSeconds.of(load, failed).when()).contains("in cancel or brochure or pay was");
 
-    failed.add(step("buy"));
+    failed.put(step("buy"), 1.0);
     assertThat(SlowSeconds.of(load, failed).when()).contains("or pay or others was");
   }
 

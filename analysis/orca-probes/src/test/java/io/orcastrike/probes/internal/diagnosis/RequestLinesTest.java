@@ -215,7 +215,7 @@ class RequestLinesTest {
     assertThat(profile.stacks())
         .containsExactlyInAnyOrder(
             new Profile.Stack(RESERVE.frames(), SOCKET.description(), 200 * 15, 0),
-            new Profile.Stack(LIST.frames(), SOCKET.description(), 0, 15));
+            new Profile.Stack(LIST.frames(), SOCKET.description(), 0, 14));
   }
 
   @Test

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -23,6 +22,10 @@ class SlowSecondsTest {
   private static final Selector PAY = new Selector(Optional.empty(), Optional.of("pay"));
 
   private static SlowSeconds inSlotsOf(int length, IntToDoubleFunction latency) {
+    return inSlotsOf(length, latency, Double.POSITIVE_INFINITY);
+  }
+
+  private static SlowSeconds inSlotsOf(int length, IntToDoubleFunction latency, double limit) {
     List<LoadSlot> load = new ArrayList<>();
     for (int from = 0; from < 96; from += length) {
       IntStream.range(from, from + length)
@@ -30,7 +33,7 @@ class SlowSecondsTest {
           .reduce(LoadSlotData::join)
           .ifPresent(load::add);
     }
-    return SlowSeconds.of(load, Set.of(PAY));
+    return SlowSeconds.of(load, Map.of(PAY, limit));
   }
 
   private static LoadSlotData second(int second, double latency) {
@@ -57,6 +60,23 @@ class SlowSecondsTest {
   void choosesThePeaksOrTheWholeRun(
       String name, double usual, double peak, int from, int to, int slow) {
     assertThat(inSlotsOf(1, s -> s >= from && s < to ? peak : usual).slow()).as(name).hasSize(slow);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "always over the limit,          0.13, 0.5,  40, 42, 96, 0",
+    "near the limit with a peak,     0.06, 0.12, 40, 50, 10, 0",
+    "below half of it with a peak,   0.04, 0.12, 40, 50, 10, 85",
+    "only a cold start,              0.02, 0.5,  0,  8,  0,  88",
+    "always over after a cold start, 0.13, 0.7,  0,  8,  88, 0",
+    "never over the limit,           0.01, 0.08, 40, 50, 10, 85"
+  })
+  void comparesSecondsWithALimitOf100Millis(
+      String name, double usual, double peak, int from, int to, int slow, int fast) {
+    SlowSeconds seconds = inSlotsOf(1, s -> s >= from && s < to ? peak : usual, 0.1);
+
+    assertThat(seconds.slow()).as(name).hasSize(slow);
+    assertThat(seconds.fast()).as(name).hasSize(fast);
   }
 
   @ParameterizedTest

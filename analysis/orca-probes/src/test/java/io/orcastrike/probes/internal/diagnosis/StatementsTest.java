@@ -99,7 +99,7 @@ class StatementsTest {
         new Analysis.Run(
             List.of(),
             List.of(),
-            Set.of(),
+            Map.of(),
             costs.results(ProbeTotals.none()),
             costs.countedUntil());
     return observations.analyze(run).statements();

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toMap;
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.probe.LoadSlotData;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
+import io.orcastrike.probes.internal.profile.DatabaseRecorder.Usage;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.DoublePredicate;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntFunction;
@@ -46,6 +46,7 @@ final class TargetModel {
   private final List<DatabaseHistory> databases = new ArrayList<>();
   private double timeout = Double.MAX_VALUE;
 
+  private double limit = Double.POSITIVE_INFINITY;
   private boolean hasJourneys;
   private Selector failedPart = Selector.ALL;
   private DoublePredicate isInPart = start -> false;
@@ -63,6 +64,12 @@ final class TargetModel {
   /** Makes the client give up after this time, while the target goes on. */
   TargetModel failingAfter(double seconds) {
     timeout = seconds;
+    return this;
+  }
+
+  /** Makes the threshold that fails a limit on time. */
+  TargetModel limitedTo(double seconds) {
+    limit = seconds;
     return this;
   }
 
@@ -184,13 +191,19 @@ final class TargetModel {
     return series("db", Kind.NUMBER, "sessions", s -> 1);
   }
 
+  /** Adds what the statements of the last database used in each second. */
+  TargetModel statements(Map<String, Usage> used) {
+    IntStream.range(0, SECONDS).forEach(s -> databases.getLast().add(s, s + 1, used));
+    return this;
+  }
+
   Diagnosis diagnosis(boolean failed) {
     return Diagnosis.of(
         IntStream.range(0, SECONDS).mapToObj(this::slot).toList(),
         series,
         dumps,
         databases,
-        failed ? Set.of(failedPart) : Set.of());
+        failed ? Map.of(failedPart, limit) : Map.of());
   }
 
   List<Finding> findings(boolean failed) {

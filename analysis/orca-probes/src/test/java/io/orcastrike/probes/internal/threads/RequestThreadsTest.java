@@ -107,6 +107,44 @@ class RequestThreadsTest {
   }
 
   @Test
+  void takesListenerThatRunsAfterACommitForHolderButNoJoinedTransaction() {
+    String manager = " org.springframework.transaction.support.AbstractPlatformTransactionManager.";
+    String interceptor =
+        " org.springframework.transaction.interceptor.TransactionInterceptor.invoke";
+    String begins = DATA_SOURCE + "org.springframework.orm.jpa.JpaTransactionManager.doBegin";
+    String queries =
+        DATA_SOURCE + "org.hibernate.sql.Executor.list com.shop.Audit.record" + interceptor;
+    String outer = interceptor + " com.shop.Orders.buy" + TOMCAT;
+
+    assertThat(
+            users(dump(thread("exec-1", begins + manager + "handleExistingTransaction" + outer))))
+        .isOne();
+    assertThat(users(dump(thread("exec-1", queries + manager + "triggerAfterCompletion" + outer))))
+        .isOne();
+    assertThat(users(dump(thread("exec-1", queries + " com.shop.Cart.pay" + outer)))).isZero();
+  }
+
+  @Test
+  void knowsThatJava17WritesToASocket() {
+    String writes =
+        POSTGRESQL.replace(
+            "sun.nio.ch.Net.poll",
+            "sun.nio.ch.FileDispatcherImpl.write0 sun.nio.ch.SocketDispatcher.write");
+
+    assertThat(first(dump(thread("exec-1", writes + TOMCAT))).description())
+        .isEqualTo("waiting for PostgreSQL");
+  }
+
+  @Test
+  void namesTheMethodOfTheJdkThatTakesAMonitor() {
+    String waiter =
+        thread("exec-1", "java.util.Hashtable.get com.shop.Rates.get" + TOMCAT)
+            .replaceFirst(":7\\)\n", "$0\t- waiting to lock <0x1> (a java.util.Hashtable)\n");
+
+    assertThat(first(dump(waiter)).libraryMethods()).containsExactly("Hashtable.get");
+  }
+
+  @Test
   void findsNestedTransactionOutsideTheNamedPackages() {
     packages = List.of("com.shop");
     String template = " org.springframework.transaction.support.TransactionTemplate.execute ";

@@ -1,0 +1,153 @@
+package io.orcastrike.probes.internal.diagnosis;
+
+import static java.util.Comparator.comparingDouble;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.result.Profile.Frame;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Guesses which handlers serve the requests that broke no limit. A dump does not show a thread's
+ * request. But a handler is often named like its step, and has about as many threads as that step
+ * has requests in flight.
+ */
+final class OtherRequests {
+  /**
+   * A word of a step's name, without a plural's ending. An HTTP method is in capitals, and so is
+   * none.
+   */
+  private static final Pattern WORD = Pattern.compile("([A-Za-z][a-z]{2,}?)s?(?![a-z])");
+
+  private final SlowSeconds seconds;
+  private final List<Selector> passed;
+  private final Threads inHandlers;
+
+  /** How many threads are in no handler, as while they render a page. They may serve any step. */
+  private final double outside;
+
+  OtherRequests(Threads threads, SlowSeconds seconds) {
+    this.seconds = seconds;
+    passed = passedParts(seconds);
+    inHandlers = threads.only(thread -> !thread.site().path().isEmpty());
+    outside = threads.without(inHandlers).count();
+  }
+
+  /**
+   * If a scenario or a group failed, any request name may be inside it. Then only the parts with a
+   * threshold count.
+   */
+  private static List<Selector> passedParts(SlowSeconds seconds) {
+    List<Selector> parts =
+        seconds.slow().stream()
+            .flatMap(second -> second.slot().parts().keySet().stream())
+            .distinct()
+            .toList();
+    List<Selector> names =
+        parts.stream().filter(part -> part.scope() == Selector.Scope.EACH_REQUEST).toList();
+    List<Optional<String>> failed = seconds.failedParts().stream().map(Selector::step).toList();
+    return names.stream().map(Selector::step).toList().containsAll(failed)
+        ? names.stream()
+            .filter(part -> part.scenario().isEmpty() && !failed.contains(part.step()))
+            .toList()
+        : parts.stream()
+            .filter(part -> !names.contains(part) && !seconds.failed().containsKey(part))
+            .toList();
+  }
+
+  /**
+   * Returns the threads of those handlers. Names count only if every step that failed has a
+   * namesake.
+   */
+  Threads threads() {
+    List<Selector> failed = seconds.failedParts();
+    if (failed.contains(Selector.ALL)) {
+      return new Threads();
+    }
+    if (failed.stream().anyMatch(part -> namedLike(List.of(part), passed).count() == 0)) {
+      return byNumber();
+    }
+    Threads own = namedLike(failed, passed);
+    Threads others = namedLike(passed, failed).without(own);
+    if (others.count() > 2 * (seconds.waiting() - seconds.waitingInFailed())) {
+      return byNumber(); // the other steps cannot have had that many threads
+    }
+    others.add(byNumber().without(own).without(others));
+    return others;
+  }
+
+  /**
+   * Returns the handlers whose class or method has a word that some steps have, and their rivals
+   * lack.
+   */
+  private Threads namedLike(List<Selector> steps, List<Selector> rivals) {
+    Set<String> telling = words(steps.stream().flatMap(part -> part.step().stream()));
+    telling.removeAll(words(rivals.stream().flatMap(part -> part.step().stream())));
+    return inHandlers.only(
+        thread -> {
+          Frame handler = thread.site().path().getFirst();
+          String type = handler.type().substring(handler.type().lastIndexOf('.') + 1);
+          return !Collections.disjoint(telling, words(Stream.of(type, handler.method())));
+        });
+  }
+
+  private static Set<String> words(Stream<String> names) {
+    return names
+        .flatMap(name -> WORD.matcher(name).results())
+        .map(word -> word.group(1).toLowerCase(Locale.ROOT))
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /**
+   * Gives at most one handler to each other step, and to all of them together: the nearest that is
+   * within a factor of two of it, and further from every step that failed.
+   */
+  private Threads byNumber() {
+    List<Threads> handlers = handlers();
+    List<Double> failed = seconds.failedParts().stream().map(seconds::waiting).toList();
+    List<Double> steps =
+        passed.stream().map(seconds::waiting).sorted(Comparator.reverseOrder()).toList();
+    Threads taken = new Threads();
+    for (double requests :
+        Suspect.concat(steps, List.of(seconds.waiting() - seconds.waitingInFailed()))) {
+      handlers.stream()
+          .filter(each -> fits(each, requests, failed) && each.only(taken::contains).count() == 0)
+          .min(comparingDouble(each -> distance(each, requests)))
+          .ifPresent(taken::add);
+    }
+    return taken;
+  }
+
+  /** A method with more threads than the failed steps have may serve another step at each line. */
+  private List<Threads> handlers() {
+    List<Threads> handlers = new ArrayList<>();
+    for (Threads method : inHandlers.ranked(thread -> thread.site().handler())) {
+      handlers.add(method);
+      if (method.count() > (1 + Accounting.NOTABLE) * seconds.waitingInFailed()) {
+        handlers.addAll(method.ranked(thread -> thread.site().entry()));
+      }
+    }
+    return handlers;
+  }
+
+  private boolean fits(Threads handler, double requests, List<Double> failed) {
+    double distance = distance(handler, requests);
+    return distance <= Math.log(2)
+        && failed.stream()
+            .map(each -> Math.clamp(handler.count(), each - outside, each))
+            .allMatch(inHandler -> distance(handler, inHandler) > distance);
+  }
+
+  private static double distance(Threads handler, double requests) {
+    return Math.abs(Math.log(handler.count() / requests));
+  }
+}
