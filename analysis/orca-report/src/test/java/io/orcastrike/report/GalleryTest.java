@@ -472,6 +472,23 @@ class GalleryTest {
   }
 
   @Test
+  void offersAWarmUpEvenIfOneLateCallWasSlowToo() throws Exception {
+    plan.load("visitors", users(4).hold(ofSeconds(60)))
+        .scenario(
+            "visit",
+            it -> {
+              call(it, "home", run.millis() < 8_000 || it.number() == 113 ? 1_200 : 4);
+              it.pause(ofSeconds(2));
+            })
+        .threshold(p95().eachRequest().below(ofSeconds(1)));
+
+    RunReport report = report().build();
+
+    assertThat(report.answer().firstLine()).contains("until").doesNotContain("recovered");
+    assertThat(report.answer().next().toString()).contains("warmUp(");
+  }
+
+  @Test
   void failsOnAStall() throws Exception {
     plan.load("clerks", users(5).hold(ofSeconds(30)))
         .scenario("work", it -> call(it, "search", run.millis() / 1_000 == 14 ? 7_000 : 200))

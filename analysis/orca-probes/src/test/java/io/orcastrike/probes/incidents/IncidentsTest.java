@@ -148,6 +148,16 @@ class IncidentsTest {
   }
 
   @Test
+  void blamesNeitherTheCodeNorTheStatementOfPopularPages() throws Exception {
+    assertThat(cause("rare-page")).contains("Desk.invoice").doesNotContain("Desk.news", "select");
+  }
+
+  @Test
+  void saysIfTooFewRequestsWereSlowAfterAColdStart() throws Exception {
+    assertThat(cause("cold-start")).contains("too few requests were slow");
+  }
+
+  @Test
   void namesContentionAndThenTheCode() throws Exception {
     assertThat(cause("petclinic-busy"))
         .containsSubsequence(
@@ -201,6 +211,8 @@ class IncidentsTest {
           keycloak-login, Argon2, using the CPU, add processors
           petclinic-links, ResourceUrlEncodingFilter, held a lock, inside a library
           petclinic-search, findPaginatedForOwnersLastName, last_name like, explain analyze
+          after-commit, Desk.book, a second connection, after its commit
+          joined, Audit.join, while sleeping, out of the transaction
           jhipster-count, OperationRepository, select count, explain analyze
           """)
   void advisesByTheEndOfTheChain(String name, String place, String fact, String advice)

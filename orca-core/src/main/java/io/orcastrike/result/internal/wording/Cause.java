@@ -301,7 +301,7 @@ public final class Cause {
   }
 
   /** The share of a pause or a capacity is no share of the delay. */
-  private static boolean isSmallPlace(Finding finding) {
+  static boolean isSmallPlace(Finding finding) {
     TargetMetric.Kind measured = finding.metric().kind();
     return finding.share() < 0.5
         && measured != TargetMetric.Kind.PAUSED
@@ -452,7 +452,8 @@ public final class Cause {
   private Optional<Duration> slowOnlyUntil(Breach worst) {
     return worst
         .period()
-        .filter(it -> isSlow() && it.from().isEmpty() && it.recovered())
+        .filter(it -> isSlow() && it.from().isEmpty() && it.bursts().isEmpty())
+        .filter(it -> it.recovered() || !hasErrors())
         .flatMap(Period::until);
   }
 

@@ -4,6 +4,7 @@ import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Finding;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What to do about each kind of finding, unless it has its own remedy. The guide to diagnosis says
@@ -17,6 +18,13 @@ public final class Remedies {
     if (findings.size() > 1 && Cause.isContention(findings.getFirst())) {
       return Optional.of(
           NextSteps.either(remedy(findings.getFirst()), "If you cannot", remedy(findings.get(1))));
+    }
+    if (findings.size() > 1 && Cause.isSmallPlace(findings.getFirst())) {
+      return Optional.of(
+          Stream.concat(
+                  Stream.of(Line.text("Start with the first.")),
+                  remedy(findings.getFirst()).stream())
+              .toList());
     }
     return findings.stream().findFirst().map(Remedies::remedy);
   }

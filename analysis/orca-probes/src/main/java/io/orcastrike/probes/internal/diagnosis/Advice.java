@@ -32,7 +32,7 @@ final class Advice {
         .filter(it -> it.flaw() != Link.Flaw.NONE || suspect.blame().kind() == Kind.NETWORK_IO)
         .map(
             it ->
-                "start with %s: %s"
+                "look at %s: %s"
                     .formatted(
                         Sentences.title(it, heaviest),
                         ofStatement(it).orElse("read its plan with explain analyze")));

@@ -103,6 +103,10 @@ final class DatabaseFindings {
           .filter(it -> it.isNotable && it.share >= Accounting.HALF)
           .filter(
               it ->
+                  !(it.end instanceof Link.Statement statement
+                      && mayServeOthers(statement, it.sessions.count(), seconds)))
+          .filter(
+              it ->
                   !(it.end instanceof Link.Statement)
                       || all.stream().noneMatch(DatabaseFindings::isUsedBy))
           .ifPresent(it -> addAlone(it, all));
@@ -198,7 +202,8 @@ final class DatabaseFindings {
 
   private Stream<Link.Statement> heavy(DatabaseHistory database) {
     Map<String, Double> sessions = additional(database, seconds);
-    double least = MIN_HEAVY * Math.max(sum(sessions), clients.count());
+    double waiting = clients.only(thread -> thread.activity() != Activity.RUNNING).count();
+    double least = MIN_HEAVY * Math.max(sum(sessions), waiting);
     return new StatementFlaws(database, seconds)
         .all().stream().filter(each -> sessions.getOrDefault(each.text(), 0.0) > least);
   }
@@ -235,13 +240,15 @@ final class DatabaseFindings {
   private static Map<String, Double> busyWith(DatabaseHistory database, IntPredicate seconds) {
     Map<Session, Double> sessions = mean(database, seconds);
     sessions.keySet().removeIf(session -> !isBusy(session));
-    return by(sessions, Session::statement);
+    Map<String, Double> busy = by(sessions, Session::statement);
+    busy.putAll(database.occupied(seconds)); // measured times are more exact than samples
+    return busy;
   }
 
   /** Returns a database's statements as places, if together they have half of the delay. */
   static List<Suspect> asPlaces(DatabaseHistory database, SlowSeconds seconds) {
     Map<String, Double> more = additional(database, seconds);
-    if (!couldExplain(sum(more), seconds)
+    if (!couldExplain(sum(busyWith(database, seconds.isSlow())), seconds)
         || database.samples(seconds.isSlow()).size() < Accounting.MIN_SAMPLES) {
       return List.of();
     }
@@ -249,6 +256,7 @@ final class DatabaseFindings {
     TargetMetric metric = DatabaseHistory.metric(database.source(), State.RUNNING);
     return new StatementFlaws(database, seconds)
         .all().stream()
+            .filter(each -> !mayServeOthers(each, more.getOrDefault(each.text(), 0.0), seconds))
             .map(
                 each ->
                     new Suspect(
@@ -257,6 +265,17 @@ final class DatabaseFindings {
                         more.getOrDefault(each.text(), 0.0) / whole,
                         blame(each)))
             .toList();
+  }
+
+  /**
+   * A sound statement that is much faster than the failing requests may well belong to the others.
+   */
+  private static boolean mayServeOthers(
+      Link.Statement statement, double sessions, SlowSeconds seconds) {
+    return statement.flaw() == Link.Flaw.NONE
+        && sessions <= seconds.waitingInOthers()
+        && statement.millis() / 1_000
+            < Accounting.HALF * SlowSeconds.mean(seconds.slow(), SlowSeconds.Second::latency);
   }
 
   /** If far more sessions are busy than requests are waiting, they work for another client. */

@@ -5,7 +5,6 @@ import static java.util.Comparator.comparingDouble;
 import io.orcastrike.api.Selector;
 import io.orcastrike.result.Profile.Frame;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -78,25 +77,24 @@ final class OtherRequests {
     }
     Threads own = namedLike(failed, passed);
     Threads others = namedLike(passed, failed).without(own);
-    if (others.count() > 2 * (seconds.waiting() - seconds.waitingInFailed())) {
-      return byNumber(); // the other steps cannot have had that many threads
+    if (!couldServeOthers(others)) {
+      return byNumber();
     }
     others.add(byNumber().without(own).without(others));
     return others;
   }
 
-  /**
-   * Returns the handlers whose class or method has a word that some steps have, and their rivals
-   * lack.
-   */
+  /** Returns the handlers whose class and method have all words of a step that its rivals lack. */
   private Threads namedLike(List<Selector> steps, List<Selector> rivals) {
-    Set<String> telling = words(steps.stream().flatMap(part -> part.step().stream()));
-    telling.removeAll(words(rivals.stream().flatMap(part -> part.step().stream())));
+    Set<String> shared = words(rivals.stream().flatMap(part -> part.step().stream()));
+    List<Set<String>> telling = steps.stream().map(part -> words(part.step().stream())).toList();
+    telling.forEach(words -> words.removeAll(shared));
     return inHandlers.only(
         thread -> {
           Frame handler = thread.site().path().getFirst();
           String type = handler.type().substring(handler.type().lastIndexOf('.') + 1);
-          return !Collections.disjoint(telling, words(Stream.of(type, handler.method())));
+          Set<String> own = words(Stream.of(type, handler.method()));
+          return telling.stream().anyMatch(words -> !words.isEmpty() && own.containsAll(words));
         });
   }
 
@@ -117,14 +115,25 @@ final class OtherRequests {
     List<Double> steps =
         passed.stream().map(seconds::waiting).sorted(Comparator.reverseOrder()).toList();
     Threads taken = new Threads();
-    for (double requests :
-        Suspect.concat(steps, List.of(seconds.waiting() - seconds.waitingInFailed()))) {
+    for (double requests : Suspect.concat(steps, List.of(seconds.waitingInOthers()))) {
       handlers.stream()
           .filter(each -> fits(each, requests, failed) && each.only(taken::contains).count() == 0)
           .min(comparingDouble(each -> distance(each, requests)))
           .ifPresent(taken::add);
     }
-    return taken;
+    // A handler that serves many names matches none. Then keep only those that match a failed step.
+    Threads rest = inHandlers.without(taken);
+    Threads matching = new Threads();
+    handlers.stream()
+        .filter(each -> failed.stream().anyMatch(it -> distance(each, it) <= Accounting.NOTABLE))
+        .forEach(each -> matching.add(each.without(taken)));
+    Threads others = inHandlers.without(matching);
+    boolean areTooMany = rest.count() > 2 * seconds.waitingInFailed();
+    return areTooMany && matching.count() > 0 && couldServeOthers(others) ? others : taken;
+  }
+
+  private boolean couldServeOthers(Threads threads) {
+    return threads.count() <= 2 * seconds.waitingInOthers();
   }
 
   /** A method with more threads than the failed steps have may serve another step at each line. */

@@ -115,6 +115,7 @@ final class RequestLines {
     Function<SampledThread, Cause> causes =
         widened(causes(), free, fast, Math.max(seconds.delayed(), totalIncrease) / weight);
     Map<Cause, Threads> before = fast.by(causes);
+    double ownShare = shareOutsideHandlers(free, weight);
     free.by(causes)
         .forEach(
             (cause, now) ->
@@ -123,6 +124,7 @@ final class RequestLines {
                         cause.name,
                         now,
                         weight
+                            * (now.site().path().isEmpty() ? ownShare : 1)
                             * (now.count() - before.getOrDefault(cause, new Threads()).count()))));
     double gained = groups.stream().mapToDouble(group -> Math.max(0, group.increase)).sum();
     whole = Math.max(seconds.delayed(), gained / Math.max(1, jvms.size()));
@@ -151,6 +153,19 @@ final class RequestLines {
     Predicate<SampledThread> runs = thread -> thread.activity() == Activity.RUNNING;
     Threads own = slow.only(isOwn);
     return own.only(runs.negate()).isMostOf(own) ? isOwn : isOwn.or(runs);
+  }
+
+  /**
+   * Threads outside any handler, as in a template, serve all steps. Returns the share of them that
+   * the failing requests need beyond their handlers, but at least their share of all requests.
+   */
+  private double shareOutsideHandlers(Threads threads, double weight) {
+    double outside = threads.only(thread -> thread.site().path().isEmpty()).count();
+    if (outside == 0 || seconds.waitingInOthers() == 0) {
+      return 1;
+    }
+    double needed = seconds.waitingInFailed() / weight - (threads.count() - outside);
+    return Math.clamp(needed / outside, seconds.waitingInFailed() / seconds.waiting(), 1);
   }
 
   private boolean mayBeChance(Group group) {

@@ -212,6 +212,11 @@ record SlowSeconds(
     return Math.min(sum, mean(seconds, Second::waiting));
   }
 
+  /** Returns how many of the requests that broke no limit were in flight in the slow seconds. */
+  double waitingInOthers() {
+    return waiting() - waitingInFailed();
+  }
+
   /** Returns how many requests were in flight in the slow seconds. */
   double waiting() {
     return mean(slow, Second::waiting);

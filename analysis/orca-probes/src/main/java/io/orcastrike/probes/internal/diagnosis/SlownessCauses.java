@@ -21,6 +21,9 @@ final class SlownessCauses {
   /** A place with less of the delay is not worth repairing. */
   private static final double MIN_SHARE = 0.05;
 
+  /** If the dumps can be expected to catch fewer delayed requests, they may miss most by chance. */
+  private static final int FEW_SAMPLES = 10;
+
   private final SlowSeconds seconds;
   private final List<DumpHistory> dumps;
   private final List<Evidence> evidence;
@@ -159,6 +162,11 @@ final class SlownessCauses {
   String whyUnknown() {
     if (capacity.filter(this::lacksProcessors).isPresent()) {
       return "the requests needed processors, but other programs took most of them";
+    }
+    int slowDumps = dumps.stream().mapToInt(one -> one.of(seconds.isSlow()).size()).max().orElse(0);
+    if (slowDumps > 0 && slowDumps * seconds.delayed() < FEW_SAMPLES) {
+      return "too few requests were slow for the thread dumps to show them; run longer, or with"
+          + " more load";
     }
     String unseen = Formats.percent(accounting.unseenShare());
     if (accounting.unseenShare() < HALF) {

@@ -25,6 +25,9 @@ class OtherRequestsTest {
     "alike in all, a=3 b=3, Web.x=3 Web.y=3, ''",
     "a misleading name, search=6 find=1, Web.processFind=6 Web.initFind=1, Web.initFind",
     "a false namesake, order=20 customer=1, Customers.history=20 Orders.pay=0.1, ''",
+    "one word in common, newsArchive=1 a=4, Web.invoice=1 Web.news=4, Web.news",
+    "many names for a handler, a=2 b=1 c=1 d=1 e=1 f=1 g=1 h=1, Web.x=2 Web.y=3 Web.z=3, Web.y"
+        + " Web.z",
     "lines of a router, a=2 b=9, Web.route:1=2 Web.route:2=9, Web.route (line 2)",
     "lines of the failed handler, a=6 b=2, Web.x:1=2 Web.x:2=4 Web.y=2.2, Web.y",
     "rendering after the handler, a=4 b=1, Web.x=1 library=3.8, ''"
@@ -63,7 +66,9 @@ class OtherRequestsTest {
               Map.of(limited, 0.5));
       Threads others = new OtherRequests(threads, seconds).threads();
 
-      assertThat(String.join(" ", others.by(each -> each.site().entry()).keySet()))
+      assertThat(
+              String.join(
+                  " ", others.by(each -> each.site().entry()).keySet().stream().sorted().toList()))
           .as(name)
           .isEqualTo(expected);
     }
