@@ -27,8 +27,8 @@ public interface Wait<M> {
 
   /**
    * Adds a trigger: an action that causes the message, such as an HTTP call. It runs at the start
-   * of the step, and only messages that arrive from then on can match. If it runs a step, the wait
-   * is a group around that step, and not among all requests.
+   * of the step, and only messages that arrive from then on can match. If it sends a request, that
+   * request and the wait both count. If it then throws, the wait is not recorded.
    */
   Wait<M> after(Iteration.Action trigger);
 

@@ -11,6 +11,7 @@ import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.TargetSeries;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Explains a run from what its {@linkplain Probe probes} have recorded. The module {@code
@@ -37,6 +38,7 @@ public interface Analysis {
    * @param failed the {@linkplain LoadSlot#parts parts} in which a threshold on time or throughput
    *     failed. {@link Selector#ALL} stands for any other such threshold. The value is the lowest
    *     limit on a request's time that the part broke, in seconds, or infinity if it broke none
+   * @param waits the names of the requests that are waits for a message
    * @param countedUntil for the name of each cost, the second of the run at which counting ended
    */
   @Experimental
@@ -44,6 +46,7 @@ public interface Analysis {
       List<LoadSlot> load,
       List<TargetSeries> series,
       Map<Selector, Double> failed,
+      Set<String> waits,
       List<CostResult> costs,
       Map<String, Double> countedUntil) {}
 

@@ -32,7 +32,10 @@ public interface LoadSlot {
   /** Returns the p95 of those requests in the slot's slowest second, in seconds. */
   double latency();
 
-  /** Returns the total time of those requests, in seconds. */
+  /**
+   * Returns the total time of those requests, in seconds. The time that a wait shares with its
+   * trigger counts once.
+   */
   double waited();
 
   /**

@@ -792,7 +792,7 @@ class GalleryTest {
   }
 
   @Test
-  void listsAWaitThatIsNoRequest() throws Exception {
+  void failsOnASlowWaitWithAFastTrigger() throws Exception {
     buyers()
         .scenario(
             "buy",
@@ -801,7 +801,7 @@ class GalleryTest {
               ConnectionRecorder news = client.opened("sse");
               client
                   .request("notified")
-                  .allowSteps()
+                  .asWait()
                   .run(
                       () -> {
                         call(it, "order", 40);
@@ -812,7 +812,7 @@ class GalleryTest {
             })
         .threshold(p95().below(ofMillis(500)));
 
-    assertAnswer("passed-with-slow-wait", report());
+    assertAnswer("failed-slow-wait", report());
   }
 
   @Test

@@ -218,7 +218,7 @@ class FakesTest {
     ClientRequest request = ClientIteration.of(it).request("get");
     request.record(0, 1, null);
 
-    assertThatIllegalStateException().isThrownBy(request::allowSteps);
+    assertThatIllegalStateException().isThrownBy(request::asWait);
     assertThatIllegalStateException().isThrownBy(() -> request.responded("200", 0, 0));
     assertThatIllegalStateException().isThrownBy(() -> request.timeout(Duration.ZERO));
     assertThatIllegalStateException().isThrownBy(() -> request.mayWait(Duration.ZERO));

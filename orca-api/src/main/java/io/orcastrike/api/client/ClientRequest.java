@@ -48,14 +48,24 @@ public interface ClientRequest {
   void mayWait(Duration timeout);
 
   /**
-   * Makes this a group if steps run inside it, as with {@link Iteration#step}. That suits an action
-   * that calls the test's own code. A group has no status or sizes, so those of {@link #responded}
-   * are then discarded.
+   * Makes this a wait for a message. The diagnosis then also looks at the service's message
+   * listeners.
    *
    * @return this request
    * @throws IllegalStateException if the request has begun or been recorded
    */
-  ClientRequest allowSteps();
+  ClientRequest asWait();
+
+  /**
+   * Runs what causes the message of a running {@linkplain #asWait wait}; any thread may call it.
+   * Steps of the action are requests of their own, and their time also counts for the wait. If the
+   * action runs a step and throws, and {@link #run} passes that exception on, the wait is not
+   * recorded.
+   *
+   * @return what the action returned
+   * @throws Exception what the action threw
+   */
+  <T extends @Nullable Object> T trigger(Callable<T> action) throws Exception;
 
   /**
    * Runs and times an action on the calling thread, and records it as this request.

@@ -78,6 +78,9 @@ public final class Replies<K, V> implements AutoCloseable {
   /** What the listener has reported since it last delivered a reply. */
   private @Nullable Throwable listenerFailure;
 
+  /** Whether any reply has had the key of a request, in time or not. */
+  private boolean hasMatched;
+
   private boolean isClosed;
 
   /**
@@ -217,7 +220,8 @@ public final class Replies<K, V> implements AutoCloseable {
 
   private V exchange(Iteration it, ClientRequest request, Waiter waiter, Callable<K> send)
       throws Exception {
-    FutureTask<Boolean> sending = new FutureTask<>(() -> send(waiter, send), true);
+    FutureTask<Boolean> sending =
+        new FutureTask<>(() -> send(waiter, () -> request.trigger(send)), true);
     try {
       sender.execute(sending);
       if (!waiter.done.await(waiter.timeoutNanos, TimeUnit.NANOSECONDS)) {
@@ -283,8 +287,10 @@ public final class Replies<K, V> implements AutoCloseable {
   private void match(K key, Arrival<V> arrival) {
     Waiter waiter = waiting.get(key);
     if (waiter != null) {
+      hasMatched = true;
       waiter.offer(arrival);
     } else if (abandoned.remove(key)) {
+      hasMatched = true;
       remember(answered, key);
       count("late");
     } else if (answered.contains(key) || early.putIfAbsent(key, arrival) != null) {
@@ -406,7 +412,7 @@ public final class Replies<K, V> implements AutoCloseable {
             }
             return last.call();
           };
-      ClientRequest request = ClientIteration.of(it).request(step).timeout(timeout).allowSteps();
+      ClientRequest request = ClientIteration.of(it).request(step).timeout(timeout).asWait();
       return request.run(() -> exchange(it, request, register(key, timeout), send));
     }
   }
@@ -484,6 +490,9 @@ public final class Replies<K, V> implements AutoCloseable {
             .formatted(name, time);
       }
       String missing = "no reply with key %s in %s within %s".formatted(key, name, time);
+      if (hasMatched) { // unknown keys are then those of other drones or clients
+        return missing + "; other requests got their replies, so this one is late or lost";
+      }
       Stray<K> stray = lastUnknown;
       if (stray == null || stray.nanos() - begin < 0) {
         return missing + "; check that the service is running and returns the key";

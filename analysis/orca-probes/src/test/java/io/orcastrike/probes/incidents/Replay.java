@@ -69,7 +69,8 @@ final class Replay implements Recorder {
     List<TargetSeries> series = replay.series();
     Analysis.Result result =
         replay.observations.analyze(
-            new Analysis.Run(run.load(), series, run.failed(), run.costs(), run.countedUntil()));
+            new Analysis.Run(
+                run.load(), series, run.failed(), run.waits(), run.costs(), run.countedUntil()));
 
     boolean passed =
         run.failed().isEmpty() && run.load().stream().allMatch(slot -> slot.failed() == 0);

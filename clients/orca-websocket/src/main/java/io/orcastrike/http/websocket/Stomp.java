@@ -85,7 +85,7 @@ public final class Stomp implements Conversation<StompFrame> {
     StompFrame connected =
         socket
             .step("STOMP connect")
-            .sending(() -> send("CONNECT", headers))
+            .after(() -> send("CONNECT", headers))
             .await(StompFrame.class, frame -> frame.is("CONNECTED"));
     Matcher broker = HEART_BEAT.matcher(connected.header("heart-beat").orElse("0,0"));
     if (!broker.matches()) {
@@ -276,7 +276,7 @@ public final class Stomp implements Conversation<StompFrame> {
     public StompFrame request(
         String destination, String body, Condition<? super StompFrame> reply, String... headers)
         throws Exception {
-      step.sending(() -> send(destination, body, headers));
+      step.after(() -> send(destination, body, headers));
       return await(reply);
     }
 
@@ -285,7 +285,7 @@ public final class Stomp implements Conversation<StompFrame> {
         String destination, Object value, Condition<? super StompFrame> reply, String... headers)
         throws Exception {
       String text = socket.toJson(value); // outside the step's timing
-      step.sending(() -> sendJson(destination, text, headers));
+      step.after(() -> sendJson(destination, text, headers));
       return await(reply);
     }
 
@@ -299,7 +299,7 @@ public final class Stomp implements Conversation<StompFrame> {
       String receipt = nextId();
       Map<String, String> all = headers(headers, "id", receipt, "destination", destination);
       all.put("receipt", receipt);
-      step.sending(() -> send("SUBSCRIBE", all))
+      step.after(() -> send("SUBSCRIBE", all))
           .await(StompFrame.class, frame -> frame.isReceipt(receipt));
       return all.getOrDefault("id", receipt);
     }

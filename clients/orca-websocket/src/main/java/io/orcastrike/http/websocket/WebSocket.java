@@ -310,7 +310,7 @@ public final class WebSocket implements Conversation<String> {
 
     /** Adds a trigger that runs no step. */
     Step sending(Iteration.Action send) {
-      wait.sending(send);
+      wait.after(send);
       return this;
     }
 

@@ -184,6 +184,15 @@ class RepliesTest {
     assertThat(timeoutAfter(() -> {})).hasMessageNotContaining("arrived");
   }
 
+  @Test
+  void doesNotSuspectTheKeyOnceAReplyHasMatched() throws Exception {
+    direct.step(it, "order").after(() -> direct.deliver("c", "yes")).await("c");
+
+    assertThat(timeoutAfter(() -> direct.deliver("of another drone", "yes")))
+        .hasMessageEndingWith("late or lost")
+        .hasMessageNotContaining("check");
+  }
+
   private TimeoutException timeoutAfter(Iteration.Action send) {
     return catchThrowableOfType(
         TimeoutException.class,

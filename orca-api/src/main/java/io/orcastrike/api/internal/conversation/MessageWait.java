@@ -36,9 +36,6 @@ public class MessageWait<M> implements Wait<M> {
   private @Nullable Duration repeat;
   private String remedy = "";
 
-  /** Whether a trigger is the test's own, and may run steps. */
-  private boolean mayBeGroup;
-
   /**
    * Creates a wait.
    *
@@ -59,13 +56,7 @@ public class MessageWait<M> implements Wait<M> {
 
   @Override
   public final MessageWait<M> after(Iteration.Action trigger) {
-    mayBeGroup = true;
-    return sending(trigger);
-  }
-
-  /** Adds a trigger that runs no step, so that the wait remains one request. */
-  public final MessageWait<M> sending(Iteration.Action send) {
-    triggers.add(send);
+    triggers.add(trigger);
     return this;
   }
 
@@ -85,16 +76,13 @@ public class MessageWait<M> implements Wait<M> {
   public final M await(Condition<? super M> wanted) throws Exception {
     built.sent();
     ClientIteration client = ClientIteration.of(state.iteration());
-    ClientRequest request = client.request(name).timeout(timeout);
-    if (mayBeGroup) {
-      request.allowSteps();
-    }
+    ClientRequest request = client.request(name).timeout(timeout).asWait();
     return measure(
         request,
         timeout,
         () -> {
           long begin = System.nanoTime();
-          Message<M> match = match(begin, wanted);
+          Message<M> match = match(request, begin, wanted);
           client.exchange(
               () -> "received from " + state.name() + "\n" + text.apply(match.content()));
           long now = System.nanoTime();
@@ -108,7 +96,8 @@ public class MessageWait<M> implements Wait<M> {
     return request.run(wait);
   }
 
-  private Message<M> match(long begin, Condition<? super M> wanted) throws Exception {
+  private Message<M> match(ClientRequest request, long begin, Condition<? super M> wanted)
+      throws Exception {
     long deadline = begin + timeout.toNanos();
     Condition<Message<M>> matches =
         message ->
@@ -120,7 +109,11 @@ public class MessageWait<M> implements Wait<M> {
       }
       do {
         for (Iteration.Action trigger : triggers) {
-          trigger.run();
+          request.trigger(
+              () -> {
+                trigger.run();
+                return true;
+              });
         }
         if (System.nanoTime() - deadline >= 0 && cursor.hasMissed()) {
           throw new ClientLimitTimeoutException(

@@ -95,8 +95,13 @@ final class EventLog implements IterationListener {
       String name, long took, @Nullable Throwable failure, StepRecorder.Mark mark) {
     OpenStep step = Objects.requireNonNull(current());
     open.compute(Thread.currentThread(), (thread, ended) -> step.around);
+    boolean counts = !mark.failedInTrigger(failure);
     if (step.around != null) {
-      step.around.inside += step.inside + 1;
+      step.around.inside += step.inside + (counts ? 1 : 0);
+    }
+    if (!counts) {
+      events.addAll(step.held);
+      return;
     }
     String reported = mark.report().noteText();
     String note =

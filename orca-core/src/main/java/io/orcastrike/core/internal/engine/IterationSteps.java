@@ -157,6 +157,10 @@ final class IterationSteps {
       }
       return;
     }
+    if (mark.failedInTrigger(thrown)) {
+      trail.leave(mark, call.end());
+      return;
+    }
     record(mark, call);
     trail.end(mark, call);
     recordError(mark.step(), thrown);
@@ -274,8 +278,7 @@ final class IterationSteps {
   private void recordRequest(StepRecorder.@Nullable Mark mark, Call call) {
     ScenarioRecorder.Step step = mark == null ? null : mark.step();
     StepRecorder.Mark group = mark == null ? null : mark.group();
-    Reply reply =
-        recorder.recordRequest(step, call, mark == null ? Reply.NONE : mark.report().reply());
+    Reply reply = recorder.recordRequest(step, call, mark == null ? Reply.NONE : mark.reply(call));
     boolean warm = recorder.isWarmUp(call);
     count(group, call, warm);
     if (call.outcome() == IterationOutcome.FAILED && !workload.schedule().hasArrivals()) {

@@ -26,7 +26,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   private final StepRecorder.@Nullable Mark around;
 
   private long delay;
-  private boolean allowsSteps;
+  private boolean isWait;
   private boolean isUsed;
   private @Nullable Deferral deferral;
   private Duration timeout = Duration.ZERO;
@@ -64,16 +64,37 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   }
 
   @Override
-  public ClientRequest allowSteps() {
+  public ClientRequest asWait() {
     requireUnused();
-    allowsSteps = true;
+    isWait = true;
     return this;
+  }
+
+  @Override
+  public boolean isWait() {
+    return isWait;
+  }
+
+  @Override
+  public <T extends @Nullable Object> T trigger(Callable<T> action) throws Exception {
+    StepRecorder.Mark running = mark;
+    if (running == null) {
+      return action.call();
+    }
+    try {
+      return action.call();
+    } catch (Exception | AssertionError e) {
+      running.triggerFailed(e);
+      throw e;
+    } finally {
+      running.triggered(steps.now());
+    }
   }
 
   @Override
   public <T extends @Nullable Object> T run(Callable<T> action) throws Exception {
     useOnce();
-    StepRecorder.Mark begun = steps.begin(name, allowsSteps ? null : SeriesKey.Kind.REQUEST, this);
+    StepRecorder.Mark begun = steps.begin(name, SeriesKey.Kind.REQUEST, this);
     begun.timeout(TimeUnit.NANOSECONDS.convert(timeout));
     steps.requested(begun.begin());
     mark = begun;

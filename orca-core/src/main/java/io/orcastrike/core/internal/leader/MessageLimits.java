@@ -168,6 +168,8 @@ final class MessageLimits {
     part("status count", series.statuses().values().stream().reduce(0L, Long::sum), count);
     sum("bytes", series.sentBytes(), series.receivedBytes());
     totalTime("pausedMicros", series.pausedMicros(), count);
+    part("waits", series.waits(), count);
+    totalTime("triggerMicros", series.triggerMicros(), series.waits());
     if (series.key().isIteration() || series.key().kind() == SeriesKey.Kind.UNTIMED) {
       text("step name", series.key().step(), 0);
     }

@@ -44,9 +44,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -99,6 +101,7 @@ public final class RunResults {
     target.add(
         interval,
         second.counts().times(key -> key.kind() == SeriesKey.Kind.REQUEST),
+        second.counts().triggerMicros(),
         target.hasSeries() ? parts.times(second) : Map.of());
     seconds.accept(interval);
   }
@@ -238,6 +241,7 @@ public final class RunResults {
                     target.load(run.plan().measuredFrom()),
                     target.series(0),
                     parts.failed(evaluation.thresholds()),
+                    waits(),
                     run.costs(),
                     costs.countedUntil()));
 
@@ -271,6 +275,13 @@ public final class RunResults {
         .ledgers(end.verified().ledgers())
         .losses(end.losses())
         .build();
+  }
+
+  private Set<String> waits() {
+    return aggregation.series().stream()
+        .filter(each -> each.waits() > 0)
+        .map(each -> each.key().step())
+        .collect(Collectors.toSet());
   }
 
   private PlanOrder order() {

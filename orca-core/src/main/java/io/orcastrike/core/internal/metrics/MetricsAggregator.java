@@ -240,6 +240,11 @@ public final class MetricsAggregator {
     return all.build();
   }
 
+  /** Returns the time that counts both for a wait and for the steps of its trigger. */
+  public long triggerMicros() {
+    return series.values().stream().mapToLong(SeriesAggregator::triggerMicros).sum();
+  }
+
   /** Returns how many iterations or steps ended in series. */
   public long count(Predicate<SeriesKey> selected) {
     return sums.count(selected);

@@ -33,6 +33,8 @@ public final class SeriesAggregator {
   private long timeouts;
   private long sentBytes;
   private long receivedBytes;
+  private long waits;
+  private long triggerMicros;
 
   /** When something ended. */
   public enum Ended {
@@ -54,6 +56,8 @@ public final class SeriesAggregator {
     timeouts += reply.timedOut() ? 1 : 0;
     sentBytes += reply.sentBytes();
     receivedBytes += reply.receivedBytes();
+    waits += reply.triggerMicros().isPresent() ? 1 : 0;
+    triggerMicros += reply.triggerMicros().orElse(0);
     if (!reply.status().isEmpty()) {
       count(reply.status(), 1);
     }
@@ -72,6 +76,8 @@ public final class SeriesAggregator {
     timeouts += part.timeouts();
     sentBytes += part.sentBytes();
     receivedBytes += part.receivedBytes();
+    waits += part.waits();
+    triggerMicros += part.triggerMicros();
     part.statuses().forEach(this::count);
   }
 
@@ -81,6 +87,10 @@ public final class SeriesAggregator {
 
   public DistributionBuilder times() {
     return times;
+  }
+
+  long triggerMicros() {
+    return triggerMicros;
   }
 
   public SeriesStats build() {
@@ -96,6 +106,8 @@ public final class SeriesAggregator {
         .statuses(counts)
         .sentBytes(sentBytes)
         .receivedBytes(receivedBytes)
+        .waits(waits)
+        .triggerMicros(triggerMicros)
         .build();
   }
 
@@ -110,6 +122,8 @@ public final class SeriesAggregator {
     timeouts = 0;
     sentBytes = 0;
     receivedBytes = 0;
+    waits = 0;
+    triggerMicros = 0;
     return taken;
   }
 }

@@ -15,6 +15,9 @@ import java.util.Map;
  * @param afterLoad how many ended later
  * @param timeouts how many of a series of failures timed out
  * @param statuses how many responses had each
+ * @param waits how many were waits for a message
+ * @param triggerMicros the part of their time that the steps of their triggers have too, summed
+ *     over all
  */
 @RecordBuilder
 public record SeriesStats(
@@ -26,7 +29,9 @@ public record SeriesStats(
     long timeouts,
     Map<String, Long> statuses,
     long sentBytes,
-    long receivedBytes) {
+    long receivedBytes,
+    long waits,
+    long triggerMicros) {
   /** The limit on the distinct statuses of a run. */
   public static final int MAX_STATUSES = 100;
 
@@ -37,7 +42,7 @@ public record SeriesStats(
 
   /** Creates a series that ended during the measured load, unless it belongs to the warm-up. */
   public SeriesStats(SeriesKey key, Distribution times) {
-    this(key, times, 0, key.warmUp() ? 0 : times.count(), 0, 0, Map.of(), 0, 0);
+    this(key, times, 0, key.warmUp() ? 0 : times.count(), 0, 0, Map.of(), 0, 0, 0, 0);
   }
 
   /** Returns how many ended. */

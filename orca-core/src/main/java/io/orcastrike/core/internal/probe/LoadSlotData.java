@@ -54,7 +54,7 @@ public record LoadSlotData(
 
   /** Takes the times of all requests that ended, since one that timed out has waited too. */
   public static LoadSlotData of(
-      Interval second, Distribution micros, Map<Selector, Distribution> parts) {
+      Interval second, Distribution micros, long triggerMicros, Map<Selector, Distribution> parts) {
     Part all = part(micros);
     Map<Selector, Part> measured = new HashMap<>();
     parts.forEach((part, times) -> measured.put(part, part(times)));
@@ -67,7 +67,7 @@ public record LoadSlotData(
         .requests(micros.count())
         .failed(second.failedRequests())
         .latency(all.latency())
-        .waited(all.waited())
+        .waited(Math.max(0, all.waited() - triggerMicros / 1e6))
         .slowSeconds(all.slowSeconds())
         .parts(withSlowestNames(measured))
         .build();

@@ -72,14 +72,16 @@ public final class TargetHistory {
    * Adds a second of the run. Call once for each, in order.
    *
    * @param micros the times of the requests that ended in it, whatever their outcome
-   * @param parts the same for some scenarios and steps
+   * @param triggerMicros how much of that counts twice, for a wait and for its trigger
+   * @param parts the times of some scenarios and steps
    */
-  public void add(Interval second, Distribution micros, Map<Selector, Distribution> parts) {
+  public void add(
+      Interval second, Distribution micros, long triggerMicros, Map<Selector, Distribution> parts) {
     end = second.toSecond();
     if (second.startedIterations() > 0) {
       lastStart = second.fromSecond();
     }
-    append(LoadSlotData.of(second, micros, parts));
+    append(LoadSlotData.of(second, micros, triggerMicros, parts));
     if (load.size() > MAX_SLOTS) {
       List<LoadSlotData> finer = List.copyOf(load);
       load.clear();

@@ -321,7 +321,9 @@ public final class MetricsRecorder {
         status.isEmpty() ? "" : statuses.admit(withoutSecrets(status)),
         Math.max(0, reported.sentBytes()),
         Math.max(0, reported.receivedBytes()),
-        failure != null && ErrorReader.isTimeout(failure));
+        failure != null && ErrorReader.isTimeout(failure),
+        null,
+        reported.triggerMicros());
   }
 
   ExchangeLog exchanges() {

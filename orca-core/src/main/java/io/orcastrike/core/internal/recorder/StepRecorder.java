@@ -81,6 +81,11 @@ public final class StepRecorder {
       return Reply.NONE;
     }
 
+    /** Tells whether it is a wait for a message. */
+    default boolean isWait() {
+      return false;
+    }
+
     /** Returns when the response arrived; {@code Long.MAX_VALUE} if that is unknown. */
     default long arrivedAt() {
       return Long.MAX_VALUE;
@@ -97,6 +102,13 @@ public final class StepRecorder {
     }
   }
 
+  /** What the trigger of a wait has done, perhaps on another thread. */
+  private static final class Trigger {
+    volatile boolean hasSteps;
+    volatile long tookNanos;
+    volatile @Nullable Throwable failure;
+  }
+
   /** A step that began. */
   public static final class Mark {
     private static final long IDLE = Long.MIN_VALUE;
@@ -105,6 +117,13 @@ public final class StepRecorder {
     private @Nullable Mark around;
     private final long begin;
     private @Nullable Mark group;
+
+    /** The wait whose trigger it is, or else its group. */
+    private @Nullable Mark outer;
+
+    /** Null unless it is a wait for a message. */
+    private @Nullable Trigger trigger;
+
     private boolean isCall;
     private boolean isPhase;
     private boolean isPoll;
@@ -152,6 +171,37 @@ public final class StepRecorder {
     /** Tells whether it is a poll, or has had a step inside it. */
     public boolean isGroup() {
       return isGroup;
+    }
+
+    /** Notes that the trigger of this wait has ended. */
+    public void triggered(long nanos) {
+      if (trigger != null && trigger.hasSteps) {
+        trigger.tookNanos = timeUntil(nanos);
+      }
+    }
+
+    /**
+     * Notes what the trigger of this wait threw. Without a step of its own, that is the wait's
+     * failure.
+     */
+    public void triggerFailed(Throwable failure) {
+      if (trigger != null && trigger.hasSteps) {
+        trigger.failure = failure;
+      }
+    }
+
+    /**
+     * Tells whether it is a wait that ends with the failure of its trigger, and so does not count.
+     */
+    public boolean failedInTrigger(@Nullable Throwable thrown) {
+      return trigger != null && thrown != null && thrown.equals(trigger.failure);
+    }
+
+    /** Returns what is known about the answer to its call. */
+    public Reply reply(ScenarioRecorder.Call call) {
+      return trigger == null
+          ? report.reply()
+          : report.reply().ofWait(Math.min(trigger.tookNanos, call.took()) / 1_000);
     }
 
     /** Tells whether it has its final time and outcome. */
@@ -325,6 +375,7 @@ public final class StepRecorder {
     Mark mark = inGroup(name, open(), nanos);
     mark.report = report;
     mark.earlierPauses = ownPauses;
+    mark.trigger = report.isWait() ? new Trigger() : null;
     mark.isCall = kind == SeriesKey.Kind.REQUEST;
     if (kind == SeriesKey.Kind.GROUP) {
       mark.isPoll = true;
@@ -338,15 +389,18 @@ public final class StepRecorder {
    * Creates a step inside the innermost open one of this thread, or else of the iteration's own.
    */
   private Mark inGroup(String name, @Nullable Mark around, long nanos) {
-    Mark group = around == null ? (Mark) OPEN.getAcquire(this) : around;
-    if (group != null && group.isCall) {
-      group = group.group;
-    }
+    Mark running = around == null ? (Mark) OPEN.getAcquire(this) : around;
+    Mark group = running != null && running.isCall ? running.group : running;
     Mark mark =
         new Mark(scenario.step(group == null ? null : group.step, name, previous), around, nanos);
     previous = mark.step;
-    if (delay > 0 && Objects.equals(group, delayed)) {
-      takeDelay(mark, group);
+    mark.outer = group;
+    if (running != null && running.trigger != null) {
+      running.trigger.hasSteps = true;
+      mark.outer = running;
+    }
+    if (delay > 0 && Objects.equals(mark.outer, delayed)) {
+      takeDelay(mark);
     }
     if (group != null) {
       mark.group = group;
@@ -357,8 +411,8 @@ public final class StepRecorder {
   }
 
   /** Of several steps that begin at once, only one is the first. */
-  private synchronized void takeDelay(Mark mark, @Nullable Mark group) {
-    if (Objects.equals(group, delayed)) {
+  private synchronized void takeDelay(Mark mark) {
+    if (Objects.equals(mark.outer, delayed)) {
       mark.delay = delay;
       delayed = mark;
     }
@@ -554,8 +608,8 @@ public final class StepRecorder {
       synchronized (beside) {
         innermost.addAll(beside.open.values());
         for (Mark last : beside.open.values()) {
-          for (Mark group = last.group; group != null; group = group.group) {
-            innermost.remove(group);
+          for (Mark outer = last.outer; outer != null; outer = outer.outer) {
+            innermost.remove(outer);
           }
         }
       }

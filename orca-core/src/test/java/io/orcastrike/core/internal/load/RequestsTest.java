@@ -30,6 +30,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -271,10 +272,10 @@ class RequestsTest {
     Stats run =
         once(
             it -> {
-              ClientRequest page = ClientIteration.of(it).request("page").allowSteps();
               ClientRequest home = ClientIteration.of(it).request("home");
               ClientRequest slow = ClientIteration.of(it).request("slow");
-              page.run(
+              it.step(
+                  "page",
                   () -> {
                     home.run(
                         () -> {
@@ -282,7 +283,7 @@ class RequestsTest {
                           home.responded("404", 1, 20);
                           return true;
                         });
-                    page.responded("of no request", 100, 100);
+
                     failAndCatch(it);
                     return slow.run(
                         () -> {
@@ -447,11 +448,57 @@ class RequestsTest {
   }
 
   @Test
+  void countsAWaitAndItsTriggerAsTwoRequests() {
+    MetricsSnapshot snapshot =
+        run(ONE, 0, it -> confirm(it, () -> it.step("order", () -> take(40))));
+    Stats run = measured(snapshot);
+
+    assertThat(run.requests())
+        .extracting(Stats::name)
+        .containsExactlyInAnyOrder("order", "confirmed");
+    assertThat(millis(run.step("order"))).isEqualTo(40);
+    assertThat(millis(run.step("confirmed"))).isEqualTo(100);
+    assertThat(snapshot.series())
+        .filteredOn(each -> each.waits() > 0)
+        .singleElement()
+        .matches(each -> each.triggerMicros() == 40_000);
+  }
+
+  @Test
+  void recordsNoWaitAfterAFailedRequestOfItsTrigger() {
+    Stats run = once(it -> confirm(it, () -> it.step("order", () -> refuse())));
+
+    assertThat(outcomes(run)).containsExactly(0L, 1L);
+    assertThat(run.step("confirmed").count()).isZero();
+  }
+
+  @Test
+  void failsAWaitWhoseTriggerFailsWithoutAStep() {
+    Stats run = once(it -> confirm(it, RequestsTest::refuse));
+
+    assertThat(outcomes(run.step("confirmed"))).containsExactly(0L, 1L);
+  }
+
+  private static boolean refuse() throws IOException {
+    throw new IOException("refused");
+  }
+
+  /** Waits for a message that comes 60 ms after its trigger. */
+  private void confirm(Iteration it, Callable<?> trigger) throws Exception {
+    ClientRequest wait = ClientIteration.of(it).request("confirmed").asWait();
+    wait.run(
+        () -> {
+          wait.trigger(trigger);
+          return take(60);
+        });
+  }
+
+  @Test
   void leavesUntimedWorkOutOfItsOwnRequestOnly() {
     Stats run =
         once(
             it -> {
-              ClientRequest own = ClientIteration.of(it).request("own").allowSteps();
+              ClientRequest own = ClientIteration.of(it).request("own");
               own.run(() -> own.untimed(() -> logIn(it)));
               ClientRequest reconnect = ClientIteration.of(it).request("reconnect");
               ClientIteration.of(it).request("wait").run(() -> reconnect.untimed(() -> logIn(it)));

@@ -10,6 +10,7 @@ import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.spi.Analysis;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AnalysesTest {
@@ -17,7 +18,12 @@ class AnalysesTest {
       new TargetMetric("shop", "jobs", TargetMetric.Kind.NUMBER, "jobs");
   private static final Analysis.Run RUN =
       new Analysis.Run(
-          List.of(), List.of(new TargetSeries(METRIC, List.of())), Map.of(), List.of(), Map.of());
+          List.of(),
+          List.of(new TargetSeries(METRIC, List.of())),
+          Map.of(),
+          Set.of(),
+          List.of(),
+          Map.of());
 
   private static final class Finder implements Analysis {
     @Override

@@ -161,6 +161,7 @@ class CostHistoryTest {
               .requestTimesMicros(Distribution.EMPTY)
               .build(),
           Distribution.EMPTY,
+          0,
           Map.of());
     }
     costs.end();

@@ -80,6 +80,7 @@ class JourneyCostsTest {
               .requestTimesMicros(Distribution.EMPTY)
               .build(),
           Distribution.EMPTY,
+          0,
           Map.of());
       if (second < lastReading) {
         Increase calls =

@@ -86,7 +86,7 @@ class TargetHistoryTest {
       double value = second == 5 ? -1 : second == length - 3 ? 100 : -7;
       recorder.set(QUEUE, at(second - 0.5), at(second + 0.5), value);
       history.add(buffer.take().orElseThrow());
-      history.add(interval(second), Distribution.EMPTY, Map.of());
+      history.add(interval(second), Distribution.EMPTY, 0, Map.of());
     }
 
     assertThat(history.thinned().getFirst().points().stream().map(Point::max).distinct())
@@ -96,7 +96,7 @@ class TargetHistoryTest {
   @Test
   void keepsPeakOfWaitsThatArriveApartInLongRun() throws Exception {
     for (int second = 0; second < 8_000; second++) {
-      history.add(interval(second), Distribution.EMPTY, Map.of());
+      history.add(interval(second), Distribution.EMPTY, 0, Map.of());
     }
     for (int batch = 0; batch < 3; batch++) {
       recorder.add(QUEUE, at(7_990), at(7_991), 2);
@@ -153,7 +153,7 @@ class TargetHistoryTest {
     for (int second = 0; second < length; second++) {
       recorder.set(QUEUE, at(second), at(second + 1), second == 77 ? 30_001 : 1);
       history.add(buffer.take().orElseThrow());
-      history.add(interval(second), Distribution.EMPTY, Map.of());
+      history.add(interval(second), Distribution.EMPTY, 0, Map.of());
     }
 
     List<Point> points = history.thinned().getFirst().points();
@@ -172,7 +172,7 @@ class TargetHistoryTest {
     for (int second = 0; second < 15_000; second++) {
       recorder.set(QUEUE, at(second), at(second + 1), second == 60 ? 99 : second == 61 ? 50 : 1);
       history.add(buffer.take().orElseThrow());
-      history.add(interval(second), Distribution.EMPTY, Map.of());
+      history.add(interval(second), Distribution.EMPTY, 0, Map.of());
     }
 
     assertThat(history.measured("queue", 61).getFirst().points().getFirst().max()).isEqualTo(50);
@@ -223,8 +223,8 @@ class TargetHistoryTest {
               micros.build());
     }
 
-    LoadSlotData slot = LoadSlotData.of(interval(0), Distribution.EMPTY, first);
-    LoadSlotData merged = slot.join(LoadSlotData.of(interval(1), Distribution.EMPTY, second));
+    LoadSlotData slot = LoadSlotData.of(interval(0), Distribution.EMPTY, 0, first);
+    LoadSlotData merged = slot.join(LoadSlotData.of(interval(1), Distribution.EMPTY, 0, second));
 
     assertThat(slot.parts()).hasSize(20);
     assertThat(merged.parts().values()).hasSize(20).allMatch(part -> part.latency() > 180e-6);
@@ -233,7 +233,7 @@ class TargetHistoryTest {
   private List<Point> points(int seconds) throws Exception {
     take();
     for (int second = 0; second < seconds; second++) {
-      history.add(interval(second), Distribution.EMPTY, Map.of());
+      history.add(interval(second), Distribution.EMPTY, 0, Map.of());
     }
     return history.thinned().stream().map(TargetSeries::points).findFirst().orElseThrow();
   }

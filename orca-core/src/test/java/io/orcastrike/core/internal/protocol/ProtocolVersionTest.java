@@ -39,7 +39,8 @@ class ProtocolVersionTest {
           entry(24, "beeb592e44381671"),
           entry(25, "302c1bc62625eb17"),
           entry(26, "a63b3c2c3e07ce21"),
-          entry(27, "027466c59cfa9d1c"));
+          entry(27, "027466c59cfa9d1c"),
+          entry(28, "9d50e6970648d83a"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

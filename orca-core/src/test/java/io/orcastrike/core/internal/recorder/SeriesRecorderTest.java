@@ -34,10 +34,12 @@ class SeriesRecorderTest {
     cell.record(1, 30, 2, Ended.AFTER_LOAD, new Reply("504", 5, 6, true));
 
     assertThat(cell.cut(1))
-        .isEqualTo(new SeriesStats(KEY, Slices.micros(10), 1, 1, 0, 0, Map.of("200", 1L), 3, 4));
+        .isEqualTo(
+            new SeriesStats(KEY, Slices.micros(10), 1, 1, 0, 0, Map.of("200", 1L), 3, 4, 0, 0));
     assertThat(cell.cut(1)).isEqualTo(new SeriesStats(KEY, Distribution.EMPTY));
     assertThat(cell.cut(2))
-        .isEqualTo(new SeriesStats(KEY, Slices.micros(30), 2, 0, 1, 1, Map.of("504", 1L), 5, 6));
+        .isEqualTo(
+            new SeriesStats(KEY, Slices.micros(30), 2, 0, 1, 1, Map.of("504", 1L), 5, 6, 0, 0));
   }
 
   @Test

@@ -39,21 +39,24 @@ record Diagnosis(
    *
    * @param load the slots after warm-up, in order
    * @param series with points as long as the slots; they may include warm-up
-   * @param dumps the history of each JVM; one without dumps may still show where threads were
-   *     pinned
+   * @param jvms the history of each JVM; one without dumps may still show where threads were pinned
    * @param failed the parts of the load in which a threshold on time or throughput failed, with
    *     their limits
+   * @param waits the names of the waits for a message. Only they can be held up by a listener
    */
   static Diagnosis of(
       List<LoadSlot> load,
       List<TargetSeries> series,
-      List<DumpHistory> dumps,
+      List<DumpHistory> jvms,
       List<DatabaseHistory> databases,
-      Map<Selector, Double> failed) {
+      Map<Selector, Double> failed,
+      Set<String> waits) {
     if (series.isEmpty() || load.isEmpty()) {
       return new Diagnosis(List.of(), List.of(), List.of(), List.of(), List.of());
     }
     SlowSeconds seconds = SlowSeconds.of(load, failed);
+    List<DumpHistory> dumps =
+        seconds.failedIn(waits) ? jvms : jvms.stream().map(DumpHistory::withoutListeners).toList();
     List<Evidence> evidence = Evidence.of(series, seconds);
     Queues queues = new Queues(series, evidence, seconds);
     List<Profile> profiles =

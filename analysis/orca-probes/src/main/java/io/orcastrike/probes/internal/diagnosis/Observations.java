@@ -30,7 +30,13 @@ public class Observations implements Analysis {
   public synchronized Result analyze(Run run) {
     List<DatabaseHistory> watched = List.copyOf(databases.values());
     Diagnosis diagnosis =
-        Diagnosis.of(run.load(), run.series(), List.copyOf(dumps.values()), watched, run.failed());
+        Diagnosis.of(
+            run.load(),
+            run.series(),
+            List.copyOf(dumps.values()),
+            watched,
+            run.failed(),
+            run.waits());
     return new Result(
         diagnosis.findings(),
         diagnosis.locations(),

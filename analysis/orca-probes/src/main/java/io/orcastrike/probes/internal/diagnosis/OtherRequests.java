@@ -113,7 +113,11 @@ final class OtherRequests {
     List<Threads> handlers = handlers();
     List<Double> failed = seconds.failedParts().stream().map(seconds::waiting).toList();
     List<Double> steps =
-        passed.stream().map(seconds::waiting).sorted(Comparator.reverseOrder()).toList();
+        passed.stream()
+            // The trigger of a wait that failed is a part of that wait.
+            .map(part -> Math.min(seconds.waiting(part), seconds.waitingInOthers()))
+            .sorted(Comparator.reverseOrder())
+            .toList();
     Threads taken = new Threads();
     for (double requests : Suspect.concat(steps, List.of(seconds.waitingInOthers()))) {
       handlers.stream()

@@ -15,10 +15,13 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The slow seconds of a run, and the fast ones to compare them with. Times are in seconds.
@@ -215,6 +218,23 @@ record SlowSeconds(
   /** Returns how many of the requests that broke no limit were in flight in the slow seconds. */
   double waitingInOthers() {
     return waiting() - waitingInFailed();
+  }
+
+  /**
+   * Tells whether at least half of the failing requests that were in flight had one of some names.
+   */
+  boolean failedIn(Set<String> names) {
+    // A limit without a step covers all names.
+    boolean coversAll = failedParts().stream().anyMatch(part -> part.step().isEmpty());
+    Stream<Selector> parts =
+        coversAll
+            ? names.stream()
+                .map(
+                    name ->
+                        new Selector(
+                            Optional.empty(), Selector.Scope.EACH_REQUEST, Optional.of(name)))
+            : failedParts().stream().filter(part -> names.contains(part.step().orElseThrow()));
+    return parts.mapToDouble(this::waiting).sum() >= Accounting.HALF * waitingInFailed();
   }
 
   /** Returns how many requests were in flight in the slow seconds. */

@@ -55,6 +55,18 @@ public final class DumpHistory {
     this.mask = mask;
   }
 
+  /** Returns a copy for reading, in which message listeners are no workers. */
+  public DumpHistory withoutListeners() {
+    DumpHistory copy = new DumpHistory(source, mask);
+    dumps.forEach(each -> copy.dumps.add(new Timed(each.second(), each.dump().withoutListeners())));
+    beforeLoad.forEach(each -> copy.beforeLoad.add(each.withoutListeners()));
+    copy.pinned.putAll(pinned);
+    copy.lastSecond = lastSecond;
+    copy.paused = paused;
+    copy.longestPause = longestPause;
+    return copy;
+  }
+
   /** Returns the JVM's name. */
   public String source() {
     return source;
@@ -93,7 +105,10 @@ public final class DumpHistory {
   private ThreadDump copy(ThreadDump dump, UnaryOperator<SampledThread> change) {
     List<Pool> pools =
         dump.pools().stream()
-            .map(pool -> new Pool(mask.apply(pool.name()), copy(pool.workers(), change)))
+            .map(
+                pool ->
+                    new Pool(
+                        mask.apply(pool.name()), copy(pool.workers(), change), pool.isListener()))
             .toList();
     Map<String, Users> users = new HashMap<>();
     dump.users()

@@ -21,12 +21,27 @@ public record ThreadDump(
     Map<String, Users> users,
     List<Pool> pools) {
 
+  ThreadDump withoutListeners() {
+    return new ThreadDump(
+        threads,
+        blocksEventLoop,
+        blocksCarriers,
+        users,
+        pools.stream().filter(pool -> !pool.isListener).toList());
+  }
+
   /**
    * Threads with a common name.
    *
    * @param workers those that ran a task other than a request
+   * @param isListener whether they are message listeners
    */
-  public record Pool(String name, Map<SampledThread, Integer> workers) {
+  public record Pool(String name, Map<SampledThread, Integer> workers, boolean isListener) {
+    /** Creates the pool of an executor. */
+    public Pool(String name, Map<SampledThread, Integer> workers) {
+      this(name, workers, false);
+    }
+
     /** Returns the series with the number of workers in all pools. */
     public static TargetMetric metric(String source) {
       return new TargetMetric(

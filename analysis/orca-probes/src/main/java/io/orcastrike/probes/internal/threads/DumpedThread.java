@@ -4,9 +4,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What the text of a dump says about one thread. A monitor or lock is known by its address. */
 final class DumpedThread {
+  /** Spring names the consumers of one listener like "orders-0-C-1" and "orders-1-C-1". */
+  private static final Pattern KAFKA_CONSUMER = Pattern.compile("-\\d+-C-\\d+$");
+
   final long id;
   final String name;
   final List<Call> calls = new ArrayList<>();
@@ -43,6 +48,10 @@ final class DumpedThread {
     return isCarrying || name.startsWith("VirtualThread-") || name.equals("Read-Poller");
   }
 
+  boolean isListener() {
+    return stack.has(Role.LISTENER);
+  }
+
   boolean isParked() {
     return stack.topIs(Role.PARK) || stack.topIs(Role.UNMOUNTED);
   }
@@ -50,7 +59,11 @@ final class DumpedThread {
   /** Returns its name without the number at its end, which the threads of a pool share. */
   String pool() {
     if (isVirtual) {
-      return "a virtual thread executor";
+      return isListener() ? "virtual message listeners" : "a virtual thread executor";
+    }
+    Matcher consumer = KAFKA_CONSUMER.matcher(name);
+    if (consumer.find()) {
+      return Call.clipped(name.substring(0, consumer.start()));
     }
     int end = name.length();
     while (end > 0 && Character.isDigit(name.charAt(end - 1))) {

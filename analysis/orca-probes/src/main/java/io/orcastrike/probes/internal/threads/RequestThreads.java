@@ -240,15 +240,20 @@ final class RequestThreads {
   }
 
   private Pool pool(List<DumpedThread> threads) {
+    List<DumpedThread> working = threads.stream().filter(this::isWorking).toList();
     return new Pool(
-        threads.getFirst().pool(), samples(threads.stream().filter(this::isWorking).toList()));
+        threads.getFirst().pool(),
+        samples(working),
+        working.stream().allMatch(DumpedThread::isListener));
   }
 
   /** Tells whether it runs a task for which a request could be waiting. */
   private boolean isWorking(DumpedThread thread) {
     Stack stack = thread.stack;
     Stack jdk = stack.insideJdk();
-    return (stack.has(Role.TASK) || thread.calls.stream().anyMatch(Call::isApplication))
+    // An idle listener is a task too, which waits for the broker.
+    boolean hasTask = stack.has(Role.TASK) && !thread.isListener();
+    return (hasTask || thread.calls.stream().anyMatch(Call::isApplication))
         && jdk.calls().size() < thread.calls.size()
         && !(jdk.has(Role.TAKES_WORK) && doing(thread).activity() == Activity.THREAD)
         && !stack.has(Role.BACKGROUND)

@@ -52,8 +52,12 @@ enum Role {
   /** Above it, a thread runs a task that another has submitted. */
   TASK,
   TAKES_WORK,
-  /** No request waits for it: schedules, batch jobs, consumers, acceptors, and Orca itself. */
+  /**
+   * No request waits for it: schedules, batch jobs, polls of consumers, acceptors, and Orca itself.
+   */
   BACKGROUND,
+  /** It passes messages from a broker to the application. */
+  LISTENER,
   POOL,
   CARRIER,
   UNMOUNTED,

@@ -129,4 +129,19 @@ class BusyPoolTest {
 
     assertThat(texts(target)).singleElement().asString().doesNotContain("mailer");
   }
+
+  @Test
+  void blamesABusyListenerForASlowWaitButNotForASlowPage() {
+    var listener = List.of(new ThreadDump.Pool("orders", Map.of(RESERVE, 1), true));
+    TargetModel slow =
+        DumpExamples.slowInSecondHalf()
+            .dumps(
+                s ->
+                    new ThreadDump(
+                        Map.of(), false, false, Map.of(), s < 15 ? List.of() : listener));
+
+    assertThat(DumpExamples.methods(slow.failingIn("confirmed", start -> true)))
+        .containsExactly("Billing.reserve");
+    assertThat(slow.failingIn("page", start -> true).findings(true)).isEmpty();
+  }
 }

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,7 +135,7 @@ class ConditionsTest {
       pauses.add(new Point(from, from + 16, isSlow ? pausedSeconds / 16 : 0, isSlow ? 1 : 0));
     }
     List<TargetSeries> series = List.of(new TargetSeries(PAUSES, pauses));
-    return Diagnosis.of(load, series, List.of(), List.of(), Map.of()).findings();
+    return Diagnosis.of(load, series, List.of(), List.of(), Map.of(), Set.of()).findings();
   }
 
   @Test

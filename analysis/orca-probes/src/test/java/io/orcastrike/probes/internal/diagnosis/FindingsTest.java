@@ -13,6 +13,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.result.Finding;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FindingsTest {
@@ -55,7 +56,8 @@ class FindingsTest {
     assertThat(target.findings(false)).isEmpty();
     assertThat(target.findings(true)).isEmpty();
     assertThat(
-            Diagnosis.of(List.of(), List.of(), List.of(), List.of(), Map.of(Selector.ALL, 0.5))
+            Diagnosis.of(
+                    List.of(), List.of(), List.of(), List.of(), Map.of(Selector.ALL, 0.5), Set.of())
                 .findings())
         .isEmpty();
   }

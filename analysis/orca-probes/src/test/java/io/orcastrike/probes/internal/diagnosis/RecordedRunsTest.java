@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -88,7 +89,7 @@ class RecordedRunsTest {
 
   private List<Finding> findings(List<LoadSlot> load, Map<Selector, Double> failed) {
     var any = new TargetSeries(new TargetMetric("jvm", "threads", NUMBER, "threads"), List.of());
-    return Diagnosis.of(load, List.of(any), List.of(dumps), List.of(), failed).findings();
+    return Diagnosis.of(load, List.of(any), List.of(dumps), List.of(), failed, Set.of()).findings();
   }
 
   /** Both handlers have 23 threads in these dumps, so only their names tell them apart. */

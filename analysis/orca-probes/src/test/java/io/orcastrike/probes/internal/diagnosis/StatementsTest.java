@@ -100,6 +100,7 @@ class StatementsTest {
             List.of(),
             List.of(),
             Map.of(),
+            Set.of(),
             costs.results(ProbeTotals.none()),
             costs.countedUntil());
     return observations.analyze(run).statements();
@@ -141,6 +142,7 @@ class StatementsTest {
             .requestTimesMicros(Distribution.EMPTY)
             .build(),
         Distribution.EMPTY,
+        0,
         Map.of());
   }
 }

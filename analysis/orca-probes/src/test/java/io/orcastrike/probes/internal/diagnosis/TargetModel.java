@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoublePredicate;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntFunction;
@@ -148,7 +149,10 @@ final class TargetModel {
     return this;
   }
 
-  /** Gives some of the requests, by their arrival, a step whose own threshold failed. */
+  /**
+   * Gives some of the requests, by their arrival, a step whose own threshold failed. The step
+   * "confirmed" is a wait for a message.
+   */
   TargetModel failingIn(String step, DoublePredicate arrival) {
     failedPart = new Selector(Optional.empty(), Optional.of(step));
     isInPart = arrival;
@@ -203,7 +207,8 @@ final class TargetModel {
         series,
         dumps,
         databases,
-        failed ? Map.of(failedPart, limit) : Map.of());
+        failed ? Map.of(failedPart, limit) : Map.of(),
+        Set.of("confirmed"));
   }
 
   List<Finding> findings(boolean failed) {
@@ -242,6 +247,6 @@ final class TargetModel {
     requests.stream()
         .filter(r -> (int) r.end == second && isInPart.test(r.start))
         .forEach(r -> part.record(Math.round((r.end - r.start) * 1e6)));
-    return LoadSlotData.of(interval, micros.build(), Map.of(failedPart, part.build()));
+    return LoadSlotData.of(interval, micros.build(), 0, Map.of(failedPart, part.build()));
   }
 }

@@ -125,6 +125,26 @@ class RequestThreadsTest {
   }
 
   @Test
+  void takesTheBusyConsumersOfAListenerForOnePool() {
+    String container =
+        "org.springframework.kafka.listener.KafkaMessageListenerContainer$ListenerConsumer.run"
+            + " java.util.concurrent.CompletableFuture$AsyncRun.run";
+    String busy = POSTGRESQL + "com.shop.Orders.confirm " + container;
+
+    ThreadDump dump =
+        dump(
+            thread("orders-0-C-1", busy),
+            thread("orders-1-C-1", busy),
+            thread("orders-2-C-1", PARK + container));
+
+    assertThat(dump.pools())
+        .singleElement()
+        .returns("orders", ThreadDump.Pool::name)
+        .returns(true, ThreadDump.Pool::isListener);
+    assertThat(dump.pools().getFirst().workers().values()).containsExactly(2);
+  }
+
+  @Test
   void knowsThatJava17WritesToASocket() {
     String writes =
         POSTGRESQL.replace(

@@ -20,7 +20,7 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The tables of a run's requests and waits, the worst first. */
+/** The tables of a run's requests and polls, the worst first. */
 final class RequestFigures {
   private static final int MAX_ROWS = 10;
   private static final int MAX_WAITS = 4;
@@ -82,15 +82,13 @@ final class RequestFigures {
     return new Figures<>("requests", table, this::status, note(all.size(), showsTimes), true);
   }
 
-  /**
-   * Returns the groups that may be waits, if there are any. A poll, or a wait whose trigger sends a
-   * request, is recorded like any other group.
-   */
+  /** Returns the groups that spend time outside their steps, as polls do, if there are any. */
   Optional<Figures<?>> waits() {
     Function<Row, Optional<Duration>> percentile = row -> row.stats.percentile(percent());
     Stream<Row> groups =
         report.measured().children().stream()
-            .flatMap(this::possibleWaits)
+            .flatMap(RequestFigures::groups)
+            .filter(RequestFigures::outlastsItsSteps)
             .map(Stats::name)
             .distinct()
             .map(name -> new Row(name, report.measured().step(name)))
@@ -99,7 +97,7 @@ final class RequestFigures {
     if (all.isEmpty()) {
       return Optional.empty();
     }
-    Table<Row> table = counts("wait or group", all, MAX_WAITS);
+    Table<Row> table = counts("poll or group", all, MAX_WAITS);
     if (hasTimes && all.stream().anyMatch(row -> row.stats.succeeded() > 0)) {
       addTimes(table, "p" + Formats.exact(percent()), percentile);
     }
@@ -107,12 +105,6 @@ final class RequestFigures {
         "a limit on times covers these only if it names the step"
             + (all.size() > MAX_WAITS ? "; " + more(all.size() - MAX_WAITS) : "");
     return Optional.of(new Figures<>("waits", table, this::status, note, true));
-  }
-
-  private Stream<Stats> possibleWaits(Stats scenario) {
-    boolean hasConnections =
-        report.connections().stream().anyMatch(each -> each.scenario().equals(scenario.name()));
-    return groups(scenario).filter(each -> hasConnections || outlastsItsSteps(each));
   }
 
   private static boolean outlastsItsSteps(Stats group) {
