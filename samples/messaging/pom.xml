@@ -83,6 +83,11 @@
       <dependencies>
         <dependency>
           <groupId>io.orcastrike</groupId>
+          <artifactId>orca-http</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.orcastrike</groupId>
           <artifactId>orca-maven-loader</artifactId>
           <scope>test</scope>
         </dependency>

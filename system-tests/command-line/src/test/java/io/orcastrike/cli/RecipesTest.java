@@ -374,14 +374,6 @@ class RecipesTest {
     }
   }
 
-  /** The recipe contains its own broker. */
-  @Test
-  void matchesRepliesToMessages() throws Exception {
-    RunReport report = run("OrderTest", guide("add-a-protocol").block("class OrderTest"), SHORT);
-
-    assertThat(report.measured().step("order").succeeded()).isEqualTo(iterations(report));
-  }
-
   @Nested
   class Grpc implements ServerInterceptor {
     private static final String OPEN =

@@ -40,6 +40,8 @@ class SnippetsTest {
     List<String> mistakes = new ArrayList<>();
     for (Path file : documents()) {
       List<Block> ofFile = blocks(ROOT.relativize(file).toString(), Files.readAllLines(file));
+      // The messaging sample compiles and runs that block, since it has Kafka.
+      ofFile.removeIf(block -> block.text.contains("//DEPS org.apache.kafka"));
       blocks += ofFile.size();
       mistakes.addAll(mistakes(ofFile));
     }

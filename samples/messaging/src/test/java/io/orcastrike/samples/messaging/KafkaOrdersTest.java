@@ -4,12 +4,15 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
+import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Target;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.fixtures.DocPage;
 import io.orcastrike.maven.Artifact;
 import io.orcastrike.maven.Machine;
 import io.orcastrike.maven.MavenLoader;
@@ -17,12 +20,16 @@ import io.orcastrike.maven.RepositoryFolder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -40,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** One real broker for all cases; the last one stops it. */
 @Tag("machine")
@@ -84,6 +92,46 @@ class KafkaOrdersTest {
       assertThat(report).isComplete().isBalanced().hasNoErrors();
       assertThat(report).step("order").count().isEqualTo(50).isEqualTo(ordersInBroker() - before);
       assertThat(report.drones()).hasSize(2);
+    }
+  }
+
+  @Test
+  void runsTheExampleOfTheGuideOnTwoDrones(@TempDir Path folder) throws Exception {
+    AtomicLong orders = new AtomicLong();
+    HttpServer shop =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    try (var producer = KafkaOrders.producer(Target.of(broker), Duration.ofSeconds(30));
+        var page =
+            DocPage.read("docs/guides/add-a-protocol.md").compileClass("OrderTest", folder)) {
+      shop.createContext(
+          "/orders",
+          call -> {
+            try (call) {
+              String id = "order-" + orders.incrementAndGet();
+              producer.send(new ProducerRecord<>("orders", id, id));
+              call.sendResponseHeaders(202, 0);
+              call.getResponseBody()
+                  .write(("{\"id\": \"" + id + "\"}").getBytes(StandardCharsets.UTF_8));
+            }
+          });
+      shop.start();
+      Class<? extends LoadTest> test = page.loadClass("OrderTest").asSubclass(LoadTest.class);
+
+      RunReport report =
+          Orca.test(() -> ReflectionSupport.newInstance(test))
+              .drones(2)
+              .parameter("broker", broker)
+              .parameter("target", "http://127.0.0.1:" + shop.getAddress().getPort())
+              .maxDuration(Duration.ofSeconds(2))
+              .maxLag(Duration.ofHours(1))
+              .start()
+              .await();
+
+      assertThat(report).hasNoErrors();
+      assertThat(report).step("confirmed").count().isPositive().isEqualTo(orders.get());
+      assertThat(report.measured().count()).isEqualTo(2 * orders.get());
+    } finally {
+      shop.stop(0);
     }
   }
 
