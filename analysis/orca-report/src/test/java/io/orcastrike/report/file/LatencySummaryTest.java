@@ -98,6 +98,16 @@ class LatencySummaryTest {
   }
 
   @Test
+  void leavesTheSizeOfAFeedBlank() {
+    Stats feed =
+        StatsData.toBuilder(responded("news", Map.of("200", 10L))).receivedBytes(0).build();
+
+    assertThat(ReportPage.of(report(run(scenario("s", feed)))).html())
+        .contains(">300 bytes<")
+        .doesNotContain(">0 bytes<");
+  }
+
+  @Test
   void saysWhatTheWarmUpAndTheEndOfTheLoadDoToTheCounts() {
     Stats late = StatsData.toBuilder(request("pay", 5)).afterLoad(3).build();
     RunReport report =

@@ -112,7 +112,7 @@ public final class StepTable {
             stats -> !stats.statuses().isEmpty() || stats.sentBytes() + stats.receivedBytes() > 0,
             max)
         .number("sent", row -> (double) row.stats().sentBytes(), StepTable::bytes)
-        .number("received", row -> (double) row.stats().receivedBytes(), StepTable::bytes);
+        .number("received", StepTable::received, StepTable::bytes);
   }
 
   /** Returns the statuses of the requests that had anything but one status of success. */
@@ -140,8 +140,14 @@ public final class StepTable {
                     .collect(joining(", ")));
   }
 
+  /** Leaves out a size of 0, since the bytes of feeds and sockets are not counted. */
+  private static double received(StepRow row) {
+    long bytes = row.stats().receivedBytes();
+    return bytes == 0 ? Double.NaN : (double) bytes;
+  }
+
   private static String bytes(double count) {
-    return Formats.bytes((long) count);
+    return Double.isNaN(count) ? "–" : Formats.bytes((long) count);
   }
 
   /** Returns a sentence for each thing that the table of requests leaves out or does not name. */
