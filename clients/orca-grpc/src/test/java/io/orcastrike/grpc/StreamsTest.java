@@ -233,6 +233,12 @@ class StreamsTest {
           public void resume(Duration timeout) {}
 
           @Override
+          public void partArrived(long nanos) {}
+
+          @Override
+          public void addReceivedBytes(long bytes) {}
+
+          @Override
           public void incomplete() {}
 
           @Override

@@ -28,11 +28,15 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>If the test reads with {@link #hasNext} or {@link #next}, the call's request lasts until the
- * first event arrived, and fails if none does. It ends with the response headers if the test first
+ * <p>If the test reads with {@link #hasNext} or {@link #next}, the stream is an answer. The call's
+ * request lasts until the answer ends, and fails if that has no event or breaks off for good. If
+ * the test closes the answer, or goes on to use it as a feed, the request lasts until the last
+ * event that the test read arrived.
+ *
+ * <p>The request of a feed ends with the response headers. A stream is a feed if the test first
  * calls {@link #endAfter}, {@link #endWithLoad}, {@link #allowEmpty}, {@link #hold}, {@link #step},
- * {@link #await} or {@link #close}, or uses {@link Http#keep}. It also does if the test pauses and
- * then sends another request before the first event arrives.
+ * {@link #await} or {@link #close}, or uses {@link Http#keep}. It is also one if the test pauses
+ * and then sends another request before the first event arrives.
  *
  * <p>Records three phases of the call's request: {@code first event} and {@code stream}, which both
  * begin as the request's time does, and {@code event gap}. A stream that is held, kept or ends with
@@ -126,10 +130,12 @@ public final class EventStream implements Conversation<EventStream.Event> {
 
   /**
    * Fails the stream if it is read beyond this time from the start of the call. Neither events nor
-   * heartbeats extend it. Replaces {@link #endAfter}.
+   * heartbeats extend it. Replaces {@link #endAfter}, and the default of {@link
+   * HttpBuilder#bodyTimeout}. To wait longer for the response headers as well, use {@link
+   * HttpCall#timeout} instead.
    *
    * <p>Without either, {@link #hasNext} fails a minute after the start of the call, or on a kept
-   * stream after waiting for a minute.
+   * stream after waiting for a minute. A longer timeout of the call replaces that minute.
    *
    * @param time 1 ms to 1 day
    */

@@ -69,6 +69,7 @@ public final class HttpBuilder {
   private Duration tls = Timeouts.standard().tls();
   private Duration firstByte = Timeouts.standard().firstByte();
   private Duration body = Timeouts.standard().body();
+  private boolean isBodyExplicit;
   private @Nullable Duration call;
   private AddressSettings addresses = AddressSettings.STANDARD;
   private @Nullable HttpProxy proxy;
@@ -185,9 +186,13 @@ public final class HttpBuilder {
     return this;
   }
 
-  /** Sets how long to wait for the next bytes of a body; 30 s by default. */
+  /**
+   * Sets how long to wait for the next bytes of a body. The default is 30 s, unless the {@linkplain
+   * HttpCall#timeout call} or {@linkplain EventStream#timeout stream} has a timeout of its own.
+   */
   public HttpBuilder bodyTimeout(Duration timeout) {
     body = timeout;
+    isBodyExplicit = true;
     return this;
   }
 
@@ -589,7 +594,8 @@ public final class HttpBuilder {
 
   private HttpSettings settings(Consumer<String> tlsProviders, Optional<Marks> marks) {
     RequestAddress target = tried(this::target);
-    Timeouts timeouts = tried(() -> new Timeouts(wait, connect, tls, firstByte, body, call));
+    Timeouts timeouts =
+        tried(() -> new Timeouts(wait, connect, tls, firstByte, body, call, isBodyExplicit));
     if (owner == null) {
       errors.add(
           "no connection pool configured: call sharedConnections(limit) for one pool per drone, or"

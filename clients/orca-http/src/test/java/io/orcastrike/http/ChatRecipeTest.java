@@ -102,7 +102,7 @@ class ChatRecipeTest {
         assertThatIOException()
             .isThrownBy(() -> EventStreamTest.all(stream))
             .withMessageContainingAll("POST / broke (events: 3)", "connection closed");
-        assertThat(it.failedSteps()).containsExactly("s > stream");
+        assertThat(it.failedSteps()).containsExactly("s", "s > stream");
       }
     }
   }

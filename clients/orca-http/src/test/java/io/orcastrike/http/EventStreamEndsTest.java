@@ -233,6 +233,7 @@ class EventStreamEndsTest {
     stream.next();
     cut(stream);
     assertThatIOException().isThrownBy(stream::close).withMessageContaining("broke");
+    assertThat(it.failedSteps()).containsExactly("s", "s > stream");
     assertThat(it.steps()).containsOnlyOnce(GAP);
   }
 
@@ -324,6 +325,45 @@ class EventStreamEndsTest {
       assertThatIOException().isThrownBy(stream::hold).withMessageContaining("stalled");
     }
     assertThat(it.lostConnections()).singleElement().asString().startsWith("silent beyond");
+  }
+
+  @Test
+  void appliesExplicitBodyTimeoutDespiteLongerTimeouts() throws Exception {
+    serveUntilCut();
+    try (Http impatient =
+        Protocol.to(target.url()).connectionsPerUser(1).bodyTimeout(ofMillis(50)).open()) {
+      HttpCall call = impatient.user(it).step("s").timeout(ofMinutes(2));
+      EventStream stream = call.events("GET", "/s").timeout(ofMinutes(2));
+
+      assertThatIOException()
+          .isThrownBy(() -> EventStreamTest.all(stream))
+          .withMessageContaining("stalled for more than 50 ms");
+    }
+  }
+
+  @Test
+  @Tag("machine") // waits for the defaults
+  @Timeout(120)
+  void replacesDefaultsWithTimeoutOfCallOrStream() throws Exception {
+    serveUntilCut();
+    try (Http client = Protocol.to(target.url()).connectionsPerUser(3).open()) {
+      HttpUser user = client.user(it);
+      EventStream plain = user.step("a").events("GET", "/s");
+      EventStream ofCall = user.step("b").timeout(ofMinutes(2)).events("GET", "/s");
+      EventStream ofStream = user.step("c").events("GET", "/s").timeout(ofSeconds(61));
+
+      assertThatIOException()
+          .isThrownBy(() -> EventStreamTest.all(plain))
+          .withMessageContaining("stalled for more than 30 s");
+      assertThatIOException()
+          .isThrownBy(() -> EventStreamTest.all(ofStream))
+          .withMessageContaining("did not end within");
+      assertThat(ofCall.isOpen()).isTrue();
+      proceed.release(3);
+      assertThatIOException()
+          .isThrownBy(() -> EventStreamTest.all(ofCall))
+          .withMessageContaining("broke");
+    }
   }
 
   private HttpCall call(Iteration iteration) {

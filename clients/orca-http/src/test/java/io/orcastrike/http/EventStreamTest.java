@@ -138,7 +138,7 @@ class EventStreamTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void timesAnAnswerUntilItsFirstEventArrivedHoweverLateItIsRead(boolean lateHeaders)
+  void timesAClosedAnswerUntilItsEventArrivedHoweverLateItIsRead(boolean lateHeaders)
       throws Exception {
     long begin = System.nanoTime();
     EventStream stream =
@@ -153,8 +153,73 @@ class EventStreamTest {
     long untilRead = doubleTimeSince(begin) - begin;
 
     assertThat(stream.hasNext()).isTrue();
+    stream.close();
     assertThat(requestTime().toNanos()).isBetween(silence, untilRead * 3 / 4);
     assertThat(it.steps()).containsOnlyOnce("s");
+  }
+
+  @Test
+  void timesAnAnswerUntilItEndedHoweverLateItIsRead() throws Exception {
+    long begin = System.nanoTime();
+    EventStream stream = events("/live");
+    long opened = System.nanoTime();
+    live.add("data: 1\n\n");
+    stream.next();
+    long untilEnd = doubleTimeSince(begin) - opened;
+    over = true;
+    until(() -> !stream.isOpen());
+    long untilRead = doubleTimeSince(begin) - begin;
+
+    assertThat(stream.hasNext()).isFalse();
+    assertThat(requestTime().toNanos()).isBetween(untilEnd, untilRead * 3 / 4);
+    assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"close", "hold", "await"})
+  void endsAnAnswerThatTheTestLeavesWithTheLastEventThatItRead(String use) throws Exception {
+    long begin = System.nanoTime();
+    EventStream stream = events("/live");
+    long opened = System.nanoTime();
+    live.add("data: 1\n\n");
+    stream.next();
+    long untilLast = doubleTimeSince(begin) - opened;
+    live.add("data: [DONE]\n\n");
+    stream.next();
+    long untilUnread = doubleTimeSince(begin) - begin;
+    live.add("data: unread\n\n");
+    until(() -> it.counters().get("sse messages received") == 3);
+    it.endLoad();
+    switch (use) {
+      case "hold" -> stream.hold();
+      case "await" -> stream.step("told").await(any -> true);
+      default -> stream.close();
+    }
+
+    assertThat(requestTime().toNanos()).isBetween(untilLast, untilUnread * 3 / 4);
+    assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @Test
+  void endsAnAnswerBeforeAReconnectThatFindsNothingMore() throws Exception {
+    serve("/s", "retry: 200\ndata: 1\n\n");
+    long begin = System.nanoTime();
+    EventStream stream = events("/s").reconnects(1);
+    target.on("/s", exchange -> Target.answer(exchange, 204, ""));
+
+    assertThat(all(stream)).containsExactly("1");
+    assertThat(requestTime().plusMillis(200).toNanos()).isLessThan(System.nanoTime() - begin);
+  }
+
+  @Test
+  void acceptsAnAnswerThatResumesAfterABreak() throws Exception {
+    BlockingQueue<String> read = serveBreaking(1);
+    EventStream stream = events("/s").reconnects(1);
+    read.add(stream.next().data());
+    serve("/s", "data: 2\n\n");
+
+    assertThat(all(stream)).containsExactly("2");
+    assertThat(it.failedSteps()).containsExactly("s > stream");
   }
 
   @Test
@@ -186,6 +251,7 @@ class EventStreamTest {
     }
 
     assertThat(stream.hasNext()).isTrue();
+    stream.close();
     assertThat(requestTime()).isEqualTo(untilHeaders);
   }
 
@@ -448,7 +514,7 @@ class EventStreamTest {
           .withMessageContaining("broke (events: 2)");
     }
     assertThat(target.last().header("Last-Event-ID")).isEqualTo("1");
-    assertThat(it.failedSteps()).containsExactly("s > stream", "s > stream");
+    assertThat(it.failedSteps()).containsExactly("s", "s > stream", "s > stream");
     assertThat(it.lostConnections()).hasSize(2);
   }
 

@@ -364,6 +364,8 @@ class HttpRunTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.measured().failed()).isEqualTo(2);
+    assertThat(report.measured().step("chat").failed()).isEqualTo(2);
+    assertThat(report.measured().step("chat").receivedBytes()).isEqualTo(130);
     assertThat(report.measured().statuses()).containsExactly(entry("200", 10L));
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.http2.internal;
 
+import io.orcastrike.http.internal.socket.Expirable;
 import io.orcastrike.http.internal.wire.ExchangePhase;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.WireResponse;
@@ -75,6 +76,11 @@ final class Download extends WireResponse.Body {
   @Override
   protected long left() {
     return length < 0 ? -1 : Math.max(length - taken, 0);
+  }
+
+  @Override
+  protected Expirable operation() {
+    return exchange;
   }
 
   @Override

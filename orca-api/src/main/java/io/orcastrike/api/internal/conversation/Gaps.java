@@ -12,7 +12,6 @@ public final class Gaps {
   private final String step;
   private final String firstName;
   private final String gapName;
-  private long first;
   private long last;
   private long longest;
   private long count;
@@ -34,7 +33,6 @@ public final class Gaps {
     long gap = Math.max(0, nanos - last);
     recorder.recordPhase(step, count == 0 ? firstName : gapName, last, last + gap);
     recorder.received();
-    first = count == 0 ? nanos : first;
     longest = count++ == 0 ? 0 : Math.max(longest, gap);
     last += gap;
   }
@@ -53,11 +51,6 @@ public final class Gaps {
       recorder.recordPhase(step, gapName, last, nanos);
       last = nanos;
     }
-  }
-
-  /** Returns when the first message arrived, provided that one has. */
-  public synchronized long first() {
-    return first;
   }
 
   /** Returns how many messages have arrived. */

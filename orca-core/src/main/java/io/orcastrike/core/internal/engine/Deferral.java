@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deferral implements DeferredRequest {
   private final IterationSteps steps;
+  private final LongConsumer receivedBytes;
 
   /** Null before the request has run, and after it has been recorded. */
   private @Nullable Held held;
@@ -22,8 +24,9 @@ final class Deferral implements DeferredRequest {
 
   private record Held(StepRecorder.Mark mark, Call run) {}
 
-  Deferral(IterationSteps steps) {
+  Deferral(IterationSteps steps, LongConsumer receivedBytes) {
     this.steps = steps;
+    this.receivedBytes = receivedBytes;
   }
 
   boolean isHeld() {
@@ -40,6 +43,27 @@ final class Deferral implements DeferredRequest {
     if (request != null && steps.takeDeferred(request.mark())) {
       request.mark().timeout(TimeUnit.NANOSECONDS.convert(timeout));
       steps.trail().reopen(request.mark(), steps.now());
+    }
+  }
+
+  @Override
+  public void partArrived(long nanos) {
+    Held request = held;
+    if (request == null) {
+      return;
+    }
+    if (!isIncomplete && request.mark().hasMovedOnBefore(steps.between(nanos, nanos, null).end())) {
+      record();
+    } else {
+      incomplete();
+      steps.deferAgain(request.mark(), request.run());
+    }
+  }
+
+  @Override
+  public void addReceivedBytes(long bytes) {
+    if (isHeld()) {
+      receivedBytes.accept(bytes);
     }
   }
 
@@ -76,10 +100,6 @@ final class Deferral implements DeferredRequest {
       held = null;
       Call run = request.run();
       long end = steps.between(endNanos, endNanos, null).end();
-      if (failure == null && !isIncomplete && request.mark().hasMovedOnBefore(end)) {
-        steps.endDeferred(request.mark(), run);
-        return;
-      }
       long took = Math.max(run.took(), request.mark().timeUntil(end));
       steps.endDeferred(
           request.mark(), new Call(failure, run.begin(), Math.max(run.end(), end), took));

@@ -186,9 +186,19 @@ final class IterationSteps {
 
   /** Marks a deferred request as cut off, and so not counted, if the iteration ends before it. */
   void interruptIfLeft(StepRecorder.Mark mark, Call run) {
-    deferred()
-        .replace(
-            mark, new Call(IterationOutcome.INTERRUPTED, null, run.begin(), run.end(), run.took()));
+    deferred().replace(mark, interrupted(run));
+  }
+
+  /** Ends the calling thread's wait for an incomplete request, if it has resumed that. */
+  void deferAgain(StepRecorder.Mark mark, Call run) {
+    if (mark.equals(trail.open())) {
+      trail.leave(mark, now());
+      deferred().put(mark, interrupted(run));
+    }
+  }
+
+  private static Call interrupted(Call run) {
+    return new Call(IterationOutcome.INTERRUPTED, null, run.begin(), run.end(), run.took());
   }
 
   /** Tells the deferred requests when a client began another. */

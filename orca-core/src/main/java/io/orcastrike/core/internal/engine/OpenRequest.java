@@ -110,7 +110,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   public DeferredRequest defer() {
     requireUnused();
     if (deferral == null) {
-      deferral = new Deferral(steps);
+      deferral = new Deferral(steps, this::addReceivedBytes);
     }
     return deferral;
   }
@@ -143,6 +143,11 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
     requireUnrecorded();
     Redirect to = reply.redirect();
     reply = new Reply(status, sentBytes, receivedBytes, false, to);
+  }
+
+  private void addReceivedBytes(long bytes) {
+    Reply known = reply;
+    responded(known.status(), known.sentBytes(), known.receivedBytes() + bytes);
   }
 
   @Override

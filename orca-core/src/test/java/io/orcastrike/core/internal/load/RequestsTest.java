@@ -596,10 +596,59 @@ class RequestsTest {
                 ClientIteration.of(it).request("other").run(() -> take(20));
               }
               it.step("read", () -> take(90));
+              answer.partArrived(notBeforeNow());
               answer.record(notBeforeNow(), null);
             });
 
     assertThat(millis(run.step("answer"))).isEqualTo(expected);
+  }
+
+  @Test
+  void timesAnAnswerThatHasBegunWhateverTheUserDoesMeanwhile() {
+    Stats run =
+        once(
+            it -> {
+              DeferredRequest answer = deferred(it);
+              answer.resume(ofMinutes(1));
+              answer.partArrived(notBeforeNow());
+              think(it, 300);
+              ClientIteration.of(it).request("other").run(() -> take(20));
+              answer.resume(ofMinutes(1));
+              take(70);
+              answer.partArrived(notBeforeNow());
+              answer.record(notBeforeNow(), null);
+            });
+
+    assertThat(outcomes(run)).containsExactly(2L, 0L);
+    assertThat(millis(run.step("answer"))).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 1"})
+  void failsAnAnswerThatIsCutOffOnlyIfItIsStuck(boolean waits, long failed) {
+    bench =
+        Bench.started(
+            Plans.of(
+                ONE,
+                it -> {
+                  DeferredRequest answer = deferred(it);
+                  answer.resume(ofSeconds(1));
+                  answer.partArrived(notBeforeNow());
+                  if (waits) {
+                    answer.resume(ofSeconds(1));
+                  }
+                  isDone = true;
+                  try {
+                    new CountDownLatch(1).await();
+                  } finally {
+                    answer.record(notBeforeNow(), null);
+                  }
+                }));
+    bench.at(0).until(() -> isDone).at(1_000).until(bench.load::isStopped);
+    Stats run = measured(bench.at(700_000).ended());
+
+    assertThat(outcomes(run)).containsExactly(0L, failed);
+    assertThat(run.iterations().interrupted()).isEqualTo(1 - failed);
   }
 
   @Test

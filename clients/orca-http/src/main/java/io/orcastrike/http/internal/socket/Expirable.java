@@ -1,6 +1,8 @@
 package io.orcastrike.http.internal.socket;
 
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A blocking operation with an optional deadline. Setting the deadline costs one memory write,
@@ -13,8 +15,11 @@ public abstract class Expirable {
 
   private volatile long due = NEVER;
   private volatile boolean overdue;
+  private volatile @Nullable BooleanSupplier waiver;
 
-  /** The limit for all deadlines. Only the thread that runs the operation uses it. */
+  /**
+   * The limit for all deadlines. Written before {@link #due}, which publishes it to the watcher.
+   */
   private long limit = NEVER;
 
   /** Aborts the overdue operation. The watcher calls this at most once. */
@@ -32,9 +37,20 @@ public abstract class Expirable {
     due = nanoTime;
   }
 
-  /** Clears the limit and the deadline. */
+  /** Lets deadlines pass while a condition holds, which must not block. The limit still applies. */
+  public final void waiveWhile(BooleanSupplier condition) {
+    waiver = condition;
+  }
+
+  private boolean isWaived() {
+    BooleanSupplier condition = waiver;
+    return condition != null && condition.getAsBoolean() && !isPastLimit();
+  }
+
+  /** Clears the limit, the deadline and the waiver. */
   public final void clearLimit() {
     limitTo(NEVER);
+    waiver = null;
   }
 
   /** Tells whether there is a limit and it has passed. */
@@ -63,7 +79,7 @@ public abstract class Expirable {
   /** Ends it if it is overdue. */
   final void expireIfDue(long nanoTime) {
     long seen = due;
-    if (seen == NEVER || nanoTime - seen < 0 || overdue) {
+    if (seen == NEVER || nanoTime - seen < 0 || overdue || isWaived()) {
       return;
     }
     // Set first, so that a caller that finishes right now still sees the timeout.

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ final class EventCall implements Receiver {
   private final Client client;
   private final ConversationState<?> state;
   private final EventReader.Listener listener;
+  private final BooleanSupplier hasOwnTimeout;
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.CALLING);
   private String lastId;
   private boolean hasAttemptsLeft;
@@ -53,6 +55,12 @@ final class EventCall implements Receiver {
   /** Whether that is known, which it can be before late headers arrive. Guarded by this. */
   private boolean isDecided;
 
+  /** When the last event that the test has read arrived. Guarded by this. */
+  private @Nullable Long lastRead;
+
+  /** The size of the responses before the latest. */
+  private long earlierBytes;
+
   /** Why the call in the background failed, until the test has been told. */
   private volatile @Nullable Exception failure;
 
@@ -64,11 +72,17 @@ final class EventCall implements Receiver {
     CANCELLED
   }
 
-  EventCall(Call call, Client client, ConversationState<?> state, EventReader.Listener listener) {
+  EventCall(
+      Call call,
+      Client client,
+      ConversationState<?> state,
+      EventReader.Listener listener,
+      BooleanSupplier hasOwnTimeout) {
     this.call = call;
     this.client = client;
     this.state = state;
     this.listener = listener;
+    this.hasOwnTimeout = hasOwnTimeout;
     this.lastId = Objects.requireNonNullElse(call.request().header("Last-Event-ID"), "");
   }
 
@@ -97,13 +111,13 @@ final class EventCall implements Receiver {
     }
   }
 
-  /** Leaves the first request to the thread that reads, if it can last until an event. */
+  /** Leaves the first request to the thread that reads, if it can outlast its headers. */
   private synchronized void handOver() {
     if (sending != null) {
       opening = sending;
       sending = null;
       if (isDecided || !hasStream()) {
-        recordUntilHeaders();
+        recordUntilLastRead();
       }
     }
   }
@@ -147,6 +161,7 @@ final class EventCall implements Receiver {
   void resume(String id, boolean isLast) throws IOException, InterruptedException {
     hasAttemptsLeft = !isLast;
     lastId = id;
+    earlierBytes = receivedBytes();
     reader = null;
     phase.set(Phase.CALLING);
     String header = id.isEmpty() ? null : new String(id.getBytes(UTF_8), ISO_8859_1);
@@ -176,15 +191,38 @@ final class EventCall implements Receiver {
         });
   }
 
-  /** Reports that the test waits for an event. The first request must be recorded afterwards. */
+  /**
+   * Reports that the test waits for an event. Afterwards, the event must be reported as read, or
+   * the first request recorded.
+   */
   synchronized void awaitEvent(Duration timeout) {
     if (opening != null) {
       opening.resume(timeout);
     }
   }
 
-  /** Records the first request as ending with its headers, unless it has been recorded. */
-  synchronized void recordUntilHeaders() {
+  /** Reports that the test has read an event that arrived at an instant. */
+  synchronized void eventRead(long nanos) {
+    lastRead = nanos;
+    if (opening != null) {
+      opening.partArrived(nanos);
+    }
+  }
+
+  /** Tells whether the test has read an event. */
+  synchronized boolean wasRead() {
+    return lastRead != null;
+  }
+
+  /**
+   * Records the first request, unless it has been recorded. It ends with the last event that the
+   * test has read, or else with its headers.
+   */
+  synchronized void recordUntilLastRead() {
+    if (lastRead != null) {
+      recordUntil(lastRead, null);
+      return;
+    }
     isDecided = true;
     if (opening != null) {
       opening.record();
@@ -196,9 +234,15 @@ final class EventCall implements Receiver {
   synchronized void recordUntil(long nanos, @Nullable Exception cause) {
     isDecided = true;
     if (opening != null) {
+      opening.addReceivedBytes(receivedBytes());
       opening.record(nanos, cause);
       opening = null;
     }
+  }
+
+  private long receivedBytes() {
+    EventReader current = reader;
+    return earlierBytes + (current == null ? 0 : current.bytesRead());
   }
 
   /** Reconnects. An attempt that the stream will repeat is no failed request. */
@@ -229,6 +273,9 @@ final class EventCall implements Receiver {
     long maxBytes = client.settings().maxBody();
     String type = Objects.requireNonNullElse(reply.head().first("Content-Type"), "");
     if (reply.status() < 300 && reply.status() != NO_CONTENT && TYPE.matcher(type).matches()) {
+      if (!call.request().timeouts().isBodyExplicit()) {
+        reply.allowSilenceWhile(hasOwnTimeout);
+      }
       reader = new EventReader(reply.detach(), maxBytes, lastId, listener);
       return null;
     }

@@ -23,6 +23,7 @@ public final class EventReader {
   private final Thread thread = Thread.ofVirtual().name("orca-http-events").unstarted(this::run);
   private volatile Runnable onEnd = () -> {};
   private volatile boolean stopped;
+  private volatile long bytesRead;
 
   /** Is told what arrives, on the reading thread. Instants are by {@link System#nanoTime()}. */
   public interface Listener {
@@ -46,6 +47,11 @@ public final class EventReader {
   void start(Runnable whenEnded) {
     onEnd = whenEnded;
     thread.start();
+  }
+
+  /** Returns the size of the body so far, before decompression. */
+  long bytesRead() {
+    return bytesRead;
   }
 
   /** Stops reading, and frees the connection. */
@@ -77,6 +83,7 @@ public final class EventReader {
     } catch (RuntimeException e) {
       failure = new IOException(e);
     } finally {
+      bytesRead = reply.bytesRead();
       reply.close();
       onEnd.run();
     }
@@ -91,6 +98,7 @@ public final class EventReader {
       byte[] piece = new byte[PIECE];
       for (int count = body.read(piece); count >= 0 && !stopped; count = body.read(piece)) {
         long now = System.nanoTime();
+        bytesRead = reply.bytesRead();
         parser.parse(piece, count, (type, data, id) -> listener.event(type, data, id, now));
       }
     }

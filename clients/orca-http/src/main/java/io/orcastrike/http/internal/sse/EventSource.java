@@ -105,7 +105,8 @@ public final class EventSource<E> {
             new MessageBuffer<>(
                 Integer.MAX_VALUE, Math.max(session.settings().maxBody(), MIN_BUFFER)));
     this.loadEnd = new LoadEndWatch(state);
-    this.connection = new EventCall(call, session.client(), state, new Arrivals());
+    this.connection =
+        new EventCall(call, session.client(), state, new Arrivals(), () -> !limit.isNormal());
   }
 
   public ConversationState<E> state() {
@@ -134,17 +135,17 @@ public final class EventSource<E> {
 
   public void endAfter(Duration time) {
     limit = new StreamLimit(begin, time, true);
-    connection.recordUntilHeaders();
+    connection.recordUntilLastRead();
   }
 
   public void endWithLoad() {
-    connection.recordUntilHeaders();
+    connection.recordUntilLastRead();
     loadEnd.closeWhenReached();
   }
 
   public void allowEmpty() {
     allowsEmpty = true;
-    connection.recordUntilHeaders();
+    connection.recordUntilLastRead();
   }
 
   public void reconnects(int max) {
@@ -183,7 +184,7 @@ public final class EventSource<E> {
       connection.awaitEvent(read.time());
       Message<E> next = state.buffer().oldest(read.deadline(), removes);
       if (next != null) {
-        connection.recordUntil(gaps.first(), null);
+        connection.eventRead(next.arrived());
         return next.content();
       }
       if (isFinished()) {
@@ -202,12 +203,13 @@ public final class EventSource<E> {
     if (!limit.isNone() || loadEnd.isFollowed()) {
       return limit;
     }
-    return StreamLimit.byDefault(state.isKept() ? System.nanoTime() : begin);
+    return StreamLimit.byDefault(state.isKept() ? System.nanoTime() : begin)
+        .atLeast(call.request().timeouts().call());
   }
 
   /** Starts a wait, whose condition passes through the given wrapper. */
   public Wait<E> step(String step, UnaryOperator<Wait.Condition<Message<E>>> wrapper) {
-    connection.recordUntilHeaders();
+    connection.recordUntilLastRead();
     return new MessageWait<>(state, step, Object::toString) {
       @Override
       protected @Nullable Message<E> take(
@@ -228,7 +230,7 @@ public final class EventSource<E> {
   }
 
   public void hold() throws IOException, InterruptedException {
-    connection.recordUntilHeaders();
+    connection.recordUntilLastRead();
     loadEnd.follow();
     CompletableFuture<Boolean> until = loadEnd.or(limit);
     try {
@@ -246,7 +248,7 @@ public final class EventSource<E> {
 
   /** Reconnects a kept stream that has ended, and tries for at most the default time limit. */
   public void resume() throws IOException, InterruptedException {
-    connection.recordUntilHeaders();
+    connection.recordUntilLastRead();
     long until = StreamLimit.byDefault(System.nanoTime()).deadline();
     while (!state.isOpen() && state.isResumable()) {
       if (!advance(until, Waiting.IDLE)) {
@@ -325,6 +327,9 @@ public final class EventSource<E> {
     stage.set(new Receiving());
     try {
       connection.resume(end.parser().lastId(), isLast);
+      if (!connection.hasStream() && connection.wasRead()) {
+        connection.recordUntil(end.nanos(), null); // the answer was complete before the delay
+      }
     } catch (IOException e) {
       long now = System.nanoTime();
       if (isLast || EventCall.isRejection(e)) {
@@ -346,7 +351,11 @@ public final class EventSource<E> {
   }
 
   private void close() throws IOException {
-    connection.recordUntilHeaders();
+    if (state.isLost() && connection.wasRead() && stage.get() instanceof Disconnected(End end)) {
+      connection.recordUntil(end.nanos(), end.failure());
+    } else {
+      connection.recordUntilLastRead();
+    }
     long now = System.nanoTime();
     switch (stage.get()) {
       case Receiving() -> finish(limit.isNormal() ? limit.cap(now) : now, null);

@@ -1,6 +1,7 @@
 package io.orcastrike.http.internal.sse;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How long an event stream may last. Instants are by {@link System#nanoTime()}.
@@ -19,6 +20,10 @@ record StreamLimit(long from, Duration time, boolean isNormal) {
 
   static StreamLimit byDefault(long from) {
     return new StreamLimit(from, DEFAULT, false);
+  }
+
+  StreamLimit atLeast(@Nullable Duration min) {
+    return min == null || min.compareTo(time) <= 0 ? this : new StreamLimit(from, min, isNormal);
   }
 
   boolean isNone() {

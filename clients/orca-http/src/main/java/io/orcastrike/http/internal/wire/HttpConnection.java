@@ -221,6 +221,6 @@ final class HttpConnection extends Expirable {
   }
 
   private ReceiveBuffer input(ClientSocket from) {
-    return new ReceiveBuffer(from, this, pool.settings().timeouts().body().toNanos());
+    return new ReceiveBuffer(from, this, () -> timeouts.body().toNanos());
   }
 }

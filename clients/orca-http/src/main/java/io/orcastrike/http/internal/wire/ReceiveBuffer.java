@@ -5,6 +5,7 @@ import io.orcastrike.http.internal.socket.ClientSocket;
 import io.orcastrike.http.internal.socket.Expirable;
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.function.LongSupplier;
 
 /**
  * Buffers a connection's unread bytes, in an array that it {@linkplain Buffers borrows} for one
@@ -15,7 +16,7 @@ final class ReceiveBuffer {
 
   private ClientSocket socket;
   private final Expirable watched;
-  private final long bodyNanos;
+  private final LongSupplier bodyNanos;
   private byte[] bytes = NONE;
   private int from;
   private int to;
@@ -23,7 +24,7 @@ final class ReceiveBuffer {
   private boolean mayFill = true;
   private boolean atEnd;
 
-  ReceiveBuffer(ClientSocket socket, Expirable watched, long bodyNanos) {
+  ReceiveBuffer(ClientSocket socket, Expirable watched, LongSupplier bodyNanos) {
     this.socket = socket;
     this.watched = watched;
     this.bodyNanos = bodyNanos;
@@ -118,7 +119,7 @@ final class ReceiveBuffer {
   }
 
   private int readPast(byte[] into, int at, int length) throws IOException {
-    watched.dueAt(System.nanoTime() + bodyNanos);
+    watched.dueAt(System.nanoTime() + bodyNanos.getAsLong());
     int count = socket.read(into, at, length);
     watched.notDue();
     filledAt = socket.readAt();
@@ -126,7 +127,7 @@ final class ReceiveBuffer {
   }
 
   private boolean fillForBody() throws IOException {
-    watched.dueAt(System.nanoTime() + bodyNanos);
+    watched.dueAt(System.nanoTime() + bodyNanos.getAsLong());
     boolean filled = fill();
     watched.notDue();
     return filled;

@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.wire;
 
+import io.orcastrike.http.internal.socket.Expirable;
 import java.io.IOException;
 
 /** The body of a response while it is read. */
@@ -28,6 +29,11 @@ abstract sealed class ResponseBody extends WireResponse.Body
 
   /** Reads some bytes, at least one; -1 at the end. */
   abstract int readSome(ReceiveBuffer input, byte[] into, int at, int length) throws IOException;
+
+  @Override
+  protected final Expirable operation() {
+    return connection;
+  }
 
   @Override
   protected final boolean isEnded() {

@@ -1,5 +1,7 @@
 package io.orcastrike.http.internal.wire;
 
+import io.orcastrike.http.internal.socket.Expirable;
+
 /** The empty body of a 101 response. Its connection is closed unless it is taken. */
 public final class Switched extends WireResponse.Body {
   private final HttpConnection connection;
@@ -18,6 +20,11 @@ public final class Switched extends WireResponse.Body {
   @Override
   protected long left() {
     return 0;
+  }
+
+  @Override
+  protected Expirable operation() {
+    return connection;
   }
 
   @Override

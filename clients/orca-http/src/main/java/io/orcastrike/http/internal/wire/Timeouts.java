@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstByte from the end of the request to the end of the response's head
  * @param body between two reads of a response's body, or two writes of a request's
  * @param call all exchanges of a call together; null for no limit
+ * @param isBodyExplicit whether the test has set {@code body}, so that no other timeout replaces it
  */
 public record Timeouts(
     Duration waiting,
@@ -27,7 +28,8 @@ public record Timeouts(
     Duration tls,
     Duration firstByte,
     Duration body,
-    @Nullable Duration call) {
+    @Nullable Duration call,
+    boolean isBodyExplicit) {
   private static final Duration MAX_TIME = Duration.ofDays(1);
 
   /** Checks the times. */
@@ -45,7 +47,7 @@ public record Timeouts(
   /** Creates timeouts without a limit for the whole call. */
   public Timeouts(
       Duration waiting, Duration connect, Duration tls, Duration firstByte, Duration body) {
-    this(waiting, connect, tls, firstByte, body, null);
+    this(waiting, connect, tls, firstByte, body, null, false);
   }
 
   /** Returns 10 s for connect and tls, 30 s for all else. */
@@ -55,9 +57,13 @@ public record Timeouts(
     return new Timeouts(thirty, ten, ten, thirty, thirty);
   }
 
-  /** Returns a copy for a call that may take this long, and may spend it all on the first byte. */
+  /**
+   * Returns a copy for a call that may take this long, and may spend it all waiting for the
+   * response.
+   */
   public Timeouts ofCall(Duration timeout) {
-    return new Timeouts(waiting, connect, tls, timeout, body, timeout);
+    return new Timeouts(
+        waiting, connect, tls, timeout, isBodyExplicit ? body : timeout, timeout, isBodyExplicit);
   }
 
   public Duration shortest() {

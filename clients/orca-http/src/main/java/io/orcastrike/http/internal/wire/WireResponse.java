@@ -1,9 +1,11 @@
 package io.orcastrike.http.internal.wire;
 
+import io.orcastrike.http.internal.socket.Expirable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 
 /**
  * A response whose head has been read. It must be closed. That releases the connection, or closes
@@ -87,6 +89,11 @@ public final class WireResponse implements AutoCloseable {
     return body.bytesRead;
   }
 
+  /** Lifts the timeout between two reads of the body while a condition holds. */
+  public void allowSilenceWhile(BooleanSupplier condition) {
+    body.operation().waiveWhile(condition);
+  }
+
   /** Hands the body to a new owner, who must close the result. Closing this one does nothing. */
   public WireResponse detach() {
     closed = true;
@@ -125,6 +132,9 @@ public final class WireResponse implements AutoCloseable {
   /** The body of a response while a protocol reads it. */
   public abstract static class Body extends InputStream {
     private long bytesRead;
+
+    /** Returns what times out if the body stalls. */
+    protected abstract Expirable operation();
 
     /** Returns how many bytes are left; -1 if unknown. */
     protected abstract long left();

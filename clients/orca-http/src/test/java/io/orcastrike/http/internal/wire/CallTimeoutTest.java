@@ -100,7 +100,7 @@ class CallTimeoutTest {
   }
 
   private static WireClient wire() {
-    Timeouts timeouts = new Timeouts(LONG, LONG, LONG, LONG, LONG, LONG);
+    Timeouts timeouts = new Timeouts(LONG, LONG, LONG, LONG, LONG, LONG, false);
     return new WireClient(
         new WireSettings(
             timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 65_536, null));

@@ -169,7 +169,7 @@ class TimeoutsTest {
     try (ScriptedServer server = new ScriptedServer(line -> line.send("hello"));
         SocketChannel channel =
             SocketChannel.open(new InetSocketAddress("127.0.0.1", server.origin().port()))) {
-      ReceiveBuffer input = new ReceiveBuffer(new PlainSocket(channel), reading, SHORT.toNanos());
+      ReceiveBuffer input = new ReceiveBuffer(new PlainSocket(channel), reading, SHORT::toNanos);
       assertThat(input.read(new byte[length], 0, length)).isPositive();
     }
 
