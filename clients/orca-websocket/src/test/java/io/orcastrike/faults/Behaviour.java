@@ -7,17 +7,24 @@ enum Behaviour {
   EXPIRES_TOKENS,
   /** Healthy: each visit ends with a logout, which revokes the token. */
   LOGS_USERS_OUT,
+  /** Healthy: its feeds stay open for longer than a request may take. */
+  HAS_LONG_FEEDS,
   DOWN_FROM_THE_START,
   DIES,
   HANGS,
   ONE_REQUEST_HANGS,
   ONE_REQUEST_FAILS,
   BECOMES_SLOW,
+  /** It acknowledges at once, and answers late. */
+  ANSWERS_LATE,
   /** It grants tokens for an hour, and forgets them soon. */
   REJECTS_TOKENS,
   CUTS_RESPONSES;
 
   boolean isHealthy() {
-    return this == HEALTHY || this == EXPIRES_TOKENS || this == LOGS_USERS_OUT;
+    return this == HEALTHY
+        || this == EXPIRES_TOKENS
+        || this == LOGS_USERS_OUT
+        || this == HAS_LONG_FEEDS;
   }
 }

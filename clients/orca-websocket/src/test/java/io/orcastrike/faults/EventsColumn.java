@@ -19,6 +19,11 @@ final class EventsColumn extends JettyColumn {
   }
 
   @Override
+  public boolean has(Behaviour row) {
+    return row != Behaviour.HAS_LONG_FEEDS;
+  }
+
+  @Override
   public void call(Iteration it, String request) throws Exception {
     try (EventStream events =
         http.user(it)
@@ -35,7 +40,7 @@ final class EventsColumn extends JettyColumn {
   @Override
   void serve(String name, Request request, Response response, Callback done) throws Exception {
     response.getHeaders().put("Content-Type", "text/event-stream");
-    Content.Sink.write(response, false, UTF_8.encode(":\n\n"));
+    Content.Sink.write(response, false, UTF_8.encode(service.acknowledges() ? EVENT : ":\n\n"));
     switch (service.call(name)) {
       case ANSWER -> Content.Sink.write(response, true, EVENT + EVENT, done);
       case FAIL -> done.failed(new IOException("too late for a status"));

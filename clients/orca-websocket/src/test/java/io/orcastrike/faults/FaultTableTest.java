@@ -56,7 +56,12 @@ class FaultTableTest {
 
   private static Stream<Column> columns() {
     return Stream.concat(
-        Stream.of(HttpColumn.http1(), HttpColumn.http2(), new SocketColumn(), new EventsColumn()),
+        Stream.of(
+            HttpColumn.http1(),
+            HttpColumn.http2(),
+            new SocketColumn(),
+            new EventsColumn(),
+            new FeedColumn()),
         Stream.of(GrpcColumn.Style.values()).map(GrpcColumn::new));
   }
 
@@ -106,8 +111,8 @@ class FaultTableTest {
 
     RunReportAssert result = OrcaAssertions.assertThat(report).isBalanced();
     switch (row) {
-      case HEALTHY, EXPIRES_TOKENS, LOGS_USERS_OUT -> result.passed().hasNoErrors();
-      case BECOMES_SLOW ->
+      case HEALTHY, EXPIRES_TOKENS, LOGS_USERS_OUT, HAS_LONG_FEEDS -> result.passed().hasNoErrors();
+      case BECOMES_SLOW, ANSWERS_LATE ->
           result.hasVerdict(Verdict.FAILED).hasThreshold(QUICK.toString(), FAILED).hasNoErrors();
       default -> result.hasVerdict(Verdict.FAILED).hasThreshold(FEW_ERRORS.toString(), FAILED);
     }
@@ -115,6 +120,7 @@ class FaultTableTest {
     switch (row) {
       case HEALTHY, LOGS_USERS_OUT -> assertThat(service.rejections()).isZero();
       case EXPIRES_TOKENS -> assertThat(service.rejections()).isPositive();
+      case HAS_LONG_FEEDS -> result.step("feed > stream").p50().isGreaterThan(ofMillis(500));
       case DOWN_FROM_THE_START -> result.succeededRequests().isZero();
       case HANGS, ONE_REQUEST_HANGS -> assertThat(report.measured().timeouts()).isPositive();
       case ONE_REQUEST_FAILS -> {
@@ -127,7 +133,7 @@ class FaultTableTest {
             .containsEntry(
                 column.unauthorized(), service.rejections() * column.requestsPerRefusal());
       }
-      case DIES, BECOMES_SLOW, CUTS_RESPONSES ->
+      case DIES, BECOMES_SLOW, ANSWERS_LATE, CUTS_RESPONSES ->
           assertThat(report.measured().step("home").succeeded()).isPositive();
     }
   }

@@ -53,7 +53,11 @@ final class GrpcColumn implements Column {
   /** The gRPC client does not manage tokens. */
   @Override
   public boolean has(Behaviour row) {
-    return row != Behaviour.EXPIRES_TOKENS && row != Behaviour.LOGS_USERS_OUT;
+    return switch (row) {
+      case EXPIRES_TOKENS, LOGS_USERS_OUT, HAS_LONG_FEEDS -> false;
+      case ANSWERS_LATE -> !style.type.serverSendsOneMessage();
+      default -> true;
+    };
   }
 
   /** A two-way stream is a request, and so is the wait for its reply. */
@@ -136,6 +140,9 @@ final class GrpcColumn implements Column {
 
   private void serve(String request, ServerCall<String, String> call) {
     try {
+      if (service.acknowledges()) {
+        call.sendMessage("accepted");
+      }
       switch (service.call(request)) {
         case ANSWER -> {
           if (!style.type.serverSendsOneMessage()) {

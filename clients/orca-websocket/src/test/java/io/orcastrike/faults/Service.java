@@ -16,7 +16,7 @@ final class Service {
   private static final int HEALTHY_CALLS = 5;
 
   private static final int USES_OF_SHORT_TOKEN = 3;
-  private static final Duration SLOW = Duration.ofMillis(800);
+  static final Duration SLOW = Duration.ofMillis(800);
 
   /** What a protocol's server has to do with a call. */
   enum Reaction {
@@ -71,6 +71,11 @@ final class Service {
     return isValid;
   }
 
+  /** Tells whether a stream's first message comes before the {@linkplain #call reaction}. */
+  boolean acknowledges() {
+    return behaviour == Behaviour.ANSWERS_LATE;
+  }
+
   /** Returns the reaction to a call that was admitted, once it is due. */
   Reaction call(String request) throws InterruptedException {
     synchronized (this) {
@@ -79,13 +84,14 @@ final class Service {
       }
     }
     return switch (behaviour) {
-      case HEALTHY, EXPIRES_TOKENS, LOGS_USERS_OUT, REJECTS_TOKENS -> Reaction.ANSWER;
+      case HEALTHY, EXPIRES_TOKENS, LOGS_USERS_OUT, HAS_LONG_FEEDS, REJECTS_TOKENS ->
+          Reaction.ANSWER;
       case DOWN_FROM_THE_START, DIES -> Reaction.DIE;
       case HANGS -> Reaction.NEVER_ANSWER;
       case ONE_REQUEST_HANGS -> request.equals("pay") ? Reaction.NEVER_ANSWER : Reaction.ANSWER;
       case ONE_REQUEST_FAILS -> request.equals("pay") ? fail() : Reaction.ANSWER;
       case CUTS_RESPONSES -> Reaction.CUT;
-      case BECOMES_SLOW -> {
+      case BECOMES_SLOW, ANSWERS_LATE -> {
         clock.sleepUntil(clock.nanos() + SLOW.toNanos());
         yield Reaction.ANSWER;
       }
