@@ -5,17 +5,44 @@ import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A row of a file: fields by name.
+ * A row of a file: fields by name. Orca's clients send a row from a JSON file as the object that it
+ * was, and any other row as a flat JSON object of strings.
  *
  * <p>Immutable.
  */
-public record Row(Map<String, String> fields) {
+public final class Row {
+  private final Map<String, String> fields;
+  private final Set<String> jsonFields;
 
   /** Copies the fields, in their order. */
-  public Row {
-    fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
+  public Row(Map<String, String> fields) {
+    this(fields, Set.of());
+  }
+
+  /**
+   * Copies the fields of a JSON object, in their order.
+   *
+   * @param jsonFields the names of the fields that are not strings; their text must be valid JSON
+   */
+  @Experimental
+  public Row(Map<String, String> fields, Set<String> jsonFields) {
+    this.fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
+    this.jsonFields = Set.copyOf(jsonFields);
+  }
+
+  /** Returns the text of each field, in their order. */
+  public Map<String, String> fields() {
+    return fields;
+  }
+
+  /** Tells whether a field is a JSON number, boolean, null, array or object, and not a string. */
+  @Experimental
+  public boolean isJson(String field) {
+    return jsonFields.contains(field);
   }
 
   /**
@@ -61,5 +88,22 @@ public record Row(Map<String, String> fields) {
       throw new IllegalArgumentException(
           "field \"%s\" is not a number such as 200 or 0.5: \"%s\"".formatted(field, value), e);
     }
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Row row
+        && fields.equals(row.fields)
+        && jsonFields.equals(row.jsonFields);
+  }
+
+  @Override
+  public int hashCode() {
+    return fields.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "Row[fields=" + fields + "]";
   }
 }

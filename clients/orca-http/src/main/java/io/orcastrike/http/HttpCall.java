@@ -244,9 +244,9 @@ public final class HttpCall {
   }
 
   /**
-   * Sends an object as JSON: a record, a bean, a map, a collection or an array. Dates and times are
-   * written as ISO 8601 text, secrets as their values, and Jackson's annotations apply. Text is
-   * sent as it is, as by {@link #json(String)}.
+   * Sends an object as JSON: a record, a bean, a feeder's row, a map, a collection or an array.
+   * Dates and times are written as ISO 8601 text, secrets as their values, and Jackson's
+   * annotations apply. Text is sent as it is, as by {@link #json(String)}.
    *
    * @throws IllegalArgumentException if a part of it cannot be written, naming its place
    */

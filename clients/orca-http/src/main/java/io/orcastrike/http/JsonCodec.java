@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts objects to JSON and back, in place of the built-in mapper: see {@link
- * HttpBuilder#jsonCodec}. The client itself writes strings, numbers, booleans, secrets, and the
- * JDK's collections and maps with string keys; the codec gets every other object in them.
+ * HttpBuilder#jsonCodec}. The client itself writes strings, numbers, booleans, secrets, rows, and
+ * the JDK's collections and maps with string keys; the codec gets every other object in them.
  *
  * <p>Must be safe for use by many threads.
  */

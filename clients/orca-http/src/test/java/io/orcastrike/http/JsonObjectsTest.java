@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.orcastrike.api.Row;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -16,6 +17,8 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,30 @@ class JsonObjectsTest {
     http.close();
     it.close();
     target.close();
+  }
+
+  @Test
+  void sendsARowAsItsObjectWhereverItIs() throws Exception {
+    record Wrapper(Row order) {}
+    Row row =
+        new Row(
+            new TreeMap<>(Map.of("a", "1.50", "b", "null", "c", "[\"🐋\"]", "d", "7")),
+            Set.of("a", "b", "c"));
+    String object = "{\"a\":1.50,\"b\":null,\"c\":[\"🐋\"],\"d\":\"7\"}";
+
+    assertThat(sent(row)).isEqualTo(object);
+    assertThat(sent(Map.of("all", List.of(row, row))))
+        .isEqualTo("{\"all\":[%s,%s]}", object, object);
+    assertThat(sent(new Wrapper(row))).isEqualTo("{\"order\":%s}", object);
+  }
+
+  @Test
+  void sendsTheFieldsOfACsvRowAsStrings() throws Exception {
+    assertThat(sent(new Row(Map.of("zip", "10115")))).isEqualTo("{\"zip\":\"10115\"}");
+  }
+
+  private String sent(Object value) throws Exception {
+    return http.user(it).request().json(value).post("/echo").text();
   }
 
   @Test

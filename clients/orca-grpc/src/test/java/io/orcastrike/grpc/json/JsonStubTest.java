@@ -21,6 +21,7 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.grpc.stub.ServerCalls;
+import io.orcastrike.api.Row;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.grpc.GrpcClient;
 import io.orcastrike.http.JsonText;
@@ -126,6 +127,14 @@ class JsonStubTest {
         .hasMessageContaining("fromDescriptorSet");
     JsonText reply =
         new JsonMethods(read(SHOP)).call(client.channel(it), ECHO, Map.of("orderId", 7));
+    assertThat(reply.json("/orderId")).hasValue("7");
+  }
+
+  @Test
+  void sendsARowAsItsFields() throws Exception {
+    start();
+    JsonText reply =
+        new JsonMethods(read(SHOP)).call(client.channel(it), ECHO, new Row(Map.of("orderId", "7")));
     assertThat(reply.json("/orderId")).hasValue("7");
   }
 

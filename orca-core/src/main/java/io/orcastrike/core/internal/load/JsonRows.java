@@ -9,8 +9,10 @@ import io.orcastrike.api.Row;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Reads JSON objects as rows. Values other than strings keep their text, so no digit is lost. */
@@ -53,7 +55,12 @@ final class JsonRows {
     try (JsonGenerator json = FACTORY.createGenerator(out)) {
       json.writeStartObject();
       for (Map.Entry<String, String> field : row.fields().entrySet()) {
-        json.writeStringField(field.getKey(), field.getValue());
+        json.writeFieldName(field.getKey());
+        if (row.isJson(field.getKey())) {
+          json.writeRawValue(field.getValue().replace('\n', ' '));
+        } else {
+          json.writeString(field.getValue());
+        }
       }
       json.writeEndObject();
       json.writeRaw('\n');
@@ -115,9 +122,15 @@ final class JsonRows {
 
   private Row row(JsonParser in, int base) throws IOException {
     Map<String, String> fields = new LinkedHashMap<>();
+    Set<String> jsonFields = new HashSet<>();
     in.nextToken();
     while (in.nextValue() != JsonToken.END_OBJECT) {
       String name = in.currentName();
+      if (in.currentToken() == JsonToken.VALUE_STRING) {
+        jsonFields.remove(name); // of two fields with one name, the last counts
+      } else {
+        jsonFields.add(name);
+      }
       if (in.currentToken().isScalarValue()) {
         fields.put(name, in.getText());
       } else {
@@ -126,7 +139,7 @@ final class JsonRows {
         fields.put(name, new String(text, base + begin, length, StandardCharsets.UTF_8));
       }
     }
-    return new Row(fields);
+    return new Row(fields, jsonFields);
   }
 
   /** Returns where the current token begins, counted from where the parser began. */

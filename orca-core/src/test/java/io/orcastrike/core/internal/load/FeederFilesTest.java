@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Row;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +23,15 @@ class FeederFilesTest {
 
     assertThat(FeederFiles.rows(Feeder.csv(name), tests))
         .isEqualTo(List.of(new Row(Map.of("name", "ann"))));
+  }
+
+  @Test
+  void keepsTheTypesOfARowThatIsSentToDrones() throws Exception {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    JsonRows.writeLine(new Row(Map.of("ids", "[1,\n2]", "zip", "7"), Set.of("ids")), line);
+
+    assertThat(JsonRows.ofLines(line.toByteArray(), "rows"))
+        .containsExactly(new Row(Map.of("ids", "[1, 2]", "zip", "7"), Set.of("ids")));
   }
 
   @Test
@@ -47,7 +58,7 @@ class FeederFilesTest {
     assertThat(FeederFiles.rows(Feeder.csv("a.csv"), tests))
         .isEqualTo(List.of(new Row(Map.of("name", "ann"))));
     assertThat(FeederFiles.rows(Feeder.jsonLines("a.jsonl"), tests))
-        .isEqualTo(List.of(new Row(Map.of("name", "1"))));
+        .isEqualTo(List.of(new Row(Map.of("name", "1"), Set.of("name"))));
   }
 
   @Test
@@ -81,8 +92,8 @@ class FeederFilesTest {
     assertThat(FeederFiles.rows(Feeder.jsonLines("a.jsonl"), tests))
         .isEqualTo(
             List.of(
-                new Row(Map.of("s", "x", "n", "1.50", "b", "true")),
-                new Row(Map.of("o", "{\"k\":[1,2]}"))));
+                new Row(Map.of("s", "x", "n", "1.50", "b", "true"), Set.of("n", "b")),
+                new Row(Map.of("o", "{\"k\":[1,2]}"), Set.of("o"))));
   }
 
   @Test
@@ -92,8 +103,8 @@ class FeederFilesTest {
     Resources tests = new Resources().with("a.json", array);
     List<Row> expected =
         List.of(
-            new Row(Map.of("s", "ü", "o", "{\"k\": [1.10]}")),
-            new Row(Map.of("n", "12345678901234567.89")));
+            new Row(Map.of("s", "ü", "o", "{\"k\": [1.10]}"), Set.of("o")),
+            new Row(Map.of("n", "12345678901234567.89"), Set.of("n")));
 
     assertThat(FeederFiles.rows(Feeder.json("a.json"), tests)).isEqualTo(expected);
     assertThat(FeederFiles.rows(Feeder.jsonLines("a.json"), tests)).isEqualTo(expected);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.orcastrike.api.Row;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.InvalidArgumentException;
@@ -154,6 +155,7 @@ public final class Json {
       case null -> to.writeNull();
       case CharSequence text when isOfJdk(text) -> to.writeString(text.toString());
       case Secret secret -> to.writeString(secret.reveal());
+      case Row row -> writeRow(to, row);
       case Boolean truth -> to.writeBoolean(truth);
       case Number number when isOfJdk(number) -> writeNumber(to, number, place);
       case Map<?, ?> map when isOfJdk(map) && hasStringKeys(map) -> {
@@ -174,6 +176,19 @@ public final class Json {
       }
       default -> to.writeRawValue(mapped(value, place, mapper));
     }
+  }
+
+  static void writeRow(JsonGenerator to, Row row) throws IOException {
+    to.writeStartObject();
+    for (Map.Entry<String, String> field : row.fields().entrySet()) {
+      to.writeFieldName(field.getKey());
+      if (row.isJson(field.getKey())) {
+        to.writeRawValue(field.getValue());
+      } else {
+        to.writeString(field.getValue());
+      }
+    }
+    to.writeEndObject();
   }
 
   /** Any other class may have annotations, which only a mapper reads. */

@@ -26,6 +26,7 @@ import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.databind.util.LookupCache;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.orcastrike.api.Row;
 import io.orcastrike.api.Secret;
 import java.io.IOException;
 import java.util.Collection;
@@ -49,6 +50,7 @@ public final class ObjectMapping {
           .addModule(
               new SimpleModule()
                   .addSerializer(Secret.class, new SecretSerializer())
+                  .addSerializer(Row.class, new RowSerializer())
                   .setSerializerModifier(new KeyCheck()))
           .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
           .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
@@ -152,6 +154,14 @@ public final class ObjectMapping {
               || key instanceof Optional;
       return key instanceof Enum
           || (!isContainer && key.getClass().getPackageName().startsWith("java."));
+    }
+  }
+
+  private static final class RowSerializer extends JsonSerializer<Row> {
+    @Override
+    public void serialize(Row row, JsonGenerator to, SerializerProvider provider)
+        throws IOException {
+      Json.writeRow(to, row);
     }
   }
 
