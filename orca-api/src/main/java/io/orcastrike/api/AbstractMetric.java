@@ -2,7 +2,9 @@ package io.orcastrike.api;
 
 import io.orcastrike.api.Threshold.Comparison;
 import io.orcastrike.api.Threshold.Kind;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What all metrics have in common. Its subclasses only choose which methods an author sees. */
@@ -15,6 +17,7 @@ abstract sealed class AbstractMetric implements Metric
    *
    * @param function what thresholds call it, such as {@code p95} or {@code errorRate}
    * @param name its argument, such as the name of a check
+   * @param exempted the names that a metric of each request leaves out
    */
   record Definition(
       Kind kind,
@@ -22,10 +25,11 @@ abstract sealed class AbstractMetric implements Metric
       Optional<Statistic> statistic,
       Optional<String> name,
       Selector of,
+      List<String> exempted,
       boolean failuresToo) {
     static Definition of(Kind kind, String function) {
       return new Definition(
-          kind, function, Optional.empty(), Optional.empty(), Selector.ALL, false);
+          kind, function, Optional.empty(), Optional.empty(), Selector.ALL, List.of(), false);
     }
 
     static Definition of(Kind kind, Statistic statistic) {
@@ -33,19 +37,25 @@ abstract sealed class AbstractMetric implements Metric
     }
 
     Definition named(String other) {
-      return new Definition(kind, function, statistic, Optional.of(other), of, failuresToo);
+      return new Definition(
+          kind, function, statistic, Optional.of(other), of, exempted, failuresToo);
     }
 
     Definition with(Statistic other) {
-      return new Definition(kind, function, Optional.of(other), name, of, failuresToo);
+      return new Definition(kind, function, Optional.of(other), name, of, exempted, failuresToo);
     }
 
     Definition with(Selector other) {
-      return new Definition(kind, function, statistic, name, other, failuresToo);
+      return new Definition(kind, function, statistic, name, other, exempted, failuresToo);
     }
 
     Definition includingFailures() {
-      return new Definition(kind, function, statistic, name, of, true);
+      return new Definition(kind, function, statistic, name, of, exempted, true);
+    }
+
+    Definition except(List<String> names) {
+      List<String> all = Stream.concat(exempted.stream(), names.stream()).distinct().toList();
+      return new Definition(kind, function, statistic, name, of, all, failuresToo);
     }
   }
 
@@ -95,7 +105,10 @@ abstract sealed class AbstractMetric implements Metric
   @Override
   public String toString() {
     return definition.function
-        + definition.name.map(name -> "(" + name + ")").orElseGet(definition.of::toString)
+        + definition
+            .name
+            .map(name -> "(" + name + ")")
+            .orElseGet(() -> definition.of.toString(definition.exempted))
         + (definition.failuresToo ? " including failures" : "");
   }
 }

@@ -52,6 +52,11 @@ public final class Inspection {
     return ((AbstractMetric) metric).selector();
   }
 
+  /** Returns the names that a metric {@linkplain Metric.OfRequests#except exempts}. */
+  public static List<String> exempted(Metric metric) {
+    return ((AbstractMetric) metric).definition.exempted();
+  }
+
   /** Tells whether a failure suggests that the target was too slow. */
   public static boolean measuresSpeed(Threshold.Kind kind) {
     return switch (kind) {

@@ -9,6 +9,7 @@ import io.orcastrike.api.AbstractMetric.Definition;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -299,14 +300,35 @@ public sealed interface Metric permits AbstractMetric {
       return with(selector().with(Selector.Scope.EACH_REQUEST, Optional.empty()));
     }
 
+    /**
+     * Exempts the requests with these names from {@link #eachRequest}, as in {@code
+     * p95().eachRequest().except("chat")}. The default thresholds still apply to them. A name that
+     * no step of the run has is a warning.
+     *
+     * @throws IllegalStateException unless it follows {@link #eachRequest}
+     */
+    @Experimental
+    @CheckReturnValue
+    public M except(String... names) {
+      if (selector().scope() != Selector.Scope.EACH_REQUEST) {
+        throw new IllegalStateException(
+            "except must follow eachRequest(), as in p95().eachRequest().except(\"chat\")");
+      }
+      return constructor.apply(definition.except(List.of(names)));
+    }
+
     /** Applies this metric to whole iterations instead of requests. */
     @CheckReturnValue
     public M iterations() {
       return with(selector().with(Selector.Scope.ITERATIONS, Optional.empty()));
     }
 
-    M with(Selector other) {
-      return constructor.apply(definition.with(other));
+    private M with(Selector other) {
+      return with(other, List.of());
+    }
+
+    M with(Selector other, List<String> exempted) {
+      return constructor.apply(definition.with(other).except(exempted));
     }
   }
 

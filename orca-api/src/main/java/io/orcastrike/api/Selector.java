@@ -83,10 +83,15 @@ public record Selector(Optional<String> scenario, Scope scope, Optional<String> 
    */
   @Override
   public String toString() {
+    return toString(List.of());
+  }
+
+  String toString(List<String> exempted) {
+    String except = exempted.isEmpty() ? "" : " except " + NameList.format(exempted);
     List<String> parts =
         Stream.concat(scenario.map(name -> "scenario " + name).stream(), within().stream())
             .toList();
-    return parts.isEmpty() ? "" : "(" + String.join(", ", parts) + ")";
+    return parts.isEmpty() ? "" : "(" + String.join(", ", parts) + except + ")";
   }
 
   private Optional<String> within() {

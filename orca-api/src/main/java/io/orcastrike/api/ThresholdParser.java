@@ -33,7 +33,8 @@ final class ThresholdParser {
   private static final Pattern PERCENTILE = Pattern.compile("p(\\d{1,3}(?:\\.\\d{1,9})?)");
   private static final Pattern SELECTOR =
       Pattern.compile(
-          "(?:scenario (.+?)(?:, (?=.)|$))?(?:step (.+)|(each request)|(iterations))?",
+          "(?:scenario (.+?)(?:, (?=.)|$))?(?:step (.+)|(each request)(?: except"
+              + " (.+))?|(iterations))?",
           Pattern.DOTALL);
 
   private final String text;
@@ -128,9 +129,9 @@ final class ThresholdParser {
       return statistic(statistic);
     }
     return switch (metric) {
-      case "errorRate" -> Metric.errorRate().with(selector());
-      case "throughput" -> Metric.throughput().with(selector());
-      case "count" -> Metric.count().with(selector());
+      case "errorRate" -> Metric.errorRate().with(selector(), exempted());
+      case "throughput" -> Metric.throughput().with(selector(), exempted());
+      case "count" -> Metric.count().with(selector(), exempted());
       case "lostConnections" -> ofScenario(Metric.lostConnections());
       case "interrupted" -> ofScenario(Metric.interrupted());
       case "slowdown" -> ofScenario(Metric.slowdown());
@@ -159,7 +160,8 @@ final class ThresholdParser {
       return new Metric.WithBothLimits(
           Definition.of(Threshold.Kind.DISTRIBUTION, statistic).named(of));
     }
-    Definition time = Definition.of(Threshold.Kind.LATENCY, statistic).with(selector());
+    Definition time =
+        Definition.of(Threshold.Kind.LATENCY, statistic).with(selector()).except(exempted());
     return new Metric.Latency(failuresToo ? time.includingFailures() : time);
   }
 
@@ -182,7 +184,10 @@ final class ThresholdParser {
     return of;
   }
 
-  private Selector selector() {
+  private Matcher parts() {
+    if (of != null && of.startsWith("except ")) {
+      throw wrong("\"except\" must follow \"each request\", as in p95(each request except chat)");
+    }
     Matcher parts = SELECTOR.matcher(of == null ? "" : of);
     // In the wrong order, the scenario would be taken for a part of the step's name.
     if (!parts.matches() || (of != null && of.startsWith("step ") && of.contains(", scenario "))) {
@@ -192,12 +197,25 @@ final class ThresholdParser {
                   + " requests")
               .formatted(metric));
     }
+    return parts;
+  }
+
+  private List<String> exempted() {
+    String names = parts().group(4);
+    return names == null
+        ? List.of()
+        : NameList.parse(names)
+            .orElseThrow(() -> wrong("expected names separated by commas after \"except\""));
+  }
+
+  private Selector selector() {
+    Matcher parts = parts();
     Selector named =
         new Selector(Optional.ofNullable(parts.group(1)), Optional.ofNullable(parts.group(2)));
     if (parts.group(3) != null) {
       return named.with(Selector.Scope.EACH_REQUEST, Optional.empty());
     }
-    return parts.group(4) == null ? named : named.with(Selector.Scope.ITERATIONS, Optional.empty());
+    return parts.group(5) == null ? named : named.with(Selector.Scope.ITERATIONS, Optional.empty());
   }
 
   private Metric ofScenario(Metric.OfScenarios all) {

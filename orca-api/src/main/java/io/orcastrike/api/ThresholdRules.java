@@ -61,6 +61,7 @@ final class ThresholdRules {
     metric.statistic().ifPresent(this::checkStatistic);
     Inspection.selector(metric).scenario().ifPresent(this::checkScenario);
     metric.subject().ifPresent(this::checkSubject);
+    Inspection.exempted(metric).forEach(name -> mistakes.checkName("step", name));
     switch (metric.kind()) {
       case COUNT, LEDGER -> checkNotNegative("a count");
       case COST -> checkNotNegative("a cost");

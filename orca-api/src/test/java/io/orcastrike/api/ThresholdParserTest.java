@@ -27,6 +27,18 @@ class ThresholdParserTest {
           "ü, or abort");
 
   @Test
+  void readsExemptedNamesWithOrWithoutQuotes() {
+    assertThat(Threshold.parse("p95(each request except GET /a,\"chat\") < 5 ms"))
+        .isEqualTo(Metric.p95().eachRequest().except("GET /a", "chat").below(Duration.ofMillis(5)))
+        .hasToString("p95(each request except GET /a, chat) < 5 ms");
+    refused(
+        "p95(each request except a,) < 1 s", "expected names separated by commas after \"except\"");
+    refused(
+        "p95(except a) < 1 s",
+        "\"except\" must follow \"each request\", as in p95(each request except chat)");
+  }
+
+  @Test
   void roundTripsThresholds() {
     for (String name : NAMES) {
       for (Threshold threshold : all(name)) {
@@ -60,6 +72,14 @@ class ThresholdParserTest {
         Metric.p95().iterations().below(Duration.ofMillis(300)),
         Metric.p95().scenario(name).iterations().below(Duration.ofMillis(300)),
         Metric.errorRate().eachRequest().below(0.01),
+        Metric.errorRate().eachRequest().except(name).below(0.01),
+        Metric.p95()
+            .eachRequest()
+            .except("a, step b", " \"c\"")
+            .scenario(name)
+            .except(name)
+            .includingFailures()
+            .below(Duration.ofSeconds(1)),
         Metric.throughput().scenario(name).eachRequest().above(Rate.perSecond(5)),
         Metric.interrupted().atMost(0),
         Metric.interrupted().scenario(name).below(0.5),

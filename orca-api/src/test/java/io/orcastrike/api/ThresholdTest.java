@@ -101,6 +101,13 @@ class ThresholdTest {
   }
 
   @Test
+  void exemptsOnlyFromEachRequest() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> p95().except("chat"))
+        .withMessageStartingWith("except must follow eachRequest()");
+  }
+
+  @Test
   void passesOnlyWithinLimit() {
     assertThat(Comparison.BELOW.passes(0.9, 1)).isTrue();
     assertThat(Comparison.BELOW.passes(1, 1)).isFalse();

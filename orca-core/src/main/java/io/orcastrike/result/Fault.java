@@ -349,6 +349,10 @@ public sealed interface Fault {
   @Experimental
   record NoSteps(String scenario) implements Fault {}
 
+  /** A threshold exempts a name that no step of its scenarios had. */
+  @Experimental
+  record UnknownExemption(String step) implements Fault {}
+
   /**
    * Calls were built but never sent, or ended after their iteration.
    *

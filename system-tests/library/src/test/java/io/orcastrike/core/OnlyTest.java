@@ -55,6 +55,16 @@ class OnlyTest {
   }
 
   @Test
+  void omitsALimitThatExemptsAllSelectedRequests() throws Exception {
+    plan.threshold(Metric.p95().eachRequest().except("pay", "list").below(ofHours(1)));
+
+    RunReport report = test().only("buy").start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.warnings()).singleElement().asString().contains("except pay, list");
+  }
+
+  @Test
   void failsOnMissingStepOfSelectedScenario() throws Exception {
     plan.threshold(Metric.p95().scenario("buy").step("typo").below(ofHours(1)));
 

@@ -11,6 +11,7 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public record EncodedThreshold(
     boolean isMax,
     @JsonSetter(nulls = Nulls.SET) @Nullable String scenario,
     Selector.Scope scope,
+    List<String> exempted,
     boolean includesFailures,
     Threshold.Comparison comparison,
     double bound,
@@ -51,6 +53,7 @@ public record EncodedThreshold(
         .isMax(statistic == Statistic.Max.MAX)
         .scenario(Inspection.selector(metric).scenario().orElse(null))
         .scope(Inspection.selector(metric).scope())
+        .exempted(Inspection.exempted(metric))
         .includesFailures(metric instanceof Metric.Latency time && time.includesFailures())
         .comparison(threshold.comparison())
         .bound(threshold.bound())
@@ -121,7 +124,7 @@ public record EncodedThreshold(
     return switch (scope) {
       case REQUESTS -> metric;
       case STEP -> metric.step(required(subject));
-      case EACH_REQUEST -> metric.eachRequest();
+      case EACH_REQUEST -> metric.eachRequest().except(exempted.toArray(String[]::new));
       case ITERATIONS -> metric.iterations();
     };
   }

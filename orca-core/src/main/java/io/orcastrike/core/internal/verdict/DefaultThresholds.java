@@ -66,8 +66,13 @@ final class DefaultThresholds {
     HARD
   }
 
-  /** A default threshold. */
-  private record Rule(Threshold threshold, ThresholdEvaluator evaluator, Strength strength) {}
+  /** A default threshold, and the step to which it is confined. */
+  private record Rule(
+      Threshold threshold, ThresholdEvaluator evaluator, Strength strength, Optional<String> step) {
+    Rule(Threshold threshold, ThresholdEvaluator evaluator, Strength strength) {
+      this(threshold, evaluator, strength, Inspection.selector(threshold.metric()).step());
+    }
+  }
 
   /**
    * A threshold that did not pass.
@@ -103,10 +108,28 @@ final class DefaultThresholds {
     add(Metric.lostConnections().scenario(name).atMost(MAX_ERRORS), Strength.SOFT);
     add(errors.atMost(MAX_ERRORS), Strength.SOFT);
     add(errors.iterations().atMost(MAX_ERRORS), Strength.SOFT);
-    add(Metric.slowdown().scenario(name).atMost(MAX_SLOWDOWN), Strength.SOFT);
+    addSlowdown(name);
     if (!limits(errors::equals) && !limits(errors.iterations()::equals)) {
       Metric.ErrorRate whole = errors.iterations();
       add(whole.below(1), new ShareReader.Errors(Inspection.selector(whole), true), Strength.HARD);
+    }
+  }
+
+  /** An exempted step needs its own rule, since the limit on the others softens the scenario's. */
+  private void addSlowdown(String scenario) {
+    Threshold limit = Metric.slowdown().scenario(scenario).atMost(MAX_SLOWDOWN);
+    add(limit, Strength.SOFT);
+    List<String> exempted =
+        plan.thresholds().stream()
+            .map(Threshold::metric)
+            .filter(metric -> ON_TIME.contains(metric.kind()))
+            .flatMap(metric -> Inspection.exempted(metric).stream())
+            .distinct()
+            .toList();
+    for (String step : exempted) {
+      ThresholdEvaluator evaluator =
+          evaluators.slowdowns().evaluator(limit, Origin.DEFAULT, step::equals);
+      rules.add(new Rule(limit, evaluator, Strength.SOFT, Optional.of(step)));
     }
   }
 
@@ -301,11 +324,27 @@ final class DefaultThresholds {
                     own ->
                         softens(own, metric)
                             && covers(own.metric(), name, run)
+                            && !exempts(own.metric(), rule, name, run)
                             && runsDuring(own, name, run));
     List<String> scenarios = scenarios(metric, run);
     return metric.kind() == Kind.CHECK_RATE
         ? !scenarios.isEmpty() && scenarios.stream().allMatch(isCovered)
         : scenarios.stream().anyMatch(isCovered);
+  }
+
+  /**
+   * Tells whether a metric exempts the step that a default is about. A default on the errors of a
+   * whole scenario is about each step that fails more often than a scenario may.
+   */
+  private static boolean exempts(Metric own, Rule rule, String scenario, Measurements run) {
+    List<String> names = Inspection.exempted(own);
+    if (rule.step.isPresent()) {
+      return names.contains(rule.step.get());
+    }
+    return own.kind() == Kind.ERROR_RATE
+        && names.stream()
+            .map(name -> run.measured().scenario(scenario).step(name))
+            .anyMatch(step -> step.failed() > MAX_ERRORS * step.count());
   }
 
   /** Tells whether a threshold softens a default, provided that they share a scenario. */

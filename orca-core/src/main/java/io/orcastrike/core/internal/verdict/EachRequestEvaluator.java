@@ -35,18 +35,20 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
               each -> each.observed().orElse(0) * (each.comparison().isMinimum() ? 1 : -1));
 
   private final Threshold threshold;
+  private final List<String> exempted;
 
   private final Map<String, ThresholdTracker> trackers = new TreeMap<>();
 
   EachRequestEvaluator(Threshold threshold) {
     this.threshold = threshold;
+    exempted = Inspection.exempted(threshold.metric());
   }
 
   @Override
   public void add(LoadPeriods periods, GeneratorLag lag) {
     Stats run = lag.second().measured();
     for (Stats request : scenario().map(run::scenario).orElse(run).requests()) {
-      if (request.count() > 0) {
+      if (request.count() > 0 && !exempted.contains(request.name())) {
         trackers.computeIfAbsent(request.name(), this::tracker);
       }
     }
@@ -87,7 +89,7 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
             .toList();
     if (requests.isEmpty()) {
       return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
-          .remark(new Remark.NoNamedRequest())
+          .remark(exempted.isEmpty() ? new Remark.NoNamedRequest() : new Remark.NotMeasured())
           .build();
     }
 

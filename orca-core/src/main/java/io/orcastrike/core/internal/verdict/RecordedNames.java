@@ -3,11 +3,15 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.Traffic;
+import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.Remark;
+import io.orcastrike.result.Stats;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -93,6 +97,25 @@ public final class RecordedNames {
                   case COUNTER -> unknown(name, counters).filter(any -> mayBeTypo(name));
                   default -> Optional.empty();
                 });
+  }
+
+  /**
+   * Returns a warning for each name that a threshold exempts, but no step has. There is none if the
+   * step could be in an omitted scenario, or among the merged names.
+   */
+  public List<Fault> unknownExemptions(RunPlan plan) {
+    return plan.plan().thresholds().stream()
+        .map(Threshold::metric)
+        .filter(metric -> !plan.part().mayLack(metric))
+        .flatMap(
+            metric -> {
+              List<String> steps = steps(Inspection.selector(metric));
+              return Inspection.exempted(metric).stream()
+                  .filter(name -> !steps.contains(name) && !steps.contains(Stats.OTHER));
+            })
+        .distinct()
+        .<Fault>map(Fault.UnknownExemption::new)
+        .toList();
   }
 
   /**

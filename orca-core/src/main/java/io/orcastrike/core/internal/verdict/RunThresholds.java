@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.PlanPart;
@@ -95,8 +97,13 @@ final class RunThresholds {
         new ArrayList<>(part.omittedThresholds().stream().map(Threshold::toString).toList());
     for (Planned each : planned) {
       ThresholdResult result = each.evaluator().result(run, missing, periods);
-      if (result.remark().orElse(null) instanceof Remark.UnknownName
-          && part.mayLack(each.threshold().metric())) {
+      Metric metric = each.threshold().metric();
+      boolean exemptsAll =
+          !Inspection.exempted(metric).isEmpty()
+              && result.state() == State.NO_DATA
+              && result.requests().isEmpty();
+      if ((exemptsAll || result.remark().orElse(null) instanceof Remark.UnknownName)
+          && part.mayLack(metric)) {
         omitted.add(result.expression());
       } else {
         results.add(result);

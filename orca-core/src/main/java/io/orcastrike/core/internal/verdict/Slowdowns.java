@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.DoublePredicate;
+import java.util.function.Predicate;
 
 /**
  * Watches whether steps become slower during a run.
@@ -61,8 +62,13 @@ final class Slowdowns {
 
   /** Returns the evaluator of a threshold on the slowdown. */
   ThresholdEvaluator evaluator(Threshold threshold, Origin origin) {
+    return evaluator(threshold, origin, any -> true);
+  }
+
+  /** Returns an evaluator that looks only at the steps with some names. */
+  ThresholdEvaluator evaluator(Threshold threshold, Origin origin, Predicate<String> steps) {
     return (run, missing, periods) ->
-        worst(Inspection.selector(threshold.metric()))
+        worst(Inspection.selector(threshold.metric()), steps)
             .map(
                 worst ->
                     judge(
@@ -94,9 +100,9 @@ final class Slowdowns {
   }
 
   /** Returns the slowdown of the worst step of the selected scenarios, if any has enough calls. */
-  private Optional<Map.Entry<Step, Slowdown>> worst(Selector of) {
+  private Optional<Map.Entry<Step, Slowdown>> worst(Selector of, Predicate<String> steps) {
     return measured.entrySet().stream()
-        .filter(each -> of.covers(each.getKey().scenario()))
+        .filter(each -> of.covers(each.getKey().scenario()) && steps.test(each.getKey().name()))
         .flatMap(
             each ->
                 each

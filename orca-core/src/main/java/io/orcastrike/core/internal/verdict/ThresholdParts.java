@@ -42,9 +42,15 @@ public final class ThresholdParts {
    */
   private final Set<String> scenarios = new HashSet<>();
 
+  /** The expressions of the limits that exempt steps, and so never stand for all requests. */
+  private final Set<String> exempting = new HashSet<>();
+
   /** Takes a plan's thresholds. */
   public ThresholdParts(List<Threshold> thresholds) {
     for (Threshold threshold : thresholds) {
+      if (!Inspection.exempted(threshold.metric()).isEmpty()) {
+        exempting.add(threshold.toString());
+      }
       if (threshold.metric() instanceof Metric.Latency latency && parts.size() < MAX_PARTS) {
         Selector part =
             new Selector(
@@ -99,7 +105,8 @@ public final class ThresholdParts {
       List<ThresholdResult> requests = failures(result.requests());
       if (result.kind() != Threshold.Kind.LATENCY) {
         limits.putIfAbsent(Selector.ALL, Double.POSITIVE_INFINITY);
-      } else if (requests.size() > LoadSlotData.MAX_NAMES) {
+      } else if (requests.size() > LoadSlotData.MAX_NAMES
+          && !exempting.contains(result.expression())) {
         limits.merge(Selector.ALL, limit(result), Math::min);
       } else if (requests.isEmpty()) {
         limits.merge(ownPart(result).orElse(Selector.ALL), limit(result), Math::min);

@@ -1,13 +1,17 @@
 package io.orcastrike.result.internal.wording;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import java.util.List;
 import java.util.Locale;
 
 /** Names what a threshold measures in words, such as {@code failed iterations of "buy"}. */
 public final class MetricWords {
+  private static final int MAX_EXEMPTED = 3;
+
   private MetricWords() {}
 
   /**
@@ -48,6 +52,10 @@ public final class MetricWords {
             .orElse(of.scope() == Selector.Scope.EACH_REQUEST ? "each request" : "");
     String place =
         step.isEmpty() || scenario.isEmpty() ? step + scenario : step + " in " + scenario;
+    List<String> exempted = Inspection.exempted(metric).stream().map(MetricWords::quote).toList();
+    if (of.step().isEmpty() && !exempted.isEmpty()) {
+      place += " except " + FaultWording.list(exempted, ", ", MAX_EXEMPTED);
+    }
     String where =
         place.isEmpty() ? "" : (step.isEmpty() && !isWhole ? " of scenario " : " of ") + place;
     String calls = isWhole ? " of iterations" + where : where;

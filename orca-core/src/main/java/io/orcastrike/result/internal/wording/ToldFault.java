@@ -73,6 +73,7 @@ public record ToldFault(RunReport report, Fault fault, List<Fault> faults) {
         case Fault.PoolWait it -> WARNING;
         case Fault.ScenarioNotRun it -> WARNING;
         case Fault.NoSteps it -> WARNING;
+        case Fault.UnknownExemption it -> WARNING;
         case Fault.CallsNotRecorded it -> WARNING;
         case Fault.TooManyNames it -> WARNING;
         case Fault.OneDroneFailed it -> WARNING;

@@ -24,6 +24,7 @@ class EncodedThresholdTest {
           Metric.percentile(99.9).scenario(NAME).step(NAME).includingFailures(),
           Metric.mean().iterations(),
           Metric.max().eachRequest(),
+          Metric.errorRate().eachRequest().except(NAME, "chat"),
           Metric.throughput().scenario(NAME),
           Metric.count().step(NAME),
           Metric.errorRate(),

@@ -76,6 +76,7 @@ class FaultWordingTest {
           new Fault.PoolWait(0.97, Duration.ofMillis(130)),
           new Fault.ScenarioNotRun("load", "a", false),
           new Fault.NoSteps("a"),
+          new Fault.UnknownExemption("chta"),
           new Fault.CallsNotRecorded(List.of("", "pay")),
           new Fault.TooManyNames(List.of("/items/7", "/items/8"), 15, 0, 0),
           new Fault.FailuresHidden(new Fault.TooManyNames(List.of("/items/7"), 15, 9, 3)),
