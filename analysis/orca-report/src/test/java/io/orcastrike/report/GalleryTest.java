@@ -540,6 +540,26 @@ class GalleryTest {
   }
 
   @Test
+  void showsTheLargestCountersOfTheTestAndAnExemptedStep() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              buy(it);
+              it.step("chat", () -> run.sleep(10_000));
+              it.count("tokens", 300);
+              it.count("kafka messages sent", 3);
+              it.count("answers", 2);
+              it.count("orders", 1);
+              it.count("http resources", 500);
+              it.count("confirmations unknown", 500);
+            })
+        .threshold(p95().eachRequest().except("chat").below(ofMillis(500)));
+
+    assertAnswer("passed-with-counters", report());
+  }
+
+  @Test
   void writesTheNextStepForJUnit() throws Exception {
     launch = Launch.by(Launch.Tool.JUNIT_ANNOTATION);
     buyers().scenario("buy", it -> call(it, "log in", 2_400)).threshold(QUICK);

@@ -82,6 +82,7 @@ public final class RunAnswer {
     List<Figures<?>> figures = new ArrayList<>();
     figures.add(steps.requests());
     steps.waits().ifPresent(figures::add);
+    CounterFigures.of(report).ifPresent(figures::add);
     figures.add(LimitFigures.of(report));
     return List.copyOf(figures);
   }

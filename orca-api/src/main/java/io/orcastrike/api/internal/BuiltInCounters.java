@@ -1,0 +1,43 @@
+package io.orcastrike.api.internal;
+
+import io.orcastrike.api.client.Traffic;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells the counters of Orca's clients from those of a test. A result has only their names. */
+public final class BuiltInCounters {
+  private static final Set<String> NAMES =
+      Set.of(
+          "http resources",
+          "http retries",
+          "http address failovers",
+          "sse messages incomplete",
+          ReplyCounters.DUPLICATES);
+
+  /** These follow the name that a test gives its {@code Replies}. */
+  private static final List<String> OF_REPLIES = List.of(" late", " unknown", " duplicate");
+
+  private BuiltInCounters() {}
+
+  /**
+   * Tells whether a counter is Orca's.
+   *
+   * @param protocols those of the run's sockets and streams
+   */
+  public static boolean includes(String counter, List<String> protocols) {
+    return Traffic.includes(counter)
+        || NAMES.contains(counter)
+        || OF_REPLIES.stream().anyMatch(counter::endsWith)
+        || protocols.stream().flatMap(BuiltInCounters::ofConnections).anyMatch(counter::equals);
+  }
+
+  private static Stream<String> ofConnections(String protocol) {
+    return Stream.of(
+        protocol + " messages sent",
+        protocol + " messages received",
+        protocol + " messages dropped",
+        protocol + " reconnects",
+        Holds.endedEarly(protocol));
+  }
+}
