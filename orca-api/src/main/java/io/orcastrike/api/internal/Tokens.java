@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * Masks what a server or an exception has said.
  *
  * <p>Besides the tokens that it is given, it recognises JWTs, and the values of fields whose names
- * end in {@code token}, {@code jwt} or {@code api key}. A token has no white space, so the message
- * in {@code "token": "is missing"} stays readable.
+ * end in {@code token}, {@code jwt}, {@code api key} or, in JSON, {@code authorization}. A token
+ * has no white space, so the message in {@code "token": "is missing"} stays readable.
  */
 public final class Tokens {
   /** What takes the place of a token. */
@@ -37,7 +37,7 @@ public final class Tokens {
   private static final Pattern LOGIN = Pattern.compile("://(?!user:password@)[^/\\s\"<>]+@");
 
   /** What each of the places needs. Most texts lack it, and are searched only once. */
-  private static final Pattern ANY_PLACE = Pattern.compile(NAME + "|eyJ");
+  private static final Pattern ANY_PLACE = Pattern.compile(NAME + "|eyJ|(?i:authorization)");
 
   /** In each, group 1 leads up to the token, and group 2 is the token. A text may be cut off. */
   private static final List<Pattern> PLACES =
@@ -53,6 +53,10 @@ public final class Tokens {
               "(NAME\"\\s*+:\\s*+)(\\d{6,}+)",
               // JSON within a JSON string
               "(NAME\\\\\"\\s*+:\\s*+\\\\\")([^\\s\"\\\\]++)",
+              // a header in JSON, as in a socket's login, but not a word such as "declined"
+              "((?i:authorization)\\\\?[\"']?\\s*+:\\s*+\\\\?[\"'](?:(?i:Bearer|Basic) "
+                  + "|(?:\\w{1,20} )?(?=[^\\s\"']{0,200}?(?:[\\d*]|[A-Za-z]{16}))))"
+                  + "((?:[^\\s\"'\\\\]++|\\\\[^\"'])++)(?=\\\\?(?:[\"']|\\z))",
               // XML
               "(<[\\w:.-]{0,60}?NAME(?:\\s[^<>]{0,500})?(?<!/)>\\s*+(?:<!\\[CDATA\\[)?)"
                   + "([^\\s<\\]]++)(?=\\s*+(?:<|]|\\z))",

@@ -30,10 +30,20 @@ class TokensTest {
         "{\"accessToken\": {\"type\": \"Bearer\", \"value\": \"X\"}}",
         "{\"token\": [\"X\"], \"ids\": [\"a1\", \"b2\"]}",
         "{\"tokens\": [\"***\", \"X\",\"Bearer X\"]}",
+        "{\"payload\":{\"Authorization\":\"Bearer X\"},\"id\":\"1\"}",
+        "40{\"authorization\": \"X\"}",
+        "[\"{\\\"Authorization\\\":\\\"Basic X\\\"}\"]",
+        "{headers: {Authorization: 'ApiKey X",
         "Login{token=X}"
       })
   void masksOnlyTheToken(String text) {
     assertThat(mask(text.replace("X", "a1/b+c!="))).isEqualTo(text.replace("X", "***"));
+  }
+
+  @Test
+  void findsABearerTokenThatLooksLikeAWord() {
+    assertThat(Tokens.find("{\"Authorization\":\"Bearer swordfish\"}"))
+        .containsExactly("swordfish");
   }
 
   @Test
@@ -56,6 +66,8 @@ class TokensTest {
         "{\"error\": \"invalid_token\", \"error_description\": \"Invalid token: it has expired\"}",
         "<token>has expired</token><token/>text",
         "{\"errors\": {\"token\": [\"invalid\"], \"apiKey\": {\"code\": \"expired\"}}}",
+        "{\"authorization\": \"declined\", \"preAuthorization\": \"is missing\"}",
+        "{\"authorization\": \"Bearer token expected\", \"authorization_endpoint\": \"/v2\"}",
         "cannot read keyJson",
         "GET /items?pageToken={page}"
       })
