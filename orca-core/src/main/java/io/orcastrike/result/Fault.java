@@ -338,6 +338,16 @@ public sealed interface Fault {
   record PoolWait(double share, Duration serviceTime) implements Fault {}
 
   /**
+   * Calls took several seconds only because they waited for one of the test's own connections, as
+   * when open streams hold them all. The counts include the warm-up.
+   *
+   * @param queued the calls that waited for several seconds
+   * @param longest the longest of those waits
+   */
+  @Experimental
+  record RequestsQueued(Place place, long queued, long total, Duration longest) implements Fault {}
+
+  /**
    * A scenario was never measured.
    *
    * @param hadWarmUp whether its workload had a warm-up, in which it may have run

@@ -6,6 +6,7 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.internal.Durations;
+import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
 import io.orcastrike.result.Distribution;
@@ -22,8 +23,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides whether thresholds on time failed only because requests waited for one of the test's own
- * connections. A slow service fills any pool, so a long wait alone shows nothing.
+ * Decides whether thresholds on time failed, or calls were long, only because requests waited for
+ * one of the test's own connections. A slow service fills any pool, so a long wait alone shows
+ * nothing.
  *
  * <p>The time of a request without its wait is not recorded. It is estimated from the other phases,
  * each without its slowest calls.
@@ -31,6 +33,42 @@ import java.util.stream.Stream;
 record PoolWaits(Measurements run) {
   /** The share of slow calls that is allowed under a limit that is not on a percentile. */
   private static final double USUAL_ALLOWANCE = 0.05;
+
+  /** The least time of a call that spans a stall, whose start is rounded to a second. */
+  private static final long LONG_MICROS = (StallDetector.MIN_SECONDS - 1) * 1_000_000L;
+
+  /**
+   * Returns the request with the longest wait, if every long call of the run had a long wait. If a
+   * slow service fills the pool, some calls are long without one: those that held the connections.
+   */
+  Optional<Fault.RequestsQueued> queued() {
+    return run.whole().counts().stream()
+        .filter(each -> each.maxMicros() >= LONG_MICROS && isWait(each.key()))
+        .max(Comparator.comparingLong(SeriesCount::maxMicros))
+        .filter(any -> countLong(PoolWaits::isWait) == countLong(SeriesKey::isRequest))
+        .map(this::queued);
+  }
+
+  private Fault.RequestsQueued queued(SeriesCount longest) {
+    SeriesKey wait = longest.key();
+    Predicate<SeriesKey> inScenario = key -> key.scenario().equals(wait.scenario());
+    return new Fault.RequestsQueued(
+        run.place(wait.scenario(), wait.parent()),
+        countLong(inScenario.and(key -> key.step().equals(wait.step()))),
+        run.whole().count(inScenario.and(key -> key.step().equals(wait.parent()))),
+        Durations.ofMicros(longest.maxMicros()));
+  }
+
+  private static boolean isWait(SeriesKey key) {
+    return key.step().equals(SeriesKey.nameOfPhase(key.parent(), Phase.POOL_WAIT.label()));
+  }
+
+  private long countLong(Predicate<SeriesKey> series) {
+    return run.whole().times(series).buckets().stream()
+        .filter(each -> each.upTo() >= LONG_MICROS)
+        .mapToLong(Distribution.Bucket::count)
+        .sum();
+  }
 
   /** Returns the wait if it explains every one of the failed thresholds on the time of requests. */
   Optional<Fault.PoolWait> fault(List<Breach> unmet) {

@@ -86,7 +86,8 @@ public final class RunEvaluator {
     faults.addAll(judged.warnings());
     faults.addAll(stalls.faults(run, judged.results()));
     if (rules.isValid() && !stalls.hasStalled(run)) {
-      new PoolWaits(run).fault(judged.unmet()).ifPresent(faults::add);
+      PoolWaits waits = new PoolWaits(run);
+      waits.fault(judged.unmet()).map(Fault.class::cast).or(waits::queued).ifPresent(faults::add);
     }
     faults.addAll(new Warnings(run).all(end, rules.isValid()));
     new MergedNames(run)

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Finds times in which a workload's requests were waiting and none finished. Waiting users send no
@@ -141,7 +142,13 @@ final class StallDetector {
   }
 
   boolean hasStalled(Measurements run) {
-    return longest.values().stream().anyMatch(each -> each.isUnusual(run));
+    return ofService(run).findAny().isPresent();
+  }
+
+  private Stream<Stall> ofService(Measurements run) {
+    return new PoolWaits(run).queued().isPresent()
+        ? Stream.empty()
+        : longest.values().stream().filter(each -> each.isUnusual(run));
   }
 
   /**
@@ -150,9 +157,7 @@ final class StallDetector {
    */
   List<Fault.Stall> faults(Measurements run, List<ThresholdResult> thresholds) {
     Map<String, Stall> byWorkload = new TreeMap<>();
-    longest.values().stream()
-        .filter(each -> each.isUnusual(run))
-        .forEach(each -> byWorkload.merge(each.request.workload(), each, Stall.LONGER));
+    ofService(run).forEach(each -> byWorkload.merge(each.request.workload(), each, Stall.LONGER));
     for (ThresholdResult threshold : thresholds) {
       if (!threshold.faults().isEmpty()
           && threshold.faults().getFirst() instanceof Fault.Hang hang) {

@@ -32,6 +32,9 @@ public record FaultWording(int drones) {
   private static final String AS_SUSPENDED = "as when a process is suspended or a laptop sleeps";
   private static final String REMEDY = "give Orca more free CPU, or lower the load";
   private static final String NO_IDS = "keep ids out of names, as in get(\"/items/{id}\", id)";
+  private static final String MORE_CONNECTIONS =
+      "if real callers have more connections, raise sharedConnections or connectionsPerUser, or"
+          + " channels(...) for gRPC";
   private static final int MAX_NAMED = 5;
 
   /** What happened, and what to do about it. */
@@ -213,9 +216,12 @@ public record FaultWording(int drones) {
                   "%s of the time was spent waiting for one of the test's own connections; the"
                       + " service itself answered within about %s",
                   percent(it.share()), time(it.serviceTime()))
-              .advising(
-                  "if real callers have more connections, raise sharedConnections or"
-                      + " connectionsPerUser, or channels(...) for gRPC");
+              .advising(MORE_CONNECTIONS);
+      case Fault.RequestsQueued it ->
+          say(
+                  "%s calls of %s waited up to %s inside Orca for a free connection",
+                  of(it.queued(), it.total()), place(it.place()), time(it.longest()))
+              .advising(MORE_CONNECTIONS);
       case Fault.ScenarioNotRun it ->
           say(
                   "%s of %s never ran%s",

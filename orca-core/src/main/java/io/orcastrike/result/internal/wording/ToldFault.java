@@ -71,6 +71,7 @@ public record ToldFault(RunReport report, Fault fault, List<Fault> faults) {
         case Fault.PausesScaled it -> WARNING;
         case Fault.FewUsersFailed it -> WARNING;
         case Fault.PoolWait it -> WARNING;
+        case Fault.RequestsQueued it -> WARNING;
         case Fault.ScenarioNotRun it -> WARNING;
         case Fault.NoSteps it -> WARNING;
         case Fault.UnknownExemption it -> WARNING;

@@ -73,6 +73,7 @@ class FaultWordingTest {
           new Fault.RowsUsedUp("load", List.of("north")),
           new Fault.PausesScaled(0.5),
           new Fault.FewUsersFailed("load", List.of(3L, 7L), 20, 9, 15),
+          new Fault.RequestsQueued(PAY, 9, 15, TIME),
           new Fault.PoolWait(0.97, Duration.ofMillis(130)),
           new Fault.ScenarioNotRun("load", "a", false),
           new Fault.NoSteps("a"),

@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.Phase;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Tag;
 
@@ -106,7 +108,47 @@ class PoolWaitsTest extends Cases {
   void doesNotMentionThePoolIfTheLimitsHeld(int drones) throws Exception {
     load(2, HEALTHY).threshold(p95().below(ofSeconds(30)));
 
-    assertThat(waits(drones, Verdict.PASSED)).isEmpty();
+    var report = assertVerdict(drones, Verdict.PASSED);
+
+    assertThat(report.faults(Fault.PoolWait.class)).isEmpty();
+    assertThat(report.faults(Fault.RequestsQueued.class)).isEmpty();
+  }
+
+  @Case
+  void reportsCallsBehindOpenStreamsAsQueuedAndNotAsAStall(int drones) throws Exception {
+    AtomicInteger streams = new AtomicInteger();
+    plan.load("listeners", LoadProfile.users(15).hold(ofSeconds(8)))
+        .scenario(
+            "listen",
+            it -> {
+              long wait = streams.incrementAndGet() > 10 ? 8_000 : 0;
+              it.step(
+                  "open",
+                  () -> {
+                    run.sleep(wait);
+                    it.recordPhase("open", Phase.POOL_WAIT.label(), ofMillis(wait));
+                    run.sleep(20);
+                  });
+              it.pause(ofMillis(8_000 - wait));
+            });
+
+    var report = assertVerdict(drones, Verdict.PASSED);
+
+    assertThat(report.faults(Fault.Stall.class)).isEmpty();
+    assertThat(report.faults(Fault.RequestsQueued.class))
+        .singleElement()
+        .returns(5L, Fault.RequestsQueued::queued)
+        .returns(15L, Fault.RequestsQueued::total);
+  }
+
+  @Case
+  void reportsAStallThatOnlyOneCallSpentInTheService(int drones) throws Exception {
+    load(1, start -> start >= 5_000 && start < 13_000 ? 13_000 - start : 5).threshold(FAST);
+
+    var report = assertVerdict(drones, Verdict.FAILED);
+
+    assertThat(report.faults(Fault.Stall.class)).hasSize(1);
+    assertThat(report.faults(Fault.RequestsQueued.class)).isEmpty();
   }
 
   private static LongUnaryOperator frozen(long from, long until) {
