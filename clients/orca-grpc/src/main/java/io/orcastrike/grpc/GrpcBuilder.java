@@ -139,9 +139,10 @@ public final class GrpcBuilder {
     ClientContext.of(drone)
         .reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
     CallSettings settings = new CallSettings(target, deadline, traced, headers, null, Set.of());
+    SilentFeeds feeds = new SilentFeeds(ClientContext.of(drone)::warn);
     GrpcClient client =
         drone.closeAtEnd(
-            new GrpcClient(factory(target, credentials, customizer), channels, settings));
+            new GrpcClient(factory(target, credentials, customizer), channels, settings, feeds));
     client.connect();
     return client;
   }

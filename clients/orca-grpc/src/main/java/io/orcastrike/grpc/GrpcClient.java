@@ -40,14 +40,17 @@ public final class GrpcClient implements AutoCloseable {
 
   private final Supplier<ManagedChannel> factory;
   private final CallSettings settings;
+  private final SilentFeeds feeds;
   private final Set<Connection> open = ConcurrentHashMap.newKeySet();
   private final List<Connection> shared;
   private final AtomicInteger turn = new AtomicInteger();
   private @Nullable Channel unmeasured;
 
-  GrpcClient(Supplier<ManagedChannel> factory, int channels, CallSettings settings) {
+  GrpcClient(
+      Supplier<ManagedChannel> factory, int channels, CallSettings settings, SilentFeeds feeds) {
     this.factory = factory;
     this.settings = settings;
+    this.feeds = feeds;
     this.shared = Stream.generate(Connection::new).limit(channels).toList();
   }
 
@@ -123,6 +126,7 @@ public final class GrpcClient implements AutoCloseable {
   /** Gives running calls 5 s to finish, then cancels them and closes all channels. */
   @Override
   public void close() {
+    feeds.warn();
     open.forEach(each -> each.channel.shutdown());
     long end = System.nanoTime() + DRAIN.toNanos();
     try {
@@ -153,6 +157,10 @@ public final class GrpcClient implements AutoCloseable {
     void ended() {
       inFlight.decrementAndGet();
       ended.incrementAndGet();
+    }
+
+    SilentFeeds feeds() {
+      return feeds;
     }
 
     long endedCalls() {

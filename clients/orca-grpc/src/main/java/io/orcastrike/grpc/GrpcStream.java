@@ -139,6 +139,9 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       tracer.report(opening, refused, System.nanoTime());
       throw settings.failure(refused, trailers, method, origin);
     }
+    if (!isUpload() && !settings.isSuccess(TimedCall.UNANSWERED)) {
+      connection.feeds().opened(method);
+    }
     if (onlyRequest != null && write(onlyRequest)) {
       halfClose();
     }
@@ -382,6 +385,11 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     }
 
     @Override
+    public void onHeaders(Metadata headers) {
+      connection.feeds().answered(method);
+    }
+
+    @Override
     public void onMessage(R content) {
       Message<R> message = sizes.arrived(content);
       unanswered = false;
@@ -425,6 +433,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
         opened().cancelled();
         state.closed();
       } else {
+        connection.feeds().answered(method);
         opened().ended(status);
         ClientIteration.of(state.iteration())
             .exchange(

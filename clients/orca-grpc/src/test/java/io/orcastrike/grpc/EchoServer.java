@@ -29,7 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 /**
  * A grpc-java server that obeys the words of each message: a status code ends the call, "hold"
  * leaves it open, and any other word is sent back. It reads nothing of a call with the header
- * "deaf", and returns the header "echo" as a trailer.
+ * "deaf", sends no headers for one with "mute", and returns the header "echo" as a trailer.
  */
 public final class EchoServer implements AutoCloseable {
   public static final MethodDescriptor<String, String> UNARY =
@@ -85,7 +85,9 @@ public final class EchoServer implements AutoCloseable {
     if (!sent.keys().contains("deaf")) {
       call.request(Integer.MAX_VALUE);
     }
-    call.sendHeaders(new Metadata());
+    if (!sent.keys().contains("mute")) {
+      call.sendHeaders(new Metadata());
+    }
     return new ServerCall.Listener<>() {
       @Override
       public void onMessage(String message) {

@@ -54,7 +54,8 @@ class StreamsTest {
 
   private final EchoServer server = new EchoServer();
   private final FakeIteration it = new FakeIteration();
-  private final GrpcClient client = to(server).open(new FakeDrone());
+  private final FakeDrone drone = new FakeDrone();
+  private final GrpcClient client = to(server).open(drone);
   private final GrpcChannel channel = client.channel(it);
 
   StreamsTest() throws IOException {}
@@ -92,6 +93,47 @@ class StreamsTest {
 
     assertThatThrownBy(it::close).hasStackTraceContaining("INTERNAL");
     assertThat(it.lostConnections()).containsExactly("INTERNAL");
+  }
+
+  @Test
+  void warnsOfMethodWhoseStreamsGotNoAnswer() throws Exception {
+    channel.header("mute", "yes").stream(DOWN, "hold");
+    var chat = channel.stream(BOTH);
+    chat.step("a").after(() -> chat.send("a")).await("a"::equals);
+
+    assertThat(warningsAtEnd())
+        .singleElement()
+        .asString()
+        .startsWith("no stream of t.Echo/Down got any answer");
+  }
+
+  @Test
+  void acceptsSilentStreamIfAnotherGotAnAnswer() throws Exception {
+    channel.stream(DOWN, "a").step("a").await("a"::equals);
+    channel.header("mute", "yes").stream(DOWN, "hold");
+
+    assertThat(warningsAtEnd()).isEmpty();
+  }
+
+  @Test
+  void takesStatusWithoutHeadersForAnAnswer() throws Exception {
+    var stream = channel.header("mute", "yes").stream(DOWN, "OK");
+    until(() -> !stream.isOpen());
+
+    assertThat(warningsAtEnd()).isEmpty();
+  }
+
+  @Test
+  void acceptsSilenceThatTheTestExpects() throws Exception {
+    channel.header("mute", "yes").expect(Status.Code.CANCELLED).stream(DOWN, "hold");
+
+    assertThat(warningsAtEnd()).isEmpty();
+  }
+
+  private List<String> warningsAtEnd() throws Exception {
+    it.close();
+    client.close();
+    return drone.warnings();
   }
 
   @Test
