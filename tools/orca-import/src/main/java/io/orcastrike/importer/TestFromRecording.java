@@ -88,8 +88,9 @@ public final class TestFromRecording {
 
   /**
    * Lists the recorded values that a generated test sends unchanged although they look
-   * session-specific or were in an earlier response, as lines under headings, at most 30 under
-   * each. Returns an empty list if there are none.
+   * session-specific or were in an earlier response, and the writes of which it checks only the
+   * status, as lines under headings, at most 30 under each. Returns an empty list if there are
+   * none.
    *
    * @param file the name of the source file, for display
    * @param source the test, which may have been edited since

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,102 @@ class TestFromRecordingTest {
     assertThat(source(false).lines().filter(line -> line.contains("recorded value")))
         .map(line -> line.replaceFirst(".*perhaps created by the visit: ", ""))
         .containsExactly("4 in POST /b", "815 in POST /b");
+  }
+
+  @Test
+  void namesDifferentPostsToOneAddressDifferently() throws Exception {
+    record(
+        """
+        POST /cart | $FORM | source=add
+        200 | $JSON | {}
+        POST /cart | $FORM | source=save
+        200 | $JSON | {}
+        POST /cart?handler=empty
+        200 | $JSON | {}
+        POST /cart | $FORM | source=save
+        200 | $JSON | {}
+        POST /orders.xhtml | $JSON | {"node": 4}
+        200 | $JSON | {}
+        POST /orders.xhtml | $JSON | {"node": 5}
+        200 | $JSON | {}
+        """,
+        "http://a");
+
+    assertThat(steps())
+        .containsExactly(
+            "POST /cart (2)",
+            "POST /cart (3)",
+            "POST /cart (2)",
+            "create order",
+            "create order (2)");
+  }
+
+  @Test
+  void keepsOneNameForOneActionWithOtherData() throws Exception {
+    record(
+        """
+        POST /orders | $FORM | item=tea
+        201 | $JSON | {}
+        POST /orders | $FORM | item=milk
+        201 | $JSON | {}
+        PUT /cart | $FORM | item=tea
+        200 | $JSON | {}
+        PUT /cart | $FORM | item=milk
+        200 | $JSON | {}
+        POST /tasks/1/close | $FORM | why=done
+        200 | $JSON | {}
+        POST /tasks/2/close | $FORM | why=old
+        200 | $JSON | {}
+        POST /graphql | $JSON | {"operationName": "Buy", "variables": {"item": "tea"}}
+        200 | $JSON | {}
+        POST /graphql | $JSON | {"operationName": "Buy", "variables": {"item": "milk"}}
+        200 | $JSON | {}
+        """,
+        "http://a");
+
+    assertThat(steps()).containsOnly("create order", "update cart", "close task", "Buy");
+  }
+
+  @Test
+  void keepsKeyInPathOutOfNumberedName() {
+    String post = "curl https://a/bot123456:AAHdqTcvCH1vGWJxfSeofSAs0K5PALDsaw/send -d text=";
+
+    assertThat(TestFromRecording.ofCurl(post + "a\n" + post + "b", "ATest").source())
+        .contains("/send (2)\")")
+        .doesNotContain("AAHdq");
+  }
+
+  @Test
+  void listsWritesThatWouldPassWithAnErrorOfStatus200() throws Exception {
+    record(
+        """
+        POST /click
+        200 | Content-Type: text/xml | <changes/>
+        POST /checked
+        200 | $JSON | {"ok": true}
+        POST /created
+        201 | $JSON | {}
+        POST /moved
+        302 | Location: /read
+        GET /read
+        200 | $JSON | {}
+        GET /other
+        200 | $JSON | {}
+        """,
+        "http://a");
+
+    assertThat(TestFromRecording.describeRecordedValues("A.java", source(false)))
+        .satisfiesExactly(
+            heading -> assertThat(heading).startsWith("writes whose content nothing checks"),
+            write -> assertThat(write).endsWith("  POST /click"));
+  }
+
+  private List<String> steps() throws IOException {
+    return Pattern.compile("\\.step\\(\"(.*?)\"")
+        .matcher(source(false))
+        .results()
+        .map(each -> each.group(1))
+        .toList();
   }
 
   @Test

@@ -7,7 +7,10 @@ import static java.util.stream.Collectors.toSet;
 import io.orcastrike.importer.internal.correlate.Names;
 import io.orcastrike.importer.internal.correlate.Tokens;
 import io.orcastrike.importer.internal.read.Exchange;
+import io.orcastrike.importer.internal.read.Field;
+import io.orcastrike.importer.internal.read.RecordedBody;
 import io.orcastrike.importer.internal.read.Visit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +23,11 @@ final class Actions {
   /** A method, an origin, and the segments of a path with each id left empty. */
   private record Route(String method, String origin, List<String> segments) {}
 
+  private record Input(List<Field> query, RecordedBody body) {}
+
   private final Map<Optional<String>, Set<Route>> routes;
   private final Map<String, Route> owners = new HashMap<>();
+  private final Map<String, List<Input>> postsByAddress = new HashMap<>();
 
   Actions(Visit visit) {
     this.routes =
@@ -46,6 +52,27 @@ final class Actions {
     }
     Optional<String> action = Names.action(call);
     return routes.getOrDefault(action, Set.of()).size() == 1 ? action : Optional.empty();
+  }
+
+  /**
+   * Returns " (2)" for the second different POST to an address, and so on, since some applications
+   * send every click to one address. Returns "" if the method, the status or a named operation
+   * tells what the call does: its input is then only data.
+   */
+  String suffix(Exchange call) {
+    if (!call.method().equals("POST")
+        || call.status() == 201
+        || Names.operation(call).isPresent()) {
+      return "";
+    }
+    String address = call.origin() + call.uri().getRawPath().replaceAll(";[^/]*", "");
+    List<Input> inputs = postsByAddress.computeIfAbsent(address, first -> new ArrayList<>());
+    Input input = new Input(call.query(), call.content());
+    if (!inputs.contains(input)) {
+      inputs.add(input);
+    }
+    int number = inputs.indexOf(input) + 1;
+    return number == 1 ? "" : " (" + number + ")";
   }
 
   /**

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one recorded request as a call of {@code orca-http}.
@@ -51,6 +52,11 @@ final class CallWriter {
   private final RequestWriter request;
   private final Optional<RecordedLink> link;
   private final Optional<RecordedForm> form;
+  private final String suffix;
+  private final List<Expression> checks;
+
+  /** The path with its placeholders, once it is written; null if it comes from a page. */
+  private @Nullable String sentPath;
 
   CallWriter(
       Visit visit,
@@ -70,6 +76,8 @@ final class CallWriter {
     List<Exchange> before = visit.exchanges().subList(0, index);
     this.link = RecordedLink.find(before, exchange);
     this.form = link.isPresent() ? Optional.empty() : RecordedForm.find(before, exchange);
+    this.suffix = actions.suffix(exchange);
+    this.checks = checks(visit, exchange, form, values);
   }
 
   /** Says what the user must add to the call, if the recording lacks its body. */
@@ -80,6 +88,16 @@ final class CallWriter {
             : "add its fields and files to multipart(…)";
     return exchange.lacksParts()
         ? Optional.of("body of %s; %s".formatted(Names.request(exchange), advice))
+        : Optional.empty();
+  }
+
+  /**
+   * Names the call if it is a write that checks nothing but status 200. Call {@link #write} first.
+   */
+  Optional<String> unchecked() {
+    boolean accepts200 = exchange.status() == 200 || !exchange.hasResponse();
+    return exchange.isWrite() && accepts200 && Checks.PLAIN_200.containsAll(checks)
+        ? Optional.of((sentPath == null ? route() : route(sentPath)) + suffix)
         : Optional.empty();
   }
 
@@ -128,17 +146,23 @@ final class CallWriter {
     return call("acceptStatus", new Numeral(exchange.status(), reason));
   }
 
-  private Optional<Call> require() {
+  private static List<Expression> checks(
+      Visit visit, Exchange exchange, Optional<RecordedForm> form, CallValues values) {
     List<Expression> checks = new ArrayList<>(Checks.of(visit, exchange, form));
     boolean isLogin = form.filter(each -> values.hasPassword(each.filled())).isPresent();
     if (isLogin && exchange.isPage() && exchange.passwordInputs().isEmpty()) {
       checks.addFirst(Symbol.LOGGED_IN);
     }
+    return checks;
+  }
+
+  private Optional<Call> require() {
     if (checks.isEmpty()) {
       return Optional.empty();
     }
-    checks.subList(1, checks.size()).replaceAll(check -> new Wrapped(check, Wrap.IF_LONG));
-    return Optional.of(call("require", checks));
+    List<Expression> arguments = new ArrayList<>(checks);
+    arguments.subList(1, arguments.size()).replaceAll(check -> new Wrapped(check, Wrap.IF_LONG));
+    return Optional.of(call("require", arguments));
   }
 
   private Expression submit(
@@ -171,20 +195,30 @@ final class CallWriter {
 
   /** Names a step whose URL comes from a page, and may have another id each time. */
   private String route() {
+    return route(RecordedPath.route(exchange, values));
+  }
+
+  private String route(String path) {
     String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
-    return exchange.method() + " " + origin + RecordedPath.route(exchange, values);
+    return exchange.method() + " " + origin + path;
   }
 
   private Expression send(Optional<String> action, List<Call> ownHeaders, List<Call> options) {
     List<Call> calls = new ArrayList<>(options);
     calls.addAll(request.query());
     calls.addAll(request.body());
-
-    boolean isPlain = action.isEmpty() && ownHeaders.isEmpty() && calls.isEmpty();
-    if (isPlain && COMMON_METHODS.contains(exchange.method())) {
-      return new Chain(Symbol.USER, List.of(methodAndPath()), Wrap.NEVER);
+    RecordedPath template = RecordedPath.of(exchange, values);
+    sentPath = template.path();
+    Optional<Expression> step = action.map(this::named);
+    if (step.isEmpty() && !suffix.isEmpty()) {
+      step = Optional.of(step(route(template.path())));
     }
-    Expression start = action.map(this::named).orElseGet(() -> Symbol.USER.invoke("request"));
+
+    boolean isPlain = step.isEmpty() && ownHeaders.isEmpty() && calls.isEmpty();
+    if (isPlain && COMMON_METHODS.contains(exchange.method())) {
+      return new Chain(Symbol.USER, List.of(methodAndPath(template)), Wrap.NEVER);
+    }
+    Expression start = step.orElseGet(() -> Symbol.USER.invoke("request"));
     if (headers.areCommon(exchange)) {
       Lambda add =
           new Lambda(List.of(Symbol.CALL), new Chain(Symbol.CALL, ownHeaders, Wrap.ALWAYS));
@@ -192,12 +226,11 @@ final class CallWriter {
     } else {
       calls.addAll(0, ownHeaders);
     }
-    calls.add(methodAndPath());
+    calls.add(methodAndPath(template));
     return new Chain(start, calls, Wrap.IF_LONG);
   }
 
-  private Call methodAndPath() {
-    RecordedPath template = RecordedPath.of(exchange, values);
+  private Call methodAndPath(RecordedPath template) {
     Expression path = text(template.path());
     Expression host = variables.hosts().get(exchange.origin());
     List<Expression> arguments = new ArrayList<>(template.arguments());
@@ -213,8 +246,8 @@ final class CallWriter {
     return step(actions.claim(action, exchange));
   }
 
-  private static Expression step(String name) {
-    return Symbol.USER.invoke("step", text(name));
+  private Expression step(String name) {
+    return Symbol.USER.invoke("step", text(name + suffix));
   }
 
   private Expression repeat(Expression once, Poll poll) {

@@ -30,6 +30,10 @@ final class Checks {
   static final String FORM_ERRORS =
       ".error, .errorlist, .field_with_errors, .has-error, .is-invalid, .alert-danger";
 
+  /** The checks that any direct response with status 200 passes. */
+  static final List<Expression> PLAIN_200 =
+      List.of(Symbol.STATUS.with(number(200)), Symbol.NOT_REDIRECTED.with());
+
   private static final String COUNTS =
       "(?i)(rows_?)?(deleted|removed|updated|modified|inserted|affected)_?(count|rows)?";
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The reasons why a test may send a wrong value. Comments in the test's source mark such values for
- * anyone who reads or runs it.
+ * The reasons why a test may send a wrong value, or miss an error. Comments in the test's source
+ * mark such places for anyone who reads or runs it.
  */
 public enum Mark {
   MISSING("not in the recording", "missing bodies (the browser did not record them)"),
@@ -21,7 +21,10 @@ public enum Mark {
       "hard-coded values (also in an earlier response)"),
   GUESSED(
       "newest of a list, perhaps of another visit",
-      "ids taken from a list (right only while visits do not overlap)");
+      "ids taken from a list (right only while visits do not overlap)"),
+  UNCHECKED(
+      "only the status is checked",
+      "writes whose content nothing checks (an error with status 200 can pass)");
 
   private static final int MAX_LISTED = 30;
 

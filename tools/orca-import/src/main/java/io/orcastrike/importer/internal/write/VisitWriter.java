@@ -33,7 +33,8 @@ final class VisitWriter {
       Optional<Expression> pause,
       Expression call,
       CallValues values,
-      Optional<String> missing) {}
+      Optional<String> missing,
+      Optional<String> unchecked) {}
 
   private final Variables variables;
   private final List<Step> steps = new ArrayList<>();
@@ -58,7 +59,7 @@ final class VisitWriter {
       Expression call = writer.write(withResources);
       pause.ifPresent(size::add);
       size.add(call);
-      steps.add(new Step(exchange, pause, call, values, writer.missing()));
+      steps.add(new Step(exchange, pause, call, values, writer.missing(), writer.unchecked()));
     }
     for (int i = 0; i < steps.size(); i++) {
       variables.declarationsBefore(i).forEach(each -> size.add(each.value()));
@@ -84,6 +85,7 @@ final class VisitWriter {
       Step step = steps.get(i);
       variables.declarationsBefore(i).forEach(each -> lines.append(declaration(each, printer)));
       step.pause().ifPresent(pause -> lines.append(printer.print(pause)).append(";\n"));
+      step.unchecked().map(Mark.UNCHECKED::comment).ifPresent(lines::append);
       step.missing().map(Mark.MISSING::comment).ifPresent(lines::append);
       lines.append(marks(Mark.NOT_FOUND, step.values().notFound(), step.exchange()));
       lines.append(marks(Mark.AMBIGUOUS, step.values().ambiguous(), step.exchange()));
