@@ -211,6 +211,7 @@ class IncidentsTest {
           keycloak-login, Argon2, using the CPU, add processors
           petclinic-links, ResourceUrlEncodingFilter, held a lock, inside a library
           petclinic-search, findPaginatedForOwnersLastName, last_name like, explain analyze
+          kafka-listener, Shop.confirm (line 12), limit of 1 thread, let more of them work
           after-commit, Desk.book, a second connection, after its commit
           joined, Audit.join, while sleeping, out of the transaction
           jhipster-count, OperationRepository, select count, explain analyze
