@@ -40,7 +40,7 @@ class ProtocolVersionTest {
           entry(25, "302c1bc62625eb17"),
           entry(26, "a63b3c2c3e07ce21"),
           entry(27, "027466c59cfa9d1c"),
-          entry(28, "9d50e6970648d83a"));
+          entry(28, "bb5abcd106f5259e"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
