@@ -453,8 +453,17 @@ public final class Cause {
     return worst
         .period()
         .filter(it -> isSlow() && it.from().isEmpty() && it.bursts().isEmpty())
-        .filter(it -> it.recovered() || !hasErrors())
+        .filter(it -> it.recovered() || wasMostlyFast(worst.worst()))
         .flatMap(Period::until);
+  }
+
+  private boolean wasMostlyFast(ThresholdResult limit) {
+    Optional<Duration> median = Limits.select(limit, report.measured()).p50();
+    return !hasErrors()
+        && limit
+            .boundTime()
+            .flatMap(bound -> median.filter(it -> it.compareTo(bound) < 0))
+            .isPresent();
   }
 
   private List<Line> againstSlowness(Breach worst) {

@@ -230,6 +230,16 @@ class TargetHistoryTest {
     assertThat(merged.parts().values()).hasSize(20).allMatch(part -> part.latency() > 180e-6);
   }
 
+  @Test
+  void countsTheTimeOfATriggerOnce() {
+    DistributionBuilder micros = new DistributionBuilder();
+    micros.record(40);
+    micros.record(100);
+
+    assertThat(LoadSlotData.of(interval(0), micros.build(), 40, Map.of()).waited())
+        .isBetween(99e-6, 101e-6);
+  }
+
   private List<Point> points(int seconds) throws Exception {
     take();
     for (int second = 0; second < seconds; second++) {

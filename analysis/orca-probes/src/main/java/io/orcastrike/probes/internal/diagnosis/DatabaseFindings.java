@@ -245,10 +245,14 @@ final class DatabaseFindings {
     return busy;
   }
 
-  /** Returns a database's statements as places, if together they have half of the delay. */
+  /**
+   * Returns a database's statements as places, if its busy or its additional sessions could explain
+   * the delay.
+   */
   static List<Suspect> asPlaces(DatabaseHistory database, SlowSeconds seconds) {
     Map<String, Double> more = additional(database, seconds);
-    if (!couldExplain(sum(busyWith(database, seconds.isSlow())), seconds)
+    double busy = sum(busyWith(database, seconds.isSlow()));
+    if (!(couldExplain(sum(more), seconds) || couldExplain(busy, seconds))
         || database.samples(seconds.isSlow()).size() < Accounting.MIN_SAMPLES) {
       return List.of();
     }

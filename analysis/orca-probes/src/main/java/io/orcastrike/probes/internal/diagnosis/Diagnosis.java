@@ -56,7 +56,9 @@ record Diagnosis(
     }
     SlowSeconds seconds = SlowSeconds.of(load, failed);
     List<DumpHistory> dumps =
-        seconds.failedIn(waits) ? jvms : jvms.stream().map(DumpHistory::withoutListeners).toList();
+        seconds.waitedForMessages(waits)
+            ? jvms
+            : jvms.stream().map(DumpHistory::withoutListeners).toList();
     List<Evidence> evidence = Evidence.of(series, seconds);
     Queues queues = new Queues(series, evidence, seconds);
     List<Profile> profiles =

@@ -46,11 +46,7 @@ final class OtherRequests {
    * threshold count.
    */
   private static List<Selector> passedParts(SlowSeconds seconds) {
-    List<Selector> parts =
-        seconds.slow().stream()
-            .flatMap(second -> second.slot().parts().keySet().stream())
-            .distinct()
-            .toList();
+    List<Selector> parts = seconds.slowParts();
     List<Selector> names =
         parts.stream().filter(part -> part.scope() == Selector.Scope.EACH_REQUEST).toList();
     List<Optional<String>> failed = seconds.failedParts().stream().map(Selector::step).toList();

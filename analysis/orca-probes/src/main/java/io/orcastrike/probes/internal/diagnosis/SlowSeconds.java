@@ -221,9 +221,10 @@ record SlowSeconds(
   }
 
   /**
-   * Tells whether at least half of the failing requests that were in flight had one of some names.
+   * Tells whether most of the failing requests in flight were waiting for a message, given the
+   * names of such waits.
    */
-  boolean failedIn(Set<String> names) {
+  boolean waitedForMessages(Set<String> names) {
     // A limit without a step covers all names.
     boolean coversAll = failedParts().stream().anyMatch(part -> part.step().isEmpty());
     Stream<Selector> parts =
@@ -234,7 +235,24 @@ record SlowSeconds(
                         new Selector(
                             Optional.empty(), Selector.Scope.EACH_REQUEST, Optional.of(name)))
             : failedParts().stream().filter(part -> names.contains(part.step().orElseThrow()));
-    return parts.mapToDouble(this::waiting).sum() >= Accounting.HALF * waitingInFailed();
+    // A wait includes its trigger, which is among the other names.
+    double inOthers =
+        slowParts().stream()
+            .filter(
+                part -> part.scope() == Selector.Scope.EACH_REQUEST && part.scenario().isEmpty())
+            .filter(part -> !names.contains(part.step().orElseThrow()))
+            .mapToDouble(this::waiting)
+            .sum();
+    double forMessages = Math.min(parts.mapToDouble(this::waiting).sum(), waiting() - inOthers);
+    return forMessages > Accounting.HALF * waitingInFailed();
+  }
+
+  /** Returns the parts that the slow seconds have. */
+  List<Selector> slowParts() {
+    return slow.stream()
+        .flatMap(second -> second.slot.parts().keySet().stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns how many requests were in flight in the slow seconds. */

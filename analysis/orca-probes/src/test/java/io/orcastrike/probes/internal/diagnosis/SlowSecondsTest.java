@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -93,5 +94,21 @@ class SlowSecondsTest {
     SlowSeconds seconds = inSlotsOf(16, s -> s >= 50 && s < 53 ? 0.7 : 0.01);
 
     assertThat(seconds.explainedByPauses(2 / 16.0)).isBetween(0.66, 1.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.1, true", "2.9, false"})
+  void tellsASlowMessageFromASlowTrigger(double trigger, boolean isMessage) {
+    Selector order =
+        new Selector(Optional.empty(), Selector.Scope.EACH_REQUEST, Optional.of("order"));
+    LoadSlot slot =
+        LoadSlotDataBuilder.builder()
+            .toSecond(1)
+            .waited(3)
+            .parts(Map.of(PAY, new LoadSlot.Part(3, 3), order, new LoadSlot.Part(trigger, trigger)))
+            .build();
+
+    assertThat(SlowSeconds.of(List.of(slot), Map.of(PAY, 1.0)).waitedForMessages(Set.of("pay")))
+        .isEqualTo(isMessage);
   }
 }
