@@ -399,9 +399,9 @@ public final class HttpCall {
 
   /**
    * Sets how long this call may take, in place of the client's {@link HttpBuilder#callTimeout} and
-   * {@link HttpBuilder#firstByteTimeout}, and of the default of {@link HttpBuilder#bodyTimeout}. It
-   * may be longer than these. The other timeouts still apply, and the resources of a page keep the
-   * client's.
+   * {@link HttpBuilder#firstByteTimeout}, and of the default of {@link HttpBuilder#bodyTimeout},
+   * also for an upload. It may be longer than these. The other timeouts still apply, and the
+   * resources of a page keep the client's.
    *
    * @param timeout 1 ms to 1 day
    */

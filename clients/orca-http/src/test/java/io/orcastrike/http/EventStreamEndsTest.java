@@ -238,6 +238,25 @@ class EventStreamEndsTest {
   }
 
   @Test
+  void failsBrokenAnswerThatTheServerDoesNotResume() throws Exception {
+    target.on(
+        "/s",
+        exchange -> {
+          if (target.asked().size() > 1) {
+            exchange.sendResponseHeaders(204, -1);
+          } else {
+            send(exchange, "retry: 1\ndata: 1\n\n");
+            awaitProceed();
+          }
+        });
+    EventStream stream = call(it).events("GET", "/s").reconnects(1);
+    stream.next();
+    cut(stream);
+    assertThat(stream.hasNext()).isFalse();
+    assertThat(it.failedSteps()).containsOnlyOnce("s");
+  }
+
+  @Test
   void endsSilenceWhenLoadEnds() throws Exception {
     serveUntilCut();
     long begin = System.nanoTime();

@@ -308,26 +308,20 @@ public final class WebSocket implements Conversation<String> {
       return this;
     }
 
-    /** Adds a trigger that runs no step. */
-    Step sending(Iteration.Action send) {
-      wait.after(send);
-      return this;
-    }
-
     /** Sends a text message, and returns the first matching text that arrives afterwards. */
     public String request(String text, Condition<? super String> reply) throws Exception {
-      return sending(() -> send(text)).await(reply);
+      return after(() -> send(text)).await(reply);
     }
 
     /** Sends a binary message, and returns the first matching one that arrives afterwards. */
     public byte[] request(byte[] bytes, Condition<? super byte[]> reply) throws Exception {
-      return sending(() -> send(bytes)).awaitBinary(reply);
+      return after(() -> send(bytes)).awaitBinary(reply);
     }
 
     /** Sends an object as JSON, and awaits the reply as {@link #awaitJson} does. */
     public JsonText requestJson(Object value, Condition<? super JsonText> reply) throws Exception {
       String text = toJson(value); // outside the step's timing
-      return sending(() -> send(text)).awaitJson(reply);
+      return after(() -> send(text)).awaitJson(reply);
     }
 
     @Override

@@ -69,6 +69,9 @@ public final class EventSource<E> {
   private volatile StreamLimit limit = StreamLimit.none(begin);
   private boolean allowsEmpty;
 
+  /** How the last response that was a stream ended, once a reconnect has followed it. */
+  private @Nullable End lastStreamEnd;
+
   private sealed interface Stage {}
 
   /**
@@ -318,6 +321,9 @@ public final class EventSource<E> {
   }
 
   private void reconnect(End end) throws IOException, InterruptedException {
+    if (connection.hasStream()) {
+      lastStreamEnd = end;
+    }
     countIncomplete(end);
     if (connection.hasStream() && state.isLost()) {
       recordStream(end.nanos(), takeLoss());
@@ -327,8 +333,9 @@ public final class EventSource<E> {
     stage.set(new Receiving());
     try {
       connection.resume(end.parser().lastId(), isLast);
-      if (!connection.hasStream() && connection.wasRead()) {
-        connection.recordUntil(end.nanos(), null); // the answer was complete before the delay
+      if (!connection.hasStream() && connection.wasRead() && lastStreamEnd != null) {
+        // No more is coming, so the answer ended, or broke off, before the delay.
+        connection.recordUntil(lastStreamEnd.nanos(), lastStreamEnd.failure());
       }
     } catch (IOException e) {
       long now = System.nanoTime();
