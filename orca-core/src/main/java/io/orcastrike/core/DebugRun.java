@@ -320,7 +320,9 @@ public record DebugRun(
         .distinct()
         .filter(scenario -> !names.hasSteps(scenario))
         .forEach(scenario -> warnings.add(text(new Fault.NoSteps(scenario))));
-    names.unknownExemptions(plan).forEach(fault -> warnings.add(text(fault)));
+    if (results.stream().allMatch(result -> result.failure().isEmpty())) {
+      names.unknownExemptions(plan).forEach(fault -> warnings.add(text(fault)));
+    }
     for (Threshold threshold : plan.plan().thresholds()) {
       Metric metric = threshold.metric();
       names

@@ -32,8 +32,8 @@ final class SilentFeeds {
         (method, hasAnswer) -> {
           if (!hasAnswer) {
             warnings.accept(
-                ("no stream of %s got any answer, so its times say nothing about the server;"
-                        + " await a message, or expect(CANCELLED) if silence is normal")
+                ("no stream of %s got any answer on this drone, so its times say nothing about the"
+                        + " server; await a message, or expect(CANCELLED) if silence is normal")
                     .formatted(method));
           }
         });

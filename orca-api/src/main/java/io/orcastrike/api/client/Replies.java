@@ -486,7 +486,7 @@ public final class Replies<K, V> implements AutoCloseable {
             .formatted(name, time);
       }
       if (!isSent) {
-        return "sending the request for %s did not finish within %s; check that the broker is reachable and not full"
+        return "sending the request for %s did not finish within %s; check the service or broker that receives it"
             .formatted(name, time);
       }
       String missing = "no reply with key %s in %s within %s".formatted(key, name, time);

@@ -15,8 +15,8 @@ public final class BuiltInCounters {
           "sse messages incomplete",
           ReplyCounters.DUPLICATES);
 
-  /** These follow the name that a test gives its {@code Replies}. */
-  private static final List<String> OF_REPLIES = List.of(" late", " unknown", " duplicate");
+  /** It follows the name of a {@code Replies}, and counts the replies to other drones too. */
+  private static final String STRAY_REPLIES = " unknown";
 
   private BuiltInCounters() {}
 
@@ -28,7 +28,7 @@ public final class BuiltInCounters {
   public static boolean includes(String counter, List<String> protocols) {
     return Traffic.includes(counter)
         || NAMES.contains(counter)
-        || OF_REPLIES.stream().anyMatch(counter::endsWith)
+        || counter.endsWith(STRAY_REPLIES)
         || protocols.stream().flatMap(BuiltInCounters::ofConnections).anyMatch(counter::equals);
   }
 

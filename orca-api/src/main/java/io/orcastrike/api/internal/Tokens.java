@@ -54,7 +54,7 @@ public final class Tokens {
               // JSON within a JSON string
               "(NAME\\\\\"\\s*+:\\s*+\\\\\")([^\\s\"\\\\]++)",
               // a header in JSON, as in a socket's login, but not a word such as "declined"
-              "((?i:authorization)\\\\?[\"']?\\s*+:\\s*+\\\\?[\"'](?:(?i:Bearer|Basic) "
+              "((?i:authorization)\\\\?[\"']?\\s*+:[\\s\\[]*+\\\\?[\"'](?:(?i:Bearer|Basic) "
                   + "|(?:\\w{1,20} )?(?=[^\\s\"']{0,200}?(?:[\\d*]|[A-Za-z]{16}))))"
                   + "((?:[^\\s\"'\\\\]++|\\\\[^\"'])++)(?=\\\\?(?:[\"']|\\z))",
               // XML

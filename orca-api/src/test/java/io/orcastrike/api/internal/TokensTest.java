@@ -31,6 +31,7 @@ class TokensTest {
         "{\"token\": [\"X\"], \"ids\": [\"a1\", \"b2\"]}",
         "{\"tokens\": [\"***\", \"X\",\"Bearer X\"]}",
         "{\"payload\":{\"Authorization\":\"Bearer X\"},\"id\":\"1\"}",
+        "{\"Authorization\":[\"Bearer X\"]}",
         "40{\"authorization\": \"X\"}",
         "[\"{\\\"Authorization\\\":\\\"Basic X\\\"}\"]",
         "{headers: {Authorization: 'ApiKey X",

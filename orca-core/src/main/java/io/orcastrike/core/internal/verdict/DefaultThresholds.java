@@ -9,6 +9,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
@@ -333,18 +334,27 @@ final class DefaultThresholds {
   }
 
   /**
-   * Tells whether a metric exempts the step that a default is about. A default on the errors of a
-   * whole scenario is about each step that fails more often than a scenario may.
+   * Tells whether a metric leaves out the step that a default is about. A default on the errors of
+   * a whole scenario is about each step that fails more often than a scenario may.
    */
   private static boolean exempts(Metric own, Rule rule, String scenario, Measurements run) {
     List<String> names = Inspection.exempted(own);
     if (rule.step.isPresent()) {
-      return names.contains(rule.step.get());
+      String step = rule.step.get();
+      boolean namesAnother =
+          Inspection.selector(own)
+              .step()
+              .filter(it -> !it.equals(step) && !it.startsWith(SeriesKey.nameOfPhase(step, "")))
+              .isPresent();
+      return names.contains(step) || (namesAnother && ON_TIME.contains(own.kind()));
     }
     return own.kind() == Kind.ERROR_RATE
         && names.stream()
             .map(name -> run.measured().scenario(scenario).step(name))
-            .anyMatch(step -> step.failed() > MAX_ERRORS * step.count());
+            .anyMatch(
+                step ->
+                    step.failed() >= Measurements.MIN_CASES
+                        && step.failed() > MAX_ERRORS * step.count());
   }
 
   /** Tells whether a threshold softens a default, provided that they share a scenario. */

@@ -38,14 +38,19 @@ record PoolWaits(Measurements run) {
   private static final long LONG_MICROS = (StallDetector.MIN_SECONDS - 1) * 1_000_000L;
 
   /**
-   * Returns the request with the longest wait, if every long call of the run had a long wait. If a
-   * slow service fills the pool, some calls are long without one: those that held the connections.
+   * Returns the request with the longest wait, if every long call of the run had a long wait, and
+   * none took much longer. If a slow service fills the pool, some calls are long without one: those
+   * that held the connections.
    */
   Optional<Fault.RequestsQueued> queued() {
     return run.whole().counts().stream()
         .filter(each -> each.maxMicros() >= LONG_MICROS && isWait(each.key()))
         .max(Comparator.comparingLong(SeriesCount::maxMicros))
         .filter(any -> countLong(PoolWaits::isWait) == countLong(SeriesKey::isRequest))
+        .filter(
+            wait ->
+                run.whole().times(SeriesKey::isRequest).max().orElse(0)
+                    < wait.maxMicros() + LONG_MICROS)
         .map(this::queued);
   }
 

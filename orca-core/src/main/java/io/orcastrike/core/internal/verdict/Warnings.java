@@ -76,7 +76,9 @@ record Warnings(Measurements run) {
       faults.addAll(usedUpShares());
       faults.addAll(withoutSteps());
       faults.addAll(neverRan());
-      faults.addAll(RecordedNames.of(run.whole()).unknownExemptions(run.plan()));
+      if (run.measured().iterations().succeeded() > 0) { // else they may not have got that far
+        faults.addAll(RecordedNames.of(run.whole()).unknownExemptions(run.plan()));
+      }
     }
     if (end.complete()) { // a request and its redirect may be in different snapshots
       someRedirected().ifPresent(faults::add);

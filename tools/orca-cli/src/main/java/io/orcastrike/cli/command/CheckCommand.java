@@ -253,7 +253,10 @@ public final class CheckCommand implements Callable<Integer> {
         .orElse(parameter.required() ? "required" : "optional");
   }
 
-  /** Prints an imported test's hard-coded values, a likely cause of steps that fail on replay. */
+  /**
+   * Prints an imported test's unchecked writes, and its hard-coded values, which may fail on
+   * replay.
+   */
   private void printRecordedValues() {
     Path file = console.directory().resolve(TestAddress.parse(test).file());
     if (!file.toString().endsWith(".java")) {

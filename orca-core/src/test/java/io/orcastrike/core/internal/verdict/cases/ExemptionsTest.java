@@ -65,6 +65,22 @@ class ExemptionsTest extends Cases {
   }
 
   @Case
+  void failsAnExemptedStepThatSlowsDownBesideALimitOnAnother(int drones) throws Exception {
+    times(() -> 10, () -> now() < 15 ? 10 : 2_000);
+    plan.threshold(p95().step("page").below(ofSeconds(1)));
+
+    assertFails(drones, Kind.SLOWDOWN);
+  }
+
+  @Case
+  void doesNotDoubtANameThatFailuresKeptFromRunning(int drones) throws Exception {
+    errors(100, 0);
+
+    assertThat(assertVerdict(drones, Verdict.FAILED).faults(Fault.UnknownExemption.class))
+        .isEmpty();
+  }
+
+  @Case
   void letsTheOtherStepsSlowDownWithinTheirLimit(int drones) throws Exception {
     times(() -> now() < 15 ? 10 : 2_000, () -> 6_000);
 

@@ -142,6 +142,27 @@ class PoolWaitsTest extends Cases {
   }
 
   @Case
+  void reportsAStallThatFollowsALongWait(int drones) throws Exception {
+    AtomicInteger calls = new AtomicInteger();
+    plan.load("listeners", LoadProfile.users(3).hold(ofSeconds(40)))
+        .scenario(
+            "listen",
+            it -> {
+              int number = calls.incrementAndGet();
+              long wait = number > 30 && number <= 33 ? 5_000 : 0;
+              it.step(
+                  "open",
+                  () -> {
+                    run.sleep(wait);
+                    it.recordPhase("open", Phase.POOL_WAIT.label(), ofMillis(wait));
+                    run.sleep(200 + 2 * wait);
+                  });
+            });
+
+    assertThat(assertVerdict(drones, Verdict.PASSED).faults(Fault.Stall.class)).hasSize(1);
+  }
+
+  @Case
   void reportsAStallThatOnlyOneCallSpentInTheService(int drones) throws Exception {
     load(1, start -> start >= 5_000 && start < 13_000 ? 13_000 - start : 5).threshold(FAST);
 
