@@ -1,6 +1,5 @@
 package io.orcastrike.api.internal;
 
-import io.orcastrike.api.client.Traffic;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,13 +20,12 @@ public final class BuiltInCounters {
   private BuiltInCounters() {}
 
   /**
-   * Tells whether a counter is Orca's.
+   * Tells whether a counter is Orca's, apart from those of {@code Traffic}.
    *
    * @param protocols those of the run's sockets and streams
    */
   public static boolean includes(String counter, List<String> protocols) {
-    return Traffic.includes(counter)
-        || NAMES.contains(counter)
+    return NAMES.contains(counter)
         || counter.endsWith(STRAY_REPLIES)
         || protocols.stream().flatMap(BuiltInCounters::ofConnections).anyMatch(counter::equals);
   }

@@ -453,7 +453,7 @@ class ArchitectureTest {
                 type.getConstructors().stream()
                     .anyMatch(each -> isVisible(each) && !each.isAnnotatedWith(Experimental.class)))
         .extracting(JavaClass::getSimpleName)
-        .containsOnly("Bucket", "Delivery", "LockedFile", "Percentile", "Rate", "Row", "Target");
+        .containsOnly("Bucket", "Delivery", "LockedFile", "Percentile", "Rate", "Target");
   }
 
   @Test

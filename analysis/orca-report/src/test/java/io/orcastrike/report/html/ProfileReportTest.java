@@ -16,8 +16,11 @@ import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.StatementResultData;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,18 @@ class ProfileReportTest {
         .contains("partition d3-flame-graph", "Apache License", "Mike Bostock", "Robert Penner");
     assertThat(ReportPage.of(ProfiledRun.of(List.of())).html())
         .doesNotContain("partition d3-flame-graph", "Apache License");
+  }
+
+  @Test
+  void putsTheStatementsUnderAHeadingBesideTheFindings() {
+    var statement =
+        new StatementResultData("select a", 1, 1, 1, 1, OptionalDouble.empty(), Map.of());
+
+    assertThat(
+            ReportPage.of(RunReportData.toBuilder(REPORT).statements(List.of(statement)).build())
+                .html())
+        .satisfies(
+            inOrder("id=\"findings\"", "<h3>The heaviest statements", "select a", "id=\"lanes\""));
   }
 
   @Test

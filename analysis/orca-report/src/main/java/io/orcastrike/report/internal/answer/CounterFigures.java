@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
@@ -25,6 +26,7 @@ final class CounterFigures {
         report.connections().stream().map(ConnectionResult::protocol).distinct().toList();
     List<Row> all =
         report.counters().entrySet().stream()
+            .filter(each -> !Traffic.includes(each.getKey()))
             .filter(each -> !BuiltInCounters.includes(each.getKey(), protocols))
             .map(each -> new Row(each.getKey(), each.getValue()))
             .sorted(Comparator.comparingLong(Row::total).reversed().thenComparing(Row::name))
