@@ -8,7 +8,6 @@ import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.Period;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,11 +40,9 @@ final class CounterFigures {
             .count("total", Row::total)
             .number("per second", row -> row.total / seconds, Formats::number);
     String note =
-        "over %s, until the last iteration ended"
-            .formatted(Formats.time(Duration.ofMillis(Math.round(seconds * 1_000))));
-    if (all.size() > MAX_ROWS) {
-      note += "; " + Formats.plural(all.size() - MAX_ROWS, "more counter") + " in the report";
-    }
+        all.size() > MAX_ROWS
+            ? Formats.plural(all.size() - MAX_ROWS, "more counter") + " in the report"
+            : "";
     return Optional.of(new Figures<>("counters", table, any -> Optional.empty(), note, true));
   }
 
