@@ -44,7 +44,7 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void namesDifferentPostsToOneAddressDifferently() throws Exception {
+  void namesDifferentWritesToOneAddressDifferently() throws Exception {
     record(
         """
         POST /cart | $FORM | source=add
@@ -59,6 +59,10 @@ class TestFromRecordingTest {
         200 | $JSON | {}
         POST /orders.xhtml | $JSON | {"node": 5}
         200 | $JSON | {}
+        PATCH /profile | $JSON | {"name": "Ann"}
+        200 | $JSON | {}
+        PATCH /profile | $JSON | {"closed": true}
+        200 | $JSON | {}
         """,
         "http://a");
 
@@ -68,7 +72,9 @@ class TestFromRecordingTest {
             "POST /cart (3)",
             "POST /cart (2)",
             "create order",
-            "create order (2)");
+            "create order (2)",
+            "update profile",
+            "update profile (2)");
   }
 
   @Test

@@ -27,7 +27,7 @@ final class Actions {
 
   private final Map<Optional<String>, Set<Route>> routes;
   private final Map<String, Route> owners = new HashMap<>();
-  private final Map<String, List<Input>> postsByAddress = new HashMap<>();
+  private final Map<String, List<Input>> writesByAddress = new HashMap<>();
 
   Actions(Visit visit) {
     this.routes =
@@ -55,18 +55,19 @@ final class Actions {
   }
 
   /**
-   * Returns " (2)" for the second different POST to an address, and so on, since some applications
-   * send every click to one address. Returns "" if the method, the status or a named operation
-   * tells what the call does: its input is then only data.
+   * Returns " (2)" for the second different POST or PATCH to an address, and so on, since some
+   * applications send every click to one address. Returns "" if the method, the status or a named
+   * operation tells what the call does: its input is then only data.
    */
   String suffix(Exchange call) {
-    if (!call.method().equals("POST")
+    if (!call.method().matches("POST|PATCH")
         || call.status() == 201
         || Names.operation(call).isPresent()) {
       return "";
     }
-    String address = call.origin() + call.uri().getRawPath().replaceAll(";[^/]*", "");
-    List<Input> inputs = postsByAddress.computeIfAbsent(address, first -> new ArrayList<>());
+    String address =
+        call.method() + " " + call.origin() + call.uri().getRawPath().replaceAll(";[^/]*", "");
+    List<Input> inputs = writesByAddress.computeIfAbsent(address, first -> new ArrayList<>());
     Input input = new Input(call.query(), call.content());
     if (!inputs.contains(input)) {
       inputs.add(input);
