@@ -38,38 +38,53 @@ record PoolWaits(Measurements run) {
   private static final long LONG_MICROS = (StallDetector.MIN_SECONDS - 1) * 1_000_000L;
 
   /**
-   * Returns the request with the longest wait, if every long call of the run had a long wait, and
-   * none took much longer. If a slow service fills the pool, some calls are long without one: those
-   * that held the connections.
+   * Returns the request with the longest wait, among those that were {@linkplain #isQueued queued}.
    */
   Optional<Fault.RequestsQueued> queued() {
     return run.whole().counts().stream()
-        .filter(each -> each.maxMicros() >= LONG_MICROS && isWait(each.key()))
-        .max(Comparator.comparingLong(SeriesCount::maxMicros))
-        .filter(any -> countLong(PoolWaits::isWait) == countLong(SeriesKey::isRequest))
-        .filter(
-            wait ->
-                run.whole().times(SeriesKey::isRequest).max().orElse(0)
-                    < wait.maxMicros() + LONG_MICROS)
-        .map(this::queued);
+        .filter(each -> each.maxMicros() >= LONG_MICROS && each.key().isRequest())
+        .map(SeriesCount::key)
+        .filter(this::isQueued)
+        .map(this::queued)
+        .max(Comparator.comparing(Fault.RequestsQueued::longest));
   }
 
-  private Fault.RequestsQueued queued(SeriesCount longest) {
-    SeriesKey wait = longest.key();
-    Predicate<SeriesKey> inScenario = key -> key.scenario().equals(wait.scenario());
+  private Fault.RequestsQueued queued(SeriesKey request) {
+    Distribution waits = waits(request);
     return new Fault.RequestsQueued(
-        run.place(wait.scenario(), wait.parent()),
-        countLong(inScenario.and(key -> key.step().equals(wait.step()))),
-        run.whole().count(inScenario.and(key -> key.step().equals(wait.parent()))),
-        Durations.ofMicros(longest.maxMicros()));
+        run.place(request.scenario(), request.step()),
+        countLong(waits),
+        calls(request).count(),
+        Durations.ofMicros(waits.max().orElseThrow()));
   }
 
-  private static boolean isWait(SeriesKey key) {
-    return key.step().equals(SeriesKey.nameOfPhase(key.parent(), Phase.POOL_WAIT.label()));
+  /**
+   * Tells whether every long call of a request had a long wait, and none took much longer. If a
+   * slow service fills the pool, some calls are long without one: those that held the connections.
+   */
+  boolean isQueued(SeriesKey request) {
+    Distribution calls = calls(request);
+    Distribution waits = waits(request);
+    return countLong(waits) > 0
+        && countLong(waits) == countLong(calls)
+        && calls.max().orElseThrow() < waits.max().orElseThrow() + LONG_MICROS;
   }
 
-  private long countLong(Predicate<SeriesKey> series) {
-    return run.whole().times(series).buckets().stream()
+  private Distribution calls(SeriesKey request) {
+    return timesOf(request.scenario(), request.step());
+  }
+
+  private Distribution waits(SeriesKey request) {
+    return timesOf(
+        request.scenario(), SeriesKey.nameOfPhase(request.step(), Phase.POOL_WAIT.label()));
+  }
+
+  private Distribution timesOf(String scenario, String step) {
+    return run.whole().times(key -> key.scenario().equals(scenario) && key.step().equals(step));
+  }
+
+  private static long countLong(Distribution times) {
+    return times.buckets().stream()
         .filter(each -> each.upTo() >= LONG_MICROS)
         .mapToLong(Distribution.Bucket::count)
         .sum();

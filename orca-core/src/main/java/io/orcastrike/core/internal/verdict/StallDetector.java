@@ -146,9 +146,9 @@ final class StallDetector {
   }
 
   private Stream<Stall> ofService(Measurements run) {
-    return new PoolWaits(run).queued().isPresent()
-        ? Stream.empty()
-        : longest.values().stream().filter(each -> each.isUnusual(run));
+    PoolWaits waits = new PoolWaits(run);
+    return longest.values().stream()
+        .filter(each -> each.isUnusual(run) && !waits.isQueued(each.request));
   }
 
   /**

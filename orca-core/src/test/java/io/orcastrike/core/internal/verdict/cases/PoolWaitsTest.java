@@ -163,6 +163,14 @@ class PoolWaitsTest extends Cases {
   }
 
   @Case
+  void reportsQueuedCallsBesideAnUnrelatedSlowRequest(int drones) throws Exception {
+    plan.load("exports", LoadProfile.users(1).hold(ofSeconds(8)))
+        .scenario("export", it -> it.step("export", () -> run.sleep(4_500)));
+
+    reportsCallsBehindOpenStreamsAsQueuedAndNotAsAStall(drones);
+  }
+
+  @Case
   void reportsAStallThatOnlyOneCallSpentInTheService(int drones) throws Exception {
     load(1, start -> start >= 5_000 && start < 13_000 ? 13_000 - start : 5).threshold(FAST);
 
