@@ -53,6 +53,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -557,6 +558,28 @@ class GalleryTest {
         .threshold(p95().eachRequest().except("chat").below(ofMillis(500)));
 
     assertAnswer("passed-with-counters", report());
+  }
+
+  @Test
+  void keepsOneLateTimeoutOutOfTheRateOfACounter() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              if (it.number() == 290) {
+                it.step("pay", (Iteration.Action) this::timeOutAfter25Seconds);
+              }
+              buy(it);
+              it.count("orders", 1);
+            })
+        .threshold(FEW_ERRORS);
+
+    assertAnswer("passed-with-counter-and-late-timeout", report());
+  }
+
+  private void timeOutAfter25Seconds() throws Exception {
+    run.sleep(25_000);
+    throw new TimeoutException("no response within 25 s");
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.result.ConnectionResult;
+import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.Period;
 import java.util.Comparator;
@@ -39,19 +40,28 @@ final class CounterFigures {
             .text("counter", Row::name)
             .count("total", Row::total)
             .number("per second", row -> row.total / seconds, Formats::number);
-    String note =
-        all.size() > MAX_ROWS
-            ? Formats.plural(all.size() - MAX_ROWS, "more counter") + " in the report"
-            : "";
+    String note = "rates over " + Formats.time(Durations.ofSeconds(seconds));
+    if (all.size() > MAX_ROWS) {
+      note += "; " + Formats.plural(all.size() - MAX_ROWS, "more counter") + " in the report";
+    }
     return Optional.of(new Figures<>("counters", table, any -> Optional.empty(), note, true));
   }
 
   /**
-   * Returns how long the test counted; at least a second, as for a throughput. Iterations still
-   * count after the load, so without that time a service that falls behind would seem to keep up.
+   * Returns the measured load and the time after it in which requests still succeeded; at least a
+   * second, as for a throughput. Without that time, a service that falls behind would seem to keep
+   * up. A request that only waits for its timeout adds nothing.
    */
   private static double seconds(RunReport report) {
-    double afterLoad = Durations.seconds(report.elapsed().minus(Period.loadEnd(report)));
+    int lastSuccess =
+        report.timeline().stream()
+            .filter(each -> !each.requestTimesMicros().isEmpty())
+            .mapToInt(Interval::toSecond)
+            .max()
+            .orElse(0);
+    double afterLoad =
+        Math.min(lastSuccess, Durations.seconds(report.elapsed()))
+            - Durations.seconds(Period.loadEnd(report));
     return Math.max(1, Durations.seconds(report.measured().loadTime()) + Math.max(0, afterLoad));
   }
 }
