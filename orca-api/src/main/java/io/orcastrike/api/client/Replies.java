@@ -6,9 +6,9 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.Wait;
+import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.ReplyCounters;
 import io.orcastrike.api.internal.WaitTimes;
 import java.io.IOException;
 import java.time.Duration;
@@ -320,12 +320,12 @@ public final class Replies<K, V> implements AutoCloseable {
 
   private void countUnknown(@Nullable K key, long nanos) {
     lastUnknown = new Stray<>(key, nanos);
-    count("unknown");
+    count(BuiltInCounters.UNKNOWN_REPLIES);
   }
 
   private void countDuplicate() {
     count("duplicate");
-    drone.count(ReplyCounters.DUPLICATES, 1);
+    drone.count(BuiltInCounters.DUPLICATE_REPLIES, 1);
   }
 
   private void count(String kind) {

@@ -4,20 +4,39 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Tells the counters of Orca's clients from those of a test. A result has only their names. */
+/** The names of what Orca's clients count. A result tells them from a test's only by name. */
 public final class BuiltInCounters {
-  private static final Set<String> NAMES =
-      Set.of(
-          "http resources",
-          "http retries",
-          "http address failovers",
-          "sse messages incomplete",
-          ReplyCounters.DUPLICATES);
+  public static final String HTTP_RESOURCES = "http resources";
+  public static final String HTTP_RETRIES = "http retries";
+  public static final String HTTP_FAILOVERS = "http address failovers";
+  public static final String INCOMPLETE_EVENTS = "sse messages incomplete";
 
-  /** It follows the name of a {@code Replies}, and counts the replies to other drones too. */
-  private static final String STRAY_REPLIES = " unknown";
+  /** The duplicates of all instances of {@code Replies}. */
+  public static final String DUPLICATE_REPLIES = "duplicate replies";
+
+  /** Follows the name of a {@code Replies}, and counts the replies to other drones too. */
+  public static final String UNKNOWN_REPLIES = "unknown";
+
+  private static final Set<String> NAMES =
+      Set.of(HTTP_RESOURCES, HTTP_RETRIES, HTTP_FAILOVERS, INCOMPLETE_EVENTS, DUPLICATE_REPLIES);
 
   private BuiltInCounters() {}
+
+  public static String sent(String protocol) {
+    return protocol + " messages sent";
+  }
+
+  public static String received(String protocol) {
+    return protocol + " messages received";
+  }
+
+  public static String dropped(String protocol) {
+    return protocol + " messages dropped";
+  }
+
+  public static String reconnects(String protocol) {
+    return protocol + " reconnects";
+  }
 
   /**
    * Tells whether a counter is Orca's, apart from those of {@code Traffic}.
@@ -26,16 +45,16 @@ public final class BuiltInCounters {
    */
   public static boolean includes(String counter, List<String> protocols) {
     return NAMES.contains(counter)
-        || counter.endsWith(STRAY_REPLIES)
+        || counter.endsWith(" " + UNKNOWN_REPLIES)
         || protocols.stream().flatMap(BuiltInCounters::ofConnections).anyMatch(counter::equals);
   }
 
   private static Stream<String> ofConnections(String protocol) {
     return Stream.of(
-        protocol + " messages sent",
-        protocol + " messages received",
-        protocol + " messages dropped",
-        protocol + " reconnects",
+        sent(protocol),
+        received(protocol),
+        dropped(protocol),
+        reconnects(protocol),
         Holds.endedEarly(protocol));
   }
 }

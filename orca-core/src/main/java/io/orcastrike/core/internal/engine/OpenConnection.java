@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.client.ConnectionRecorder;
+import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.core.internal.recorder.Arguments;
 import io.orcastrike.core.internal.recorder.OpenTime;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -40,8 +41,8 @@ final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnec
     this.user = user;
     this.protocol = protocol;
     this.listener = listener;
-    this.sent = protocol + " messages sent";
-    this.received = protocol + " messages received";
+    this.sent = BuiltInCounters.sent(protocol);
+    this.received = BuiltInCounters.received(protocol);
     this.openTime = recorder.openTime(protocol);
     openTime.opened(workload.clock().nanos());
     if (workload.isWarmingUp()) {
@@ -64,12 +65,12 @@ final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnec
 
   @Override
   public void dropped() {
-    count(protocol + " messages dropped");
+    count(BuiltInCounters.dropped(protocol));
   }
 
   @Override
   public void reconnected() {
-    count(protocol + " reconnects");
+    count(BuiltInCounters.reconnects(protocol));
   }
 
   private void count(String counter) {

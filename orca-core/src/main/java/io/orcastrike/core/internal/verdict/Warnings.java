@@ -7,8 +7,8 @@ import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
+import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.Holds;
-import io.orcastrike.api.internal.ReplyCounters;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.SeriesCount;
@@ -215,7 +215,7 @@ record Warnings(Measurements run) {
 
   /** Returns a warning if any request was answered more than once. */
   private Optional<Fault> duplicateReplies() {
-    long duplicates = run.whole().counters().getOrDefault(ReplyCounters.DUPLICATES, 0L);
+    long duplicates = run.whole().counters().getOrDefault(BuiltInCounters.DUPLICATE_REPLIES, 0L);
     if (duplicates <= 0) {
       return Optional.empty();
     }

@@ -5,6 +5,7 @@ import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.api.client.Traffic;
+import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.RedirectStep;
 import io.orcastrike.http.internal.exchange.Reply;
@@ -170,7 +171,7 @@ public final class HttpStep {
       timings.resourcesWaited(resources.longestWait());
     }
     timings.resources(System.nanoTime() - begin, resources.receivedBytes(), failure);
-    iteration.count("http resources", resources.requests());
+    iteration.count(BuiltInCounters.HTTP_RESOURCES, resources.requests());
     iteration.check("resources loaded", failure == null);
   }
 
@@ -181,10 +182,10 @@ public final class HttpStep {
       timings.recordTroubleTo(request);
     }
     if (timings.retries() > 0) {
-      iteration.count("http retries", timings.retries());
+      iteration.count(BuiltInCounters.HTTP_RETRIES, timings.retries());
     }
     if (timings.failedAddresses() > 0) {
-      iteration.count("http address failovers", timings.failedAddresses());
+      iteration.count(BuiltInCounters.HTTP_FAILOVERS, timings.failedAddresses());
     }
   }
 }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.http.internal.call.Action;
 import io.orcastrike.http.internal.call.Call;
@@ -255,7 +256,7 @@ final class EventCall implements Receiver {
       if (isRejection(e)) {
         request.record(begin, System.nanoTime(), e);
       } else {
-        state.iteration().count("http retries", 1);
+        state.iteration().count(BuiltInCounters.HTTP_RETRIES, 1);
       }
       throw e;
     }

@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.sse;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.Gaps;
@@ -446,7 +447,7 @@ public final class EventSource<E> {
 
   private void countIncomplete(End end) {
     if (connection.hasStream() && end.parser().isInEvent()) {
-      state.iteration().count("sse messages incomplete", 1);
+      state.iteration().count(BuiltInCounters.INCOMPLETE_EVENTS, 1);
     }
   }
 
