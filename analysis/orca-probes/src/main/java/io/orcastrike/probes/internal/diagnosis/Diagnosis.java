@@ -59,6 +59,18 @@ record Diagnosis(
         seconds.waitedForMessages(waits)
             ? jvms
             : jvms.stream().map(DumpHistory::withoutListeners).toList();
+    Diagnosis together = of(seconds, series, dumps, databases);
+    return new SeparateCauses(series, jvms, databases, waits)
+        .of(seconds, together)
+        .orElse(together);
+  }
+
+  /** Accounts for all requests that broke a limit together. */
+  static Diagnosis of(
+      SlowSeconds seconds,
+      List<TargetSeries> series,
+      List<DumpHistory> dumps,
+      List<DatabaseHistory> databases) {
     List<Evidence> evidence = Evidence.of(series, seconds);
     Queues queues = new Queues(series, evidence, seconds);
     List<Profile> profiles =
@@ -74,7 +86,7 @@ record Diagnosis(
                 .map(Suspect::finding)
                 .toList());
     List<Fault> warnings = new ArrayList<>();
-    Leaks.of(load, series)
+    Leaks.of(seconds.load(), series)
         .forEach(text -> warnings.add(new Fault.Message(Fault.Topic.DIAGNOSIS, text)));
     if (seconds.slow().isEmpty()) {
       return new Diagnosis(found, List.of(), profiles, warnings, List.of());

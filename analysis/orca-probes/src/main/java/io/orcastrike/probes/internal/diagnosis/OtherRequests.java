@@ -31,12 +31,21 @@ final class OtherRequests {
   private final List<Selector> passed;
   private final Threads inHandlers;
 
+  /** How many requests were in flight that broke no limit, and may have had a thread. */
+  private final double inOthers;
+
   /** How many threads are in no handler, as while they render a page. They may serve any step. */
   private final double outside;
 
   OtherRequests(Threads threads, SlowSeconds seconds) {
     this.seconds = seconds;
-    passed = passedParts(seconds);
+    passed = passedParts(seconds).stream().filter(part -> !seconds.isThreadless(part)).toList();
+    double threadless =
+        seconds.requestNames().stream()
+            .filter(seconds::isThreadless)
+            .mapToDouble(seconds::waiting)
+            .sum();
+    inOthers = Math.max(0, seconds.waitingInOthers() - threadless);
     inHandlers = threads.only(thread -> !thread.site().path().isEmpty());
     outside = threads.without(inHandlers).count();
   }
@@ -111,11 +120,11 @@ final class OtherRequests {
     List<Double> steps =
         passed.stream()
             // The trigger of a wait that failed is a part of that wait.
-            .map(part -> Math.min(seconds.waiting(part), seconds.waitingInOthers()))
+            .map(part -> Math.min(seconds.waiting(part), inOthers))
             .sorted(Comparator.reverseOrder())
             .toList();
     Threads taken = new Threads();
-    for (double requests : Suspect.concat(steps, List.of(seconds.waitingInOthers()))) {
+    for (double requests : Suspect.concat(steps, List.of(inOthers))) {
       handlers.stream()
           .filter(each -> fits(each, requests, failed) && each.only(taken::contains).count() == 0)
           .min(comparingDouble(each -> distance(each, requests)))
@@ -133,7 +142,7 @@ final class OtherRequests {
   }
 
   private boolean couldServeOthers(Threads threads) {
-    return threads.count() <= 2 * seconds.waitingInOthers();
+    return threads.count() <= 2 * inOthers;
   }
 
   /** A method with more threads than the failed steps have may serve another step at each line. */

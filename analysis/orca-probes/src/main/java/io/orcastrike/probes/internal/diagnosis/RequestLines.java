@@ -147,6 +147,9 @@ final class RequestLines {
    * processors.
    */
   private Predicate<SampledThread> mayServeFailedRequests() {
+    if (seconds.failedParts().stream().allMatch(seconds::isThreadless)) {
+      return thread -> false;
+    }
     Set<String> others =
         new OtherRequests(slow, seconds).threads().by(thread -> thread.site().entry()).keySet();
     Predicate<SampledThread> isOwn = thread -> !others.contains(thread.site().entry());

@@ -13,6 +13,8 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +33,14 @@ import java.util.stream.Stream;
  * @param fast empty if the run was slow throughout
  * @param failed the parts in which a threshold on time or throughput failed, with their limits on
  *     time; their latency decides which seconds are slow
+ * @param threadless the names of the requests that are known to have no request thread
  */
 record SlowSeconds(
-    List<LoadSlot> load, List<Second> slow, List<Second> fast, Map<Selector, Double> failed) {
+    List<LoadSlot> load,
+    List<Second> slow,
+    List<Second> fast,
+    Map<Selector, Double> failed,
+    Set<String> threadless) {
   /** A p95 below this is never slow. */
   private static final double FLOOR = 0.05;
 
@@ -79,6 +86,20 @@ record SlowSeconds(
    * @param slowTime for how much of the slot requests were about that slow
    */
   record Second(LoadSlot slot, double latency, double ofLimit, double waiting, double slowTime) {}
+
+  SlowSeconds(
+      List<LoadSlot> load, List<Second> slow, List<Second> fast, Map<Selector, Double> failed) {
+    this(load, slow, fast, failed, Set.of());
+  }
+
+  /** Returns a copy in which no request thread serves the requests with some names. */
+  SlowSeconds withThreadless(Set<String> names) {
+    return new SlowSeconds(load, slow, fast, failed, names);
+  }
+
+  boolean isThreadless(Selector part) {
+    return part.step().filter(threadless::contains).isPresent();
+  }
 
   /**
    * Chooses the slow seconds: those after a cold start whose p95 exceeds a limit that failed.
@@ -175,18 +196,22 @@ record SlowSeconds(
     }
     double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
     BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));
-    List<String> names =
-        failed.keySet().stream()
-            .filter(part -> !failed.containsKey(Selector.ALL) && waiting(part) < waiting())
-            .map(part -> part.step().or(part::scenario).orElseThrow())
-            .toList();
     String parts =
-        names.stream().limit(MAX_NAMED).collect(joining(" or "))
-            + (names.size() > MAX_NAMED ? " or others" : "");
+        anyOf(
+            failed.keySet().stream()
+                .filter(part -> !failed.containsKey(Selector.ALL) && waiting(part) < waiting())
+                .map(part -> part.step().or(part::scenario).orElseThrow())
+                .toList());
     return "while p95%s was above %s"
         .formatted(
             parts.isEmpty() ? "" : " in " + parts,
             Formats.duration(Duration.ofNanos(round.movePointRight(9).longValue())));
+  }
+
+  /** Lists the first few of some names. */
+  static String anyOf(List<String> names) {
+    return names.stream().limit(MAX_NAMED).collect(joining(" or "))
+        + (names.size() > MAX_NAMED ? " or others" : "");
   }
 
   /** Returns how many requests of a part were in flight in the slow seconds. */
@@ -237,14 +262,36 @@ record SlowSeconds(
             : failedParts().stream().filter(part -> names.contains(part.step().orElseThrow()));
     // A wait includes its trigger, which is among the other names.
     double inOthers =
-        slowParts().stream()
-            .filter(
-                part -> part.scope() == Selector.Scope.EACH_REQUEST && part.scenario().isEmpty())
+        requestNames().stream()
             .filter(part -> !names.contains(part.step().orElseThrow()))
             .mapToDouble(this::waiting)
             .sum();
     double forMessages = Math.min(parts.mapToDouble(this::waiting).sum(), waiting() - inOthers);
     return forMessages > Accounting.HALF * waitingInFailed();
+  }
+
+  /**
+   * Returns the request names that broke a limit, with that limit. For a limit on all requests,
+   * those are the names that exceeded it in an average slow second.
+   */
+  Map<Selector, Double> failedRequests() {
+    List<Selector> names = requestNames();
+    Map<Selector, Double> limits = new LinkedHashMap<>(failed);
+    limits.keySet().removeIf(part -> names.stream().noneMatch(it -> it.step().equals(part.step())));
+    double ofAll = failed.getOrDefault(Selector.ALL, Double.POSITIVE_INFINITY);
+    names.stream()
+        .filter(name -> failed.keySet().stream().noneMatch(it -> it.step().equals(name.step())))
+        .filter(name -> mean(slow, second -> second.slot.part(name).latency()) > ofAll)
+        .sorted(Comparator.comparing(name -> name.step().orElseThrow()))
+        .forEach(name -> limits.put(name, ofAll));
+    return limits;
+  }
+
+  /** Returns one part for each request name that the slow seconds have. */
+  List<Selector> requestNames() {
+    return slowParts().stream()
+        .filter(part -> part.scope() == Selector.Scope.EACH_REQUEST && part.scenario().isEmpty())
+        .toList();
   }
 
   /** Returns the parts that the slow seconds have. */

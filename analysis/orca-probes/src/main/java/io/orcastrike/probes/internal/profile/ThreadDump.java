@@ -4,6 +4,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,13 +22,9 @@ public record ThreadDump(
     Map<String, Users> users,
     List<Pool> pools) {
 
-  ThreadDump withoutListeners() {
+  ThreadDump withPools(Predicate<Pool> selected) {
     return new ThreadDump(
-        threads,
-        blocksEventLoop,
-        blocksCarriers,
-        users,
-        pools.stream().filter(pool -> !pool.isListener).toList());
+        threads, blocksEventLoop, blocksCarriers, users, pools.stream().filter(selected).toList());
   }
 
   /**

@@ -25,6 +25,7 @@ import io.orcastrike.spi.LoadSlot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A target that gets 100 requests a second for 30 s, and the series that probes would see. */
 final class TargetModel {
@@ -49,6 +51,8 @@ final class TargetModel {
 
   private double limit = Double.POSITIVE_INFINITY;
   private boolean hasJourneys;
+  private final Map<Selector, DoublePredicate> names = new LinkedHashMap<>();
+  private List<Selector> failedParts = List.of(Selector.ALL);
   private Selector failedPart = Selector.ALL;
   private DoublePredicate isInPart = start -> false;
 
@@ -155,8 +159,25 @@ final class TargetModel {
    */
   TargetModel failingIn(String step, DoublePredicate arrival) {
     failedPart = new Selector(Optional.empty(), Optional.of(step));
+    failedParts = List.of(failedPart);
     isInPart = arrival;
     return this;
+  }
+
+  /** Gives some of the requests a name, by their arrival. */
+  TargetModel named(String name, DoublePredicate arrival) {
+    names.put(name(name), arrival);
+    return this;
+  }
+
+  /** Makes the threshold that fails a limit on each request, which these names broke. */
+  TargetModel failingInEachOf(String... failed) {
+    failedParts = Stream.of(failed).map(TargetModel::name).toList();
+    return this;
+  }
+
+  private static Selector name(String name) {
+    return new Selector(Optional.empty(), Selector.Scope.EACH_REQUEST, Optional.of(name));
   }
 
   /** Adds the dumps of those seconds for which there is one. */
@@ -202,12 +223,14 @@ final class TargetModel {
   }
 
   Diagnosis diagnosis(boolean failed) {
+    Map<Selector, Double> limits = new LinkedHashMap<>();
+    failedParts.forEach(part -> limits.put(part, limit));
     return Diagnosis.of(
         IntStream.range(0, SECONDS).mapToObj(this::slot).toList(),
         series,
         dumps,
         databases,
-        failed ? Map.of(failedPart, limit) : Map.of(),
+        failed ? limits : Map.of(),
         Set.of("confirmed"));
   }
 
@@ -243,10 +266,17 @@ final class TargetModel {
             .iterationTimesMicros(Distribution.EMPTY)
             .requestTimesMicros(Distribution.EMPTY)
             .build();
+    Map<Selector, Distribution> parts = new HashMap<>();
+    parts.put(failedPart, times(second, isInPart));
+    names.forEach((name, arrival) -> parts.put(name, times(second, arrival)));
+    return LoadSlotData.of(interval, micros.build(), 0, parts);
+  }
+
+  private Distribution times(int second, DoublePredicate arrival) {
     DistributionBuilder part = new DistributionBuilder();
     requests.stream()
-        .filter(r -> (int) r.end == second && isInPart.test(r.start))
+        .filter(r -> (int) r.end == second && arrival.test(r.start))
         .forEach(r -> part.record(Math.round((r.end - r.start) * 1e6)));
-    return LoadSlotData.of(interval, micros.build(), 0, Map.of(failedPart, part.build()));
+    return part.build();
   }
 }
