@@ -67,30 +67,24 @@ final class DatabaseFindings {
 
   private final SlowSeconds seconds;
   private final List<DatabaseHistory> databases;
+  private final Map<DatabaseHistory, StatementFlaws> flaws = new HashMap<>();
   private final Optional<Cause> busiest;
   private final Optional<Link.Statement> wasteful;
 
-  private DatabaseFindings(Threads requests, SlowSeconds seconds, List<DatabaseHistory> databases) {
+  DatabaseFindings(Threads requests, SlowSeconds seconds, List<DatabaseHistory> databases) {
     clients = requests.only(DatabaseFindings::isUsedBy);
     this.seconds = seconds;
     this.databases = databases;
-    busiest = cause(seconds, databases);
-    wasteful =
-        databases.stream()
-            .flatMap(each -> new StatementFlaws(each, seconds).mostWasteful().stream())
-            .findFirst();
+    busiest = cause();
+    wasteful = databases.stream().flatMap(each -> flaws(each).mostWasteful().stream()).findFirst();
+  }
+
+  private StatementFlaws flaws(DatabaseHistory database) {
+    return flaws.computeIfAbsent(database, any -> new StatementFlaws(database, seconds));
   }
 
   /** Returns the suspects with what the databases add to them, the most important first. */
-  static List<Suspect> addTo(
-      List<Suspect> others,
-      Threads requests,
-      SlowSeconds seconds,
-      List<DatabaseHistory> databases) {
-    return new DatabaseFindings(requests, seconds, databases).continueOneOf(others);
-  }
-
-  private List<Suspect> continueOneOf(List<Suspect> others) {
+  List<Suspect> addTo(List<Suspect> others) {
     List<Suspect> all = new ArrayList<>(others);
     // If statements occupy most connections, those connections have not leaked.
     all.removeIf(
@@ -204,14 +198,12 @@ final class DatabaseFindings {
     Map<String, Double> sessions = additional(database, seconds);
     double waiting = clients.only(thread -> thread.activity() != Activity.RUNNING).count();
     double least = MIN_HEAVY * Math.max(sum(sessions), waiting);
-    return new StatementFlaws(database, seconds)
-        .all().stream().filter(each -> sessions.getOrDefault(each.text(), 0.0) > least);
+    return flaws(database).all().stream()
+        .filter(each -> sessions.getOrDefault(each.text(), 0.0) > least);
   }
 
   private Optional<Link.Statement> mostUsed() {
-    return databases.stream()
-        .flatMap(each -> new StatementFlaws(each, seconds).mostUsed().stream())
-        .findFirst();
+    return databases.stream().flatMap(each -> flaws(each).mostUsed().stream()).findFirst();
   }
 
   /**
@@ -249,7 +241,7 @@ final class DatabaseFindings {
    * Returns a database's statements as places, if its busy or its additional sessions could explain
    * the delay.
    */
-  static List<Suspect> asPlaces(DatabaseHistory database, SlowSeconds seconds) {
+  List<Suspect> asPlaces(DatabaseHistory database) {
     Map<String, Double> more = additional(database, seconds);
     double busy = sum(busyWith(database, seconds.isSlow()));
     if (!(couldExplain(sum(more), seconds) || couldExplain(busy, seconds))
@@ -258,17 +250,16 @@ final class DatabaseFindings {
     }
     double whole = Math.max(sum(more), seconds.delayed());
     TargetMetric metric = DatabaseHistory.metric(database.source(), State.RUNNING);
-    return new StatementFlaws(database, seconds)
-        .all().stream()
-            .filter(each -> !mayServeOthers(each, more.getOrDefault(each.text(), 0.0), seconds))
-            .map(
-                each ->
-                    new Suspect(
-                        metric,
-                        List.of(each),
-                        more.getOrDefault(each.text(), 0.0) / whole,
-                        blame(each)))
-            .toList();
+    return flaws(database).all().stream()
+        .filter(each -> !mayServeOthers(each, more.getOrDefault(each.text(), 0.0), seconds))
+        .map(
+            each ->
+                new Suspect(
+                    metric,
+                    List.of(each),
+                    more.getOrDefault(each.text(), 0.0) / whole,
+                    blame(each)))
+        .toList();
   }
 
   /**
@@ -393,9 +384,9 @@ final class DatabaseFindings {
     return Optional.empty();
   }
 
-  private static Optional<Cause> cause(SlowSeconds seconds, List<DatabaseHistory> databases) {
+  private Optional<Cause> cause() {
     return databases.stream()
-        .flatMap(database -> cause(seconds, database).stream())
+        .flatMap(database -> cause(database).stream())
         .max(comparingDouble(Cause::share));
   }
 
@@ -403,7 +394,7 @@ final class DatabaseFindings {
    * Returns the statement or lock wait that accounts for at least half of the additional busy
    * sessions in the slow seconds.
    */
-  private static Optional<Cause> cause(SlowSeconds seconds, DatabaseHistory database) {
+  private Optional<Cause> cause(DatabaseHistory database) {
     int samples = database.samples(seconds.isSlow()).size();
     Map<Session, Double> slow = mean(database, seconds.isSlow());
     Map<Session, Double> fast = mean(database, seconds.isFast());
@@ -434,7 +425,7 @@ final class DatabaseFindings {
     Link.Sessions sessions =
         new Link.Sessions(new Session(group.state(), statement, blocker), count);
     Link end =
-        new StatementFlaws(database, seconds)
+        flaws(database)
             .of(statement)
             .filter(any -> group.state() == State.RUNNING)
             .map(Link.class::cast)

@@ -53,14 +53,12 @@ final class SlownessCauses {
     // Small places count only in a run that failed, and only if most requests were seen.
     boolean mayRank = !seconds.wereTolerated() && pause.isEmpty();
     found.removeIf(each -> !each.isDominant() && !(mayRank && accounting.unseenShare() < HALF));
-    List<Suspect> seen =
-        DatabaseFindings.addTo(largest(found), accounting.threads(), seconds, databases);
+    DatabaseFindings inDatabases = new DatabaseFindings(accounting.threads(), seconds, databases);
+    List<Suspect> seen = inDatabases.addTo(largest(found));
     places =
         seen.isEmpty() && mayRank
             ? largest(
-                databases.stream()
-                    .flatMap(each -> DatabaseFindings.asPlaces(each, seconds).stream())
-                    .toList())
+                databases.stream().flatMap(each -> inDatabases.asPlaces(each).stream()).toList())
             : seen.stream().limit(MAX_PLACES).toList();
   }
 

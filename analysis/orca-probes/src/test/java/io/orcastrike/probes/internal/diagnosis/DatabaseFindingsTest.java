@@ -353,10 +353,8 @@ class DatabaseFindingsTest {
             .requests(1_000)
             .waited(1_000)
             .build();
-    return DatabaseFindings.addTo(List.of(others), new Threads(), slow(slot), List.of(database))
-        .stream()
-        .map(each -> each.finding())
-        .toList();
+    return new DatabaseFindings(new Threads(), slow(slot), List.of(database))
+        .addTo(List.of(others)).stream().map(each -> each.finding()).toList();
   }
 
   private static Suspect suspect(Kind kind, String resource) {
