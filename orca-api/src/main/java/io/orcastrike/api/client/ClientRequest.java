@@ -59,8 +59,8 @@ public interface ClientRequest {
   /**
    * Runs what causes the message of a running {@linkplain #asWait wait}; any thread may call it.
    * Steps of the action are requests of their own, and their time also counts for the wait. If the
-   * action runs a step and throws, and {@link #run} passes that exception on, the wait is not
-   * recorded.
+   * action runs a step and throws, and {@link #run} fails, the wait is not recorded. If {@code run}
+   * fails while a step of the action is still running, that step fails in place of the wait.
    *
    * @return what the action returned
    * @throws Exception what the action threw

@@ -193,18 +193,17 @@ public final class Replies<K, V> implements AutoCloseable {
     return key;
   }
 
-  private Waiter register(@Nullable K key, Duration timeout) throws IOException {
+  private void register(Waiter waiter, @Nullable K key) throws IOException {
     synchronized (lock) {
       if (isClosed) {
         throw closed();
       }
-      Waiter waiter = new Waiter(timeout);
+      waiter.timeoutCause = listenerFailure;
       if (key == null) {
         keyless.add(waiter);
       } else {
         assign(waiter, key);
       }
-      return waiter;
     }
   }
 
@@ -218,19 +217,15 @@ public final class Replies<K, V> implements AutoCloseable {
     abandoned.remove(key);
   }
 
-  private V exchange(Iteration it, ClientRequest request, Waiter waiter, Callable<K> send)
+  private V exchange(Iteration it, ClientRequest request, Waiter waiter, Runnable sending)
       throws Exception {
-    FutureTask<Boolean> sending =
-        new FutureTask<>(() -> send(waiter, () -> request.trigger(send)), true);
     try {
       sender.execute(sending);
       if (!waiter.done.await(waiter.timeoutNanos, TimeUnit.NANOSECONDS)) {
         waiter.timeOut();
       }
     } finally {
-      if (!release(waiter)) {
-        sending.cancel(sender.equals(OWN_THREAD));
-      }
+      release(waiter);
     }
     Arrival<V> arrival = waiter.outcome();
     request.arrived(Duration.ofNanos(clock.getAsLong() - arrival.nanos()));
@@ -269,8 +264,7 @@ public final class Replies<K, V> implements AutoCloseable {
     }
   }
 
-  /** Ends a wait, and tells whether its sending has finished. */
-  private boolean release(Waiter waiter) {
+  private void release(Waiter waiter) {
     synchronized (lock) {
       K key = waiter.key;
       if (key == null) {
@@ -280,7 +274,6 @@ public final class Replies<K, V> implements AutoCloseable {
         waiting.remove(key);
         remember(waiter.arrival == null && !waiter.hadLateReply ? abandoned : answered, key);
       }
-      return waiter.isSent;
     }
   }
 
@@ -353,7 +346,8 @@ public final class Replies<K, V> implements AutoCloseable {
     }
 
     /**
-     * Replaces the default timeout of 30 s. It covers sending and waiting together.
+     * Replaces the default timeout of 30 s. It covers sending and waiting together. If it ends
+     * during a step of a trigger, such as an HTTP call, that step fails and no wait is recorded.
      *
      * @param limit 1 ms to 1 day
      */
@@ -413,7 +407,20 @@ public final class Replies<K, V> implements AutoCloseable {
             return last.call();
           };
       ClientRequest request = ClientIteration.of(it).request(step).timeout(timeout).asWait();
-      return request.run(() -> exchange(it, request, register(key, timeout), send));
+      Waiter waiter = new Waiter(timeout);
+      FutureTask<Boolean> sending =
+          new FutureTask<>(() -> send(waiter, () -> request.trigger(send)), true);
+      try {
+        return request.run(
+            () -> {
+              register(waiter, key);
+              return exchange(it, request, waiter, sending);
+            });
+      } finally {
+        if (!waiter.isSent) { // only now, or the trigger would be recorded as interrupted
+          sending.cancel(sender.equals(OWN_THREAD));
+        }
+      }
     }
   }
 
@@ -434,8 +441,8 @@ public final class Replies<K, V> implements AutoCloseable {
     @Nullable K key;
     @Nullable Arrival<V> arrival;
     @Nullable Throwable failure;
-    @Nullable Throwable timeoutCause = listenerFailure;
-    boolean isSent;
+    @Nullable Throwable timeoutCause;
+    volatile boolean isSent;
     boolean hadLateReply;
 
     Waiter(Duration timeout) {
@@ -477,7 +484,7 @@ public final class Replies<K, V> implements AutoCloseable {
 
     private String whyTimedOut() {
       String time = Formats.duration(Duration.ofNanos(timeoutNanos));
-      if (timeoutCause != null) {
+      if (isSent && timeoutCause != null) {
         return "no reply in %s within %s, after the listener failed".formatted(name, time);
       }
       // Behind a backlog, most requests are still sent, but too late for their reply.

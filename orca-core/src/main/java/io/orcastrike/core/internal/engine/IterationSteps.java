@@ -17,6 +17,7 @@ import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -150,6 +151,11 @@ final class IterationSteps {
 
   private void recordStep(String name, StepRecorder.Mark mark, @Nullable Throwable thrown) {
     Call call = mark.call(thrown, now());
+    if (!mark.claim(thrown != null)) {
+      trail.leave(mark, call.end());
+      return;
+    }
+    boolean isInTrigger = thrown != null && !state.hasEnded() && failTrigger(mark, thrown);
     listener.stepEnded(name, call.took(), call.failure(), mark);
     if (state.hasEnded()) {
       if (state.hasReturned()) {
@@ -157,13 +163,26 @@ final class IterationSteps {
       }
       return;
     }
-    if (mark.failedInTrigger(thrown)) {
+    if (isInTrigger || mark.failedInTrigger(thrown)) {
       trail.leave(mark, call.end());
       return;
     }
     record(mark, call);
     trail.end(mark, call);
     recordError(mark.step(), thrown);
+  }
+
+  /** Fails the steps that the trigger of a failed wait is still in, and tells whether it has any. */
+  private boolean failTrigger(StepRecorder.Mark wait, Throwable failure) {
+    List<StepRecorder.Mark> open = trail.openInTrigger(wait);
+    for (StepRecorder.Mark mark : open) {
+      Call call = mark.call(failure, now());
+      StepRecorder.Report report = mark.report();
+      if (recordOnce(mark, call)) {
+        listener.requestRecorded(mark.step().name(), call.took(), failure, report);
+      }
+    }
+    return !open.isEmpty();
   }
 
   private void defer(
@@ -222,7 +241,7 @@ final class IterationSteps {
       trail.leave(mark, now());
     }
     if (!state.hasEnded() && (isResumed || takeDeferred(mark))) {
-      recordDeferred(mark, call);
+      recordOnce(mark, call);
     }
   }
 
@@ -233,16 +252,21 @@ final class IterationSteps {
       left.forEach(
           (mark, run) -> {
             if (takeDeferred(mark) && run.outcome() != IterationOutcome.INTERRUPTED) {
-              recordDeferred(mark, run);
+              recordOnce(mark, run);
             }
           });
     }
   }
 
-  private void recordDeferred(StepRecorder.Mark mark, Call call) {
+  /** Records a step that the calling thread need not be in, unless another thread has. */
+  private boolean recordOnce(StepRecorder.Mark mark, Call call) {
+    if (!mark.claim(call.failure() != null)) {
+      return false;
+    }
     record(mark, call);
     trail.keep(mark, call);
     recordError(mark.step(), call.failure());
+    return true;
   }
 
   /** Records a call of a request or a group. */

@@ -81,13 +81,15 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
     if (running == null) {
       return action.call();
     }
+    running.triggerBegan();
+    boolean hasFailed = false;
     try {
       return action.call();
     } catch (Exception | AssertionError e) {
-      running.triggerFailed(e);
+      hasFailed = true;
       throw e;
     } finally {
-      running.triggered(steps.now());
+      running.triggerEnded(steps.now(), hasFailed);
     }
   }
 

@@ -106,7 +106,12 @@ public final class StepRecorder {
   private static final class Trigger {
     volatile boolean hasSteps;
     volatile long tookNanos;
-    volatile @Nullable Throwable failure;
+
+    /** Null unless it is running. */
+    volatile @Nullable Thread thread;
+
+    /** Whether it ran a step and threw; until it has ended, whether its last step failed. */
+    volatile boolean hasFailed;
   }
 
   /** A step that began. */
@@ -128,6 +133,7 @@ public final class StepRecorder {
     private boolean isPhase;
     private boolean isPoll;
     private boolean hasEnded;
+    private boolean isClaimed;
     private volatile boolean isGroup;
 
     /** When it last made progress, counted from its beginning. */
@@ -173,28 +179,46 @@ public final class StepRecorder {
       return isGroup;
     }
 
-    /** Notes that the trigger of this wait has ended. */
-    public void triggered(long nanos) {
-      if (trigger != null && trigger.hasSteps) {
+    /** Notes that the calling thread runs the trigger of this wait. */
+    public void triggerBegan() {
+      if (trigger != null) {
+        trigger.thread = Thread.currentThread();
+      }
+    }
+
+    /**
+     * Notes that the trigger of this wait has ended. If it failed without a step of its own, that
+     * is the wait's failure.
+     */
+    public void triggerEnded(long nanos, boolean hasFailed) {
+      if (trigger == null) {
+        return;
+      }
+      if (trigger.hasSteps) {
         trigger.tookNanos = timeUntil(nanos);
+        trigger.hasFailed = hasFailed;
       }
+      trigger.thread = null;
     }
 
-    /**
-     * Notes what the trigger of this wait threw. Without a step of its own, that is the wait's
-     * failure.
-     */
-    public void triggerFailed(Throwable failure) {
-      if (trigger != null && trigger.hasSteps) {
-        trigger.failure = failure;
-      }
-    }
-
-    /**
-     * Tells whether it is a wait that ends with the failure of its trigger, and so does not count.
-     */
+    /** Tells whether it is a wait that ends after its trigger failed, and so does not count. */
     public boolean failedInTrigger(@Nullable Throwable thrown) {
-      return trigger != null && thrown != null && thrown.equals(trigger.failure);
+      return trigger != null && thrown != null && trigger.hasFailed;
+    }
+
+    /**
+     * Makes the caller the one to record this step, unless another thread already is. A wait and
+     * its trigger can time out at the same moment.
+     */
+    public synchronized boolean claim(boolean hasFailed) {
+      if (isClaimed) {
+        return false;
+      }
+      isClaimed = true;
+      if (outer != null && outer.trigger != null && outer.trigger.thread != null) {
+        outer.trigger.hasFailed = hasFailed;
+      }
+      return true;
     }
 
     /** Returns what is known about the answer to its call. */
@@ -342,8 +366,8 @@ public final class StepRecorder {
 
     private final SlowestSteps ended = new SlowestSteps();
 
-    synchronized @Nullable Mark open() {
-      return open.get(Thread.currentThread());
+    synchronized @Nullable Mark openOn(Thread thread) {
+      return open.get(thread);
     }
 
     synchronized void open(@Nullable Mark mark) {
@@ -553,7 +577,19 @@ public final class StepRecorder {
 
   /** Returns the calling thread's innermost open step, if any. */
   public @Nullable Mark open() {
-    return isOwner() ? open : others().open();
+    return isOwner() ? open : others().openOn(Thread.currentThread());
+  }
+
+  /** Returns the steps that a wait's trigger has open on another thread, the innermost first. */
+  public List<Mark> openInTrigger(Mark wait) {
+    Thread thread = wait.trigger == null ? null : wait.trigger.thread;
+    List<Mark> steps = new ArrayList<>(0);
+    if (thread != null) {
+      for (Mark mark = others().openOn(thread); mark != null; mark = mark.around) {
+        steps.add(mark);
+      }
+    }
+    return steps;
   }
 
   private void open(@Nullable Mark mark) {

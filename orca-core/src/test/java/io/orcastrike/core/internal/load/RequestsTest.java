@@ -8,6 +8,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -34,11 +35,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a drone counts as a request, and with which time. */
 @Timeout(30)
@@ -477,6 +483,96 @@ class RequestsTest {
     Stats run = once(it -> confirm(it, RequestsTest::refuse));
 
     assertThat(outcomes(run.step("confirmed"))).containsExactly(0L, 1L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void failsTheRequestOfATriggerThatHangsInPlaceOfItsWait(boolean failsLater) {
+    Stats run =
+        once(
+            it ->
+                timeOutIn(
+                    it,
+                    hang ->
+                        it.step(
+                            "checkout",
+                            () -> it.step("order", () -> hang.call() && failsLater && refuse()))));
+
+    assertThat(outcomes(run)).containsExactly(0L, 1L);
+    assertThat(run.step("order").timeouts()).isEqualTo(1);
+    assertThat(outcomes(run.step("checkout"))).containsExactly(0L, 1L);
+    assertThat(run.step("confirmed").count()).isZero();
+  }
+
+  @Test
+  void recordsNoWaitThatTimesOutJustAsItsTriggerFails() {
+    Stats run =
+        once(
+            it ->
+                timeOutIn(
+                    it,
+                    hang -> {
+                      try {
+                        return it.step("order", () -> refuse());
+                      } finally {
+                        hang.call();
+                      }
+                    }));
+
+    assertThat(outcomes(run)).containsExactly(0L, 1L);
+    assertThat(run.step("order").failed()).isEqualTo(1);
+  }
+
+  @Test
+  void failsAWaitWhoseTriggerHangsOutsideAStep() {
+    Stats run = once(it -> timeOutIn(it, hang -> it.step("order", () -> take(40)) && hang.call()));
+
+    assertThat(outcomes(run.step("order"))).containsExactly(1L, 0L);
+    assertThat(outcomes(run.step("confirmed"))).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void failsAWaitWhoseTriggerGotOverAFailure() {
+    Stats run =
+        once(
+            it -> {
+              ClientRequest wait = ClientIteration.of(it).request("confirmed").asWait();
+              wait.run(
+                  () -> {
+                    wait.trigger(() -> catchThrowable(() -> it.step("order", () -> refuse())));
+                    throw new TimeoutException();
+                  });
+            });
+
+    assertThat(outcomes(run.step("confirmed"))).containsExactly(0L, 1L);
+  }
+
+  private interface HangingTrigger {
+    boolean run(Callable<Boolean> hang) throws Exception;
+  }
+
+  /** Lets a wait time out while its trigger hangs on another thread, which then goes on. */
+  private static void timeOutIn(Iteration it, HangingTrigger trigger) throws Exception {
+    CountDownLatch hangs = new CountDownLatch(1);
+    CountDownLatch timedOut = new CountDownLatch(1);
+    Callable<Boolean> hang =
+        () -> {
+          hangs.countDown();
+          return timedOut.await(20, TimeUnit.SECONDS);
+        };
+    ClientRequest wait = ClientIteration.of(it).request("confirmed").asWait();
+    try (ExecutorService sender = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        wait.run(
+            () -> {
+              var unused = sender.submit(() -> wait.trigger(() -> trigger.run(hang)));
+              hangs.await();
+              throw new TimeoutException();
+            });
+      } finally {
+        timedOut.countDown();
+      }
+    }
   }
 
   private static boolean refuse() throws IOException {
