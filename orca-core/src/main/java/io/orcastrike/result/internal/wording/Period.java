@@ -135,16 +135,22 @@ public record Period(
     return from.isEmpty() && until.isEmpty() && bursts.isEmpty();
   }
 
-  /** Returns the second after which every request failed, if that is what this period was. */
+  /**
+   * Returns the second after which every request failed, if that is what this period was. The load
+   * must have gone on after it, since the last requests to end are timeouts in any case.
+   */
   Optional<Duration> outage(RunReport report) {
-    if (from.isEmpty() || until.isPresent() || isNear(from.get(), loadEnd(report))) {
+    if (from.isEmpty() || until.isPresent()) {
       return Optional.empty();
     }
     long failed = 0;
     for (Interval each : report.timeline().reversed()) {
       if (each.succeededRequests() > 0 || !each.requestTimesMicros().isEmpty()) {
-        return failed > 0 && each.fromSecond() <= from.get().plus(SLACK).toSeconds()
-            ? Optional.of(Duration.ofSeconds(Math.max(from.get().toSeconds(), each.toSecond() - 1)))
+        Duration since = Duration.ofSeconds(Math.max(from.get().toSeconds(), each.toSecond() - 1));
+        return failed > 0
+                && each.fromSecond() <= from.get().plus(SLACK).toSeconds()
+                && since.plus(SLACK).compareTo(loadEnd(report)) < 0
+            ? Optional.of(since)
             : Optional.empty();
       }
       failed += each.failedRequests();
