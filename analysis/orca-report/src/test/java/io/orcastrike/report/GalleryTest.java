@@ -23,8 +23,10 @@ import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.Holds;
+import io.orcastrike.api.internal.ReplyTimeoutException;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.result.Answer;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Launch;
@@ -856,6 +858,60 @@ class GalleryTest {
         .threshold(p95().below(ofMillis(500)));
 
     assertAnswer("failed-slow-wait", report());
+  }
+
+  /** Only timeouts follow the load, which is no outage. Nor is a lost message a slow one. */
+  @Test
+  void failsOnLostMessages() throws Exception {
+    plan.load("buyers", LoadProfile.arrivalRate(perSecond(10)).hold(ofSeconds(10)))
+        .scenario("buy", it -> confirm(it, it.number() % 5 == 0 ? Long.MAX_VALUE : 20));
+
+    assertAnswer("failed-lost-messages", report());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backlog, let Orca watch its threads, true",
+    "stuck, let Orca watch its threads, true",
+    "silent, answers in time without load, false"
+  })
+  void callsMissingMessagesSlowOnlyWithEvidence(String listener, String next, boolean isSlow)
+      throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it ->
+                confirm(
+                    it,
+                    switch (listener) {
+                      case "backlog" -> run.millis() / 2;
+                      case "stuck" -> run.millis() < 10_000 ? 20 : Long.MAX_VALUE;
+                      default -> Long.MAX_VALUE;
+                    }));
+
+    Answer answer = report().build().answer();
+
+    assertThat(answer.next().toString()).contains(next);
+    assertThat(answer.cause().toString().contains("slow")).isEqualTo(isSlow);
+  }
+
+  /** Places an order, and waits at most 6 s for a confirmation that follows it by some time. */
+  private void confirm(Iteration it, long millis) throws Exception {
+    ClientIteration.of(it)
+        .request("confirmed")
+        .timeout(ofSeconds(6))
+        .asWait()
+        .run(
+            () -> {
+              call(it, "order", 40);
+              run.sleep(Math.min(millis, 5_960));
+              if (millis < 5_960) {
+                return "confirmed";
+              }
+              var timeout = new ReplyTimeoutException("no reply in confirmations within 6 s");
+              timeout.setStackTrace(new StackTraceElement[0]);
+              throw timeout;
+            });
   }
 
   @Test

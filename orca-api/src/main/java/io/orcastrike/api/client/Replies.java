@@ -9,6 +9,7 @@ import io.orcastrike.api.Wait;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.ReplyTimeoutException;
 import io.orcastrike.api.internal.WaitTimes;
 import java.io.IOException;
 import java.time.Duration;
@@ -478,24 +479,28 @@ public final class Replies<K, V> implements AutoCloseable {
 
     void timeOut() {
       synchronized (lock) {
-        fail(new TimeoutException(whyTimedOut()).initCause(timeoutCause));
+        fail(whyTimedOut().initCause(timeoutCause));
       }
     }
 
-    private String whyTimedOut() {
+    private TimeoutException whyTimedOut() {
       String time = Formats.duration(Duration.ofNanos(timeoutNanos));
       if (isSent && timeoutCause != null) {
-        return "no reply in %s within %s, after the listener failed".formatted(name, time);
+        return new TimeoutException("no reply in %s within %s, after the listener failed".formatted(name, time));
       }
       // Behind a backlog, most requests are still sent, but too late for their reply.
       if (queuedNanos > timeoutNanos / 2) {
-        return "the request for %s spent most of its %s in the sender's own queue; unless sending is stuck, give the executor of Replies more threads"
-            .formatted(name, time);
+        return new TimeoutException("the request for %s spent most of its %s in the sender's own queue; unless sending is stuck, give the executor of Replies more threads"
+            .formatted(name, time));
       }
       if (!isSent) {
-        return "sending the request for %s did not finish within %s; check the service or broker that receives it"
-            .formatted(name, time);
+        return new TimeoutException("sending the request for %s did not finish within %s; check the service or broker that receives it"
+            .formatted(name, time));
       }
+      return new ReplyTimeoutException(whyNoReply(time));
+    }
+
+    private String whyNoReply(String time) {
       String missing = "no reply with key %s in %s within %s".formatted(key, name, time);
       if (hasMatched) { // unknown keys are then those of other drones or clients
         return missing + "; other requests got their replies, so this one is late or lost";

@@ -10,6 +10,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.internal.ReplyTimeoutException;
 import io.orcastrike.core.Orca;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.FakeDrone;
@@ -107,6 +108,7 @@ class RepliesTest {
   @Test
   void countsLateDuplicateAndUnknownRepliesApart() throws Exception {
     assertThat(timeoutAfter(() -> {}))
+        .isInstanceOf(ReplyTimeoutException.class)
         .hasMessageStartingWith("no reply with key a in replies within 20 ms");
     for (String key : new String[] {"a", "a", "a", "b", "c", null}) {
       direct.deliver(key, "old");
@@ -159,6 +161,40 @@ class RepliesTest {
     assertThatThrownBy(() -> blocked.step(it, "order").timeout(SHORT).after(stuck).await("a"))
         .isInstanceOf(TimeoutException.class)
         .hasMessageStartingWith("sending the request for replies did not finish within 20 ms");
+  }
+
+  @Test
+  void failsOnlyTheStepInWhichSendingBlocks() throws Exception {
+    CountDownLatch begun = new CountDownLatch(1);
+    Executor prompt =
+        task -> {
+          threads.execute(task);
+          assertThatCode(begun::await).doesNotThrowAnyException();
+        };
+    Iteration.Action stuck =
+        () -> {
+          begun.countDown();
+          new CountDownLatch(1).await();
+        };
+    var blocked = sendingWith(prompt);
+    blocked.listenerFailed(new IOException("unrelated"));
+    Scenario body =
+        real ->
+            blocked
+                .step(real, "confirmed")
+                .timeout(SHORT)
+                .after(() -> real.step("order", stuck))
+                .await("a");
+    Plan plan =
+        Plan.named("orders").load("one", LoadProfile.iterations(1)).scenario("buy", body).build();
+
+    RunReport report = Orca.test(() -> parameters -> plan).maxLag(LONG).start().await();
+
+    assertThat(report.measured().count()).isEqualTo(1);
+    assertThat(report.measured().step("order").timeouts()).isEqualTo(1);
+    assertThat(report.errors())
+        .singleElement()
+        .matches(error -> error.message().contains("did not finish within 20 ms"));
   }
 
   @Test

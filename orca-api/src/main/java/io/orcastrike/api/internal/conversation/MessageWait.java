@@ -5,7 +5,6 @@ import io.orcastrike.api.Wait;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
-import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.WaitTimes;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -156,26 +154,5 @@ public class MessageWait<M> implements Wait<M> {
       throw state.failure();
     }
     return match;
-  }
-
-  private static final class WaitTimeoutException extends TimeoutException
-      implements ResponseDetails {
-    private static final long serialVersionUID = 1;
-    private final String last;
-
-    WaitTimeoutException(String message, String last) {
-      super(message);
-      this.last = last;
-    }
-
-    @Override
-    public int status() {
-      return 0;
-    }
-
-    @Override
-    public String responseText() {
-      return last;
-    }
   }
 }

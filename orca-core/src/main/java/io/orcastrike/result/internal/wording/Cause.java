@@ -20,6 +20,7 @@ import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class Cause {
   private static final int MAX_ERRORS = 2;
   private static final int MAX_QUOTE = 400;
+  private static final String ANSWERS_WITHOUT_LOAD = "see whether the service answers in time without load";
 
   /** After a longer slow start, a measured cause is likelier than a cold service. */
   private static final Duration MAX_COLD_START = Duration.ofMinutes(1);
@@ -130,14 +132,14 @@ public final class Cause {
   }
 
   /**
-   * Timeouts are slow responses, and so are late errors if a finding may explain them. A low
-   * throughput is one too, unless errors or the plan explain it.
+   * Timeouts are slow responses, unless a message may have been lost. So are late errors if a
+   * finding may explain them, and a low throughput unless errors or the plan explain it.
    */
   private boolean isSlow() {
     if (!findings(report).isEmpty() && errors().stream().limit(1).anyMatch(failures::cameLate)) {
       return true;
     }
-    if (fellBehind || (hasErrors() && failures.mostlyTimedOut() && !failures.neverSucceeded())) {
+    if (fellBehind || (hasErrors() && failures.mostlyTimedOut() && !failures.neverSucceeded() && lostMessages().isEmpty())) {
       return true;
     }
     return failed.stream()
@@ -147,6 +149,11 @@ public final class Cause {
                     || (each.limit().kind() == Threshold.Kind.THROUGHPUT
                         && !hasErrors()
                         && !needsMoreArrivals(each.worst())));
+  }
+
+  /** Returns the commonest error, if it is of messages that may have been lost. */
+  private Optional<ErrorGroup> lostMessages() {
+    return errors().stream().findFirst().filter(failures::mayBeLostMessage);
   }
 
   /**
@@ -418,10 +425,13 @@ public final class Cause {
       return NextSteps.say("check the address in the test, and that the service is running");
     }
     if (failures.neverSucceeded() && failures.mostlyTimedOut()) { // as behind a firewall
-      return steps.once("see whether the service answers in time without load");
+      return steps.once(ANSWERS_WITHOUT_LOAD);
     }
     if (failures.mostlyTimedOut()) {
-      return againstSlowness(worst);
+      return lostMessages()
+          .filter(any -> !isSlow())
+          .map(this::againstLoss)
+          .orElseGet(() -> againstSlowness(worst));
     }
     Optional<ErrorGroup> commonest = errors().stream().findFirst();
     int status = commonest.map(each -> each.key().status()).orElse(0);
@@ -447,6 +457,17 @@ public final class Cause {
                               "compare what the test expects with what the service sent")
                           : steps.readLog(since));
     };
+  }
+
+  /** The first message went missing one timeout before its wait failed. */
+  private List<Line> againstLoss(ErrorGroup error) {
+    Stats wait = failures.requestOf(error);
+    if (wait.succeeded() == 0) {
+      return steps.once(ANSWERS_WITHOUT_LOAD);
+    }
+    Duration timeout = Duration.of(wait.failureTimesMicros().max().orElse(0), ChronoUnit.MICROS);
+    Duration since = error.firstAt().minus(timeout);
+    return steps.readLog(since.isNegative() ? Duration.ZERO : since);
   }
 
   private Optional<Duration> slowOnlyUntil(Breach worst) {

@@ -1,7 +1,9 @@
 package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
+import io.orcastrike.api.internal.ReplyTimeoutException;
 import io.orcastrike.api.internal.UserLeftException;
+import io.orcastrike.api.internal.conversation.WaitTimeoutException;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
@@ -22,6 +24,9 @@ public record Failures(RunReport report) {
           ConnectException.class.getName(),
           NoRouteToHostException.class.getName(),
           UnknownHostException.class.getName());
+
+  private static final Set<String> NO_MESSAGE =
+      Set.of(ReplyTimeoutException.class.getName(), WaitTimeoutException.class.getName());
 
   /** A service hardly gives up waiting any sooner. */
   private static final long LATE_MICROS = 250_000;
@@ -100,10 +105,27 @@ public record Failures(RunReport report) {
    * since it may be slow by design.
    */
   boolean cameLate(ErrorGroup error) {
-    Stats scenario = report.measured().scenario(error.key().scenario());
-    Stats request = error.key().step().isEmpty() ? scenario : scenario.step(error.key().step());
+    Stats request = requestOf(error);
     long best = request.timesMicros().percentile(10).orElse(0);
     return request.failureTimesMicros().percentile(50).orElse(0) >= Math.max(LATE_MICROS, 3 * best);
+  }
+
+  /**
+   * Tells whether an error is a wait's timeout, and nothing shows that the message was late rather
+   * than lost. Behind a backlog, some messages take over half the timeout. If messages stop
+   * for good, a listener may be stuck.
+   */
+  boolean mayBeLostMessage(ErrorGroup error) {
+    Stats wait = requestOf(error);
+    return NO_MESSAGE.contains(error.key().type())
+        && 2 * wait.timesMicros().max().orElse(0) < wait.failureTimesMicros().max().orElse(0)
+        && Stream.concat(report.faults().stream(), report.thresholds().stream().flatMap(each -> each.faults().stream()))
+            .noneMatch(Fault.Hang.class::isInstance);
+  }
+
+  Stats requestOf(ErrorGroup error) {
+    Stats scenario = report.measured().scenario(error.key().scenario());
+    return error.key().step().isEmpty() ? scenario : scenario.step(error.key().step());
   }
 
   boolean mostlyTimedOut() {
