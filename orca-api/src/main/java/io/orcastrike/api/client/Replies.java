@@ -486,16 +486,19 @@ public final class Replies<K, V> implements AutoCloseable {
     private TimeoutException whyTimedOut() {
       String time = Formats.duration(Duration.ofNanos(timeoutNanos));
       if (isSent && timeoutCause != null) {
-        return new TimeoutException("no reply in %s within %s, after the listener failed".formatted(name, time));
+        return new TimeoutException(
+            "no reply in %s within %s, after the listener failed".formatted(name, time));
       }
       // Behind a backlog, most requests are still sent, but too late for their reply.
       if (queuedNanos > timeoutNanos / 2) {
-        return new TimeoutException("the request for %s spent most of its %s in the sender's own queue; unless sending is stuck, give the executor of Replies more threads"
-            .formatted(name, time));
+        return new TimeoutException(
+            "the request for %s spent most of its %s in the sender's own queue; unless sending is stuck, give the executor of Replies more threads"
+                .formatted(name, time));
       }
       if (!isSent) {
-        return new TimeoutException("sending the request for %s did not finish within %s; check the service or broker that receives it"
-            .formatted(name, time));
+        return new TimeoutException(
+            "sending the request for %s did not finish within %s; check the service or broker that receives it"
+                .formatted(name, time));
       }
       return new ReplyTimeoutException(whyNoReply(time));
     }

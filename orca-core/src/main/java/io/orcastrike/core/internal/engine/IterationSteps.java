@@ -172,7 +172,9 @@ final class IterationSteps {
     recordError(mark.step(), thrown);
   }
 
-  /** Fails the steps that the trigger of a failed wait is still in, and tells whether it has any. */
+  /**
+   * Fails the steps that the trigger of a failed wait is still in, and tells whether it has any.
+   */
   private boolean failTrigger(StepRecorder.Mark wait, Throwable failure) {
     List<StepRecorder.Mark> open = trail.openInTrigger(wait);
     for (StepRecorder.Mark mark : open) {

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class Cause {
   private static final int MAX_ERRORS = 2;
   private static final int MAX_QUOTE = 400;
-  private static final String ANSWERS_WITHOUT_LOAD = "see whether the service answers in time without load";
+  private static final String ANSWERS_WITHOUT_LOAD =
+      "see whether the service answers in time without load";
 
   /** After a longer slow start, a measured cause is likelier than a cold service. */
   private static final Duration MAX_COLD_START = Duration.ofMinutes(1);
@@ -139,7 +140,11 @@ public final class Cause {
     if (!findings(report).isEmpty() && errors().stream().limit(1).anyMatch(failures::cameLate)) {
       return true;
     }
-    if (fellBehind || (hasErrors() && failures.mostlyTimedOut() && !failures.neverSucceeded() && lostMessages().isEmpty())) {
+    if (fellBehind
+        || (hasErrors()
+            && failures.mostlyTimedOut()
+            && !failures.neverSucceeded()
+            && lostMessages().isEmpty())) {
       return true;
     }
     return failed.stream()

@@ -112,14 +112,16 @@ public record Failures(RunReport report) {
 
   /**
    * Tells whether an error is a wait's timeout, and nothing shows that the message was late rather
-   * than lost. Behind a backlog, some messages take over half the timeout. If messages stop
-   * for good, a listener may be stuck.
+   * than lost. Behind a backlog, some messages take over half the timeout. If messages stop for
+   * good, a listener may be stuck.
    */
   boolean mayBeLostMessage(ErrorGroup error) {
     Stats wait = requestOf(error);
     return NO_MESSAGE.contains(error.key().type())
         && 2 * wait.timesMicros().max().orElse(0) < wait.failureTimesMicros().max().orElse(0)
-        && Stream.concat(report.faults().stream(), report.thresholds().stream().flatMap(each -> each.faults().stream()))
+        && Stream.concat(
+                report.faults().stream(),
+                report.thresholds().stream().flatMap(each -> each.faults().stream()))
             .noneMatch(Fault.Hang.class::isInstance);
   }
 
