@@ -19,7 +19,6 @@ module io.orcastrike.api {
       io.orcastrike.report,
       io.orcastrike.testkit;
   exports io.orcastrike.api.internal.conversation to
-      io.orcastrike.core,
       io.orcastrike.grpc,
       io.orcastrike.http,
       io.orcastrike.http.websocket;

@@ -23,7 +23,7 @@ import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.Holds;
-import io.orcastrike.api.internal.ReplyTimeoutException;
+import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.result.Answer;
@@ -908,7 +908,7 @@ class GalleryTest {
               if (millis < 5_960) {
                 return "confirmed";
               }
-              var timeout = new ReplyTimeoutException("no reply in confirmations within 6 s");
+              var timeout = new WaitTimeoutException("no reply in confirmations within 6 s", "");
               timeout.setStackTrace(new StackTraceElement[0]);
               throw timeout;
             });

@@ -9,7 +9,7 @@ import io.orcastrike.api.Wait;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.ReplyTimeoutException;
+import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.api.internal.WaitTimes;
 import java.io.IOException;
 import java.time.Duration;
@@ -500,7 +500,7 @@ public final class Replies<K, V> implements AutoCloseable {
             "sending the request for %s did not finish within %s; check the service or broker that receives it"
                 .formatted(name, time));
       }
-      return new ReplyTimeoutException(whyNoReply(time));
+      return new WaitTimeoutException(whyNoReply(time), "");
     }
 
     private String whyNoReply(String time) {

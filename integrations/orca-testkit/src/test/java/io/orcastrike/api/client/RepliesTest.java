@@ -10,7 +10,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
-import io.orcastrike.api.internal.ReplyTimeoutException;
+import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.core.Orca;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.FakeDrone;
@@ -108,7 +108,7 @@ class RepliesTest {
   @Test
   void countsLateDuplicateAndUnknownRepliesApart() throws Exception {
     assertThat(timeoutAfter(() -> {}))
-        .isInstanceOf(ReplyTimeoutException.class)
+        .isInstanceOf(WaitTimeoutException.class)
         .hasMessageStartingWith("no reply with key a in replies within 20 ms");
     for (String key : new String[] {"a", "a", "a", "b", "c", null}) {
       direct.deliver(key, "old");

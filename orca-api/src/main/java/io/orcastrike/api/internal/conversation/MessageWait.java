@@ -7,6 +7,7 @@ import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;

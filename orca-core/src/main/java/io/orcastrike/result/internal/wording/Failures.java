@@ -1,9 +1,8 @@
 package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
-import io.orcastrike.api.internal.ReplyTimeoutException;
 import io.orcastrike.api.internal.UserLeftException;
-import io.orcastrike.api.internal.conversation.WaitTimeoutException;
+import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
@@ -24,9 +23,6 @@ public record Failures(RunReport report) {
           ConnectException.class.getName(),
           NoRouteToHostException.class.getName(),
           UnknownHostException.class.getName());
-
-  private static final Set<String> NO_MESSAGE =
-      Set.of(ReplyTimeoutException.class.getName(), WaitTimeoutException.class.getName());
 
   /** A service hardly gives up waiting any sooner. */
   private static final long LATE_MICROS = 250_000;
@@ -117,7 +113,7 @@ public record Failures(RunReport report) {
    */
   boolean mayBeLostMessage(ErrorGroup error) {
     Stats wait = requestOf(error);
-    return NO_MESSAGE.contains(error.key().type())
+    return error.key().type().equals(WaitTimeoutException.class.getName())
         && 2 * wait.timesMicros().max().orElse(0) < wait.failureTimesMicros().max().orElse(0)
         && Stream.concat(
                 report.faults().stream(),

@@ -1,4 +1,4 @@
-package io.orcastrike.api.internal.conversation;
+package io.orcastrike.api.internal;
 
 import io.orcastrike.api.client.ResponseDetails;
 import java.util.concurrent.TimeoutException;
@@ -11,7 +11,8 @@ public final class WaitTimeoutException extends TimeoutException implements Resp
   private static final long serialVersionUID = 1;
   private final String last;
 
-  WaitTimeoutException(String message, String last) {
+  /** Takes the last message that did not match; empty if there was none. */
+  public WaitTimeoutException(String message, String last) {
     super(message);
     this.last = last;
   }
