@@ -247,7 +247,7 @@ public sealed interface Fault {
   /**
    * Iterations were cut off after their grace period. The counts include the warm-up.
    *
-   * @param hasConnections whether the scenario opens sockets or streams
+   * @param hasConnections whether the scenario opens sockets or streams, and reads no answer there
    */
   @Experimental
   record IterationsInterrupted(

@@ -42,7 +42,7 @@ final class Deferral implements DeferredRequest {
     Held request = held;
     if (request != null && steps.takeDeferred(request.mark())) {
       request.mark().timeout(TimeUnit.NANOSECONDS.convert(timeout));
-      steps.trail().reopen(request.mark(), steps.now());
+      steps.resumeDeferred(request.mark());
     }
   }
 
@@ -52,11 +52,12 @@ final class Deferral implements DeferredRequest {
     if (request == null) {
       return;
     }
-    if (!isIncomplete && request.mark().hasMovedOnBefore(steps.between(nanos, nanos, null).end())) {
+    long arrived = steps.between(nanos, nanos, null).end();
+    if (!isIncomplete && request.mark().hasMovedOnBefore(arrived)) {
       record();
     } else {
-      incomplete();
-      steps.deferAgain(request.mark(), request.run());
+      isIncomplete = true;
+      steps.partRead(request.mark(), request.run(), arrived);
     }
   }
 

@@ -28,9 +28,33 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
             .longestWaiting()
             .map(step -> ofStep(step, step.waitingSince()))
             .orElseGet(() -> new Result(outsideOfSteps(iteration, steps), null));
+    IterationSteps.Part part = steps.lastPart();
+    if (part != null && result.decision != Grace.Decision.STUCK) {
+      result = ofAnswer(part, result);
+    }
     return result.decision == Grace.Decision.STUCK
         ? result
         : trail.overduePoll(now).map(poll -> ofStep(poll, poll.begin())).orElse(result);
+  }
+
+  /**
+   * An answer that the scenario is reading is under way from its beginning, like any response, and
+   * also in the moments between two reads.
+   */
+  private Result ofAnswer(IterationSteps.Part part, Result otherwise) {
+    Mark answer = part.request();
+    boolean isAwaited = answer.equals(otherwise.step);
+    if (!isAwaited && now - part.read() >= Grace.MOMENT) {
+      return otherwise;
+    }
+    Grace.Decision decision =
+        grace.decideArriving(
+            sinceLoad,
+            now - answer.begin(),
+            (isAwaited ? now : part.arrived()) - answer.begin(),
+            answer.timeout(),
+            answer.step().longestSuccess());
+    return decision == Grace.Decision.INTERRUPT ? otherwise : new Result(decision, answer);
   }
 
   private Result ofStep(Mark step, long waitingSince) {

@@ -132,15 +132,24 @@ public final class IterationRun implements RunningIteration {
     GraceCheck.Result result = new GraceCheck(grace, now, sinceLoad).of(state, steps);
     switch (result.decision()) {
       case WAIT -> {}
-      case STUCK -> cutOff(now, () -> recordStuck(result.step(), new StuckException(), now));
+      case STUCK -> cutOff(now, () -> recordStuck(result.step(), stuck(result.step()), now));
       case INTERRUPT -> {
         // Read first: a loop that catches the interrupt asks again.
         OptionalLong lap = state.lapStart();
         if (cutOff(now) && !state.holds() && !isStopped && !workload.schedule().isTrial()) {
-          recorder.interrupted(Math.max(0, now - lap.orElse(state.start())), lap.isPresent());
+          recorder.interrupted(
+              Math.max(0, now - lap.orElse(state.start())),
+              lap.isPresent(),
+              steps.hasAwaitedAnswer());
         }
       }
     }
+  }
+
+  private static StuckException stuck(StepRecorder.@Nullable Mark step) {
+    return step == null || step.report().reply().status().isEmpty()
+        ? new StuckException()
+        : StuckException.ofUnfinishedResponse();
   }
 
   @Override

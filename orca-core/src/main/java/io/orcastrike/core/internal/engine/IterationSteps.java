@@ -45,6 +45,11 @@ final class IterationSteps {
   /** The deferred requests that no thread waits for. Null until the first, since few have any. */
   private volatile @Nullable Map<StepRecorder.Mark, Call> deferred;
 
+  /** The latest part that was read of a deferred request, until that request is recorded. */
+  private volatile @Nullable Part lastPart;
+
+  private volatile boolean hasAwaitedAnswer;
+
   /** When a step last failed. */
   private volatile OptionalLong failedAt = OptionalLong.empty();
 
@@ -60,6 +65,9 @@ final class IterationSteps {
 
   /** The trace id; empty if the iteration is not traced, and null until a client has asked. */
   private volatile @Nullable String trace;
+
+  /** When a part of a request's response arrived, and when the scenario read it. */
+  record Part(StepRecorder.Mark request, long arrived, long read) {}
 
   IterationSteps(
       IterationState state,
@@ -210,12 +218,31 @@ final class IterationSteps {
     deferred().replace(mark, interrupted(run));
   }
 
-  /** Ends the calling thread's wait for an incomplete request, if it has resumed that. */
-  void deferAgain(StepRecorder.Mark mark, Call run) {
+  /** Lets the calling thread wait for a deferred request that it has taken. */
+  void resumeDeferred(StepRecorder.Mark mark) {
+    hasAwaitedAnswer = true;
+    trail.reopen(mark, now());
+  }
+
+  /** Tells whether the iteration has waited for the rest of a stream that is an answer. */
+  boolean hasAwaitedAnswer() {
+    return hasAwaitedAnswer;
+  }
+
+  /** Marks a deferred request as incomplete, and ends the calling thread's wait for it, if any. */
+  void partRead(StepRecorder.Mark mark, Call run, long arrived) {
+    long now = now();
+    lastPart = new Part(mark, arrived, now);
     if (mark.equals(trail.open())) {
-      trail.leave(mark, now());
+      trail.leave(mark, now);
       deferred().put(mark, interrupted(run));
+    } else {
+      interruptIfLeft(mark, run);
     }
+  }
+
+  @Nullable Part lastPart() {
+    return lastPart;
   }
 
   private static Call interrupted(Call run) {
@@ -238,6 +265,10 @@ final class IterationSteps {
   /** Records a deferred request, which the calling thread may have resumed. */
   void endDeferred(StepRecorder.Mark mark, Call call) {
     listener.stepExtended(mark, call.took(), call.failure());
+    Part part = lastPart;
+    if (part != null && part.request().equals(mark)) {
+      lastPart = null;
+    }
     boolean isResumed = mark.equals(trail.open());
     if (isResumed) {
       trail.leave(mark, now());

@@ -199,6 +199,7 @@ final class MessageLimits {
     names.requireScenario(unfinished.workload(), unfinished.scenario());
     count("unfinished iterations", unfinished.stuck(), unfinished.interrupted());
     part("looping iterations", unfinished.looping(), unfinished.interrupted());
+    part("iterations with answers", unfinished.withAnswers(), unfinished.interrupted());
     totalTime("interruptedMicros", unfinished.interruptedMicros(), unfinished.interrupted());
   }
 

@@ -25,8 +25,11 @@ public record Grace(long period, long perRequest, long deadline, long firstAnswe
   /** How long arrivals get unless the plan or a maximum duration says otherwise. */
   public static final long JOURNEY = Duration.ofMinutes(10).toNanos();
 
-  /** Lets a client report its own timeout, and a failure reach the end of its iteration. */
-  private static final long MOMENT = Duration.ofSeconds(1).toNanos();
+  /**
+   * Lets a client report its own timeout, a failure reach the end of its iteration, and a scenario
+   * handle a part of an answer.
+   */
+  public static final long MOMENT = Duration.ofSeconds(1).toNanos();
 
   private static final long AFTER_STOP = Duration.ofSeconds(5).toNanos();
   private static final int OVERDUE = 3;
@@ -138,7 +141,7 @@ public record Grace(long period, long perRequest, long deadline, long firstAnswe
    * @param longestSuccess of its step; 0 if there was none
    */
   public Decision decide(long sinceLoad, long unanswered, long timeout, long longestSuccess) {
-    if (sinceLoad >= deadline && unanswered >= MOMENT && isOverdue(unanswered, longestSuccess)) {
+    if (sinceLoad >= deadline && looksLost(unanswered, longestSuccess)) {
       return Decision.STUCK;
     }
     if (deadline == 0) { // no request can take all of it, so its time before the end counts
@@ -151,5 +154,24 @@ public record Grace(long period, long perRequest, long deadline, long firstAnswe
     }
     boolean beganInTime = sinceLoad - unanswered <= period;
     return beganInTime && sinceLoad < deadline ? Decision.WAIT : Decision.INTERRUPT;
+  }
+
+  /**
+   * Decides about an iteration that is reading a response. That gets the time of any request, but
+   * it does not fail merely for outlasting a short grace period.
+   *
+   * @param age the time since the request began
+   * @param lasted how long the response is known to have lasted
+   */
+  public Decision decideArriving(
+      long sinceLoad, long age, long lasted, long timeout, long longestSuccess) {
+    if (sinceLoad < deadline) {
+      return decide(sinceLoad, age, timeout, longestSuccess);
+    }
+    return looksLost(lasted, longestSuccess) ? Decision.STUCK : Decision.INTERRUPT;
+  }
+
+  private static boolean looksLost(long lasted, long longestSuccess) {
+    return lasted >= MOMENT && isOverdue(lasted, longestSuccess);
   }
 }

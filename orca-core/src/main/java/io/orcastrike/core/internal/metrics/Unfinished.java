@@ -11,6 +11,7 @@ package io.orcastrike.core.internal.metrics;
  * @param interruptedMicros how long those had run in total, pauses included, each since its last
  *     call of {@code isActive()} or else since its start
  * @param looping how many of those had called {@code isActive()}
+ * @param withAnswers how many of those had waited for a streamed answer
  */
 public record Unfinished(
     String workload,
@@ -18,7 +19,8 @@ public record Unfinished(
     long stuck,
     long interrupted,
     long interruptedMicros,
-    long looping) {
+    long looping,
+    long withAnswers) {
   /** Returns the sum of both counts of a scenario. */
   public Unfinished plus(Unfinished other) {
     return new Unfinished(
@@ -27,6 +29,7 @@ public record Unfinished(
         stuck + other.stuck,
         interrupted + other.interrupted,
         interruptedMicros + other.interruptedMicros,
-        looping + other.looping);
+        looping + other.looping,
+        withAnswers + other.withAnswers);
   }
 }

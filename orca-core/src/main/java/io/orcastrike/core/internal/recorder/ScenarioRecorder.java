@@ -147,7 +147,7 @@ public final class ScenarioRecorder {
 
   /** Counts an iteration as {@linkplain Unfinished#stuck stuck}, besides its end. */
   public void stuck() {
-    add(new Unfinished(workload, scenario, 1, 0, 0, 0));
+    add(new Unfinished(workload, scenario, 1, 0, 0, 0, 0));
   }
 
   /**
@@ -155,9 +155,12 @@ public final class ScenarioRecorder {
    *
    * @param lapNanos the time since it last called {@code isActive()}, or else since its start
    * @param isLooping whether it had called {@code isActive()}
+   * @param hasAnswer whether it had waited for a streamed answer
    */
-  public void interrupted(long lapNanos, boolean isLooping) {
-    add(new Unfinished(workload, scenario, 0, 1, lapNanos / 1_000, isLooping ? 1 : 0));
+  public void interrupted(long lapNanos, boolean isLooping, boolean hasAnswer) {
+    add(
+        new Unfinished(
+            workload, scenario, 0, 1, lapNanos / 1_000, isLooping ? 1 : 0, hasAnswer ? 1 : 0));
   }
 
   private synchronized void add(Unfinished more) {

@@ -157,7 +157,9 @@ record Causes(Measurements run) {
                         && key.workload().equals(of.workload())
                         && key.scenario().equals(of.scenario()));
     boolean hasConnections =
-        run.whole().connections().stream().anyMatch(each -> each.scenario().equals(of.scenario()));
+        of.withAnswers() == 0
+            && run.whole().connections().stream()
+                .anyMatch(each -> each.scenario().equals(of.scenario()));
     return new Fault.IterationsInterrupted(
         of.workload(), of.scenario(), of.interrupted(), all, journey(of), hasConnections);
   }

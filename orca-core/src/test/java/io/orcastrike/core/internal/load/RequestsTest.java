@@ -39,6 +39,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -345,7 +347,7 @@ class RequestsTest {
     MetricsSnapshot snapshot = cutOff(Plans.runPlan(thinking()));
 
     assertThat(snapshot.unfinished())
-        .containsExactly(new Unfinished("load", "scenario", 0, 1, 3_000_000_000L, 0));
+        .containsExactly(new Unfinished("load", "scenario", 0, 1, 3_000_000_000L, 0, 0));
     assertThat(measured(snapshot).iterations().interrupted()).isEqualTo(1);
     assertThat(measured(snapshot).count()).isZero();
   }
@@ -364,7 +366,7 @@ class RequestsTest {
         };
 
     assertThat(cutOff(Plans.runPlan(Plans.of(ONE.grace(ofSeconds(5)), body))).unfinished())
-        .containsExactly(new Unfinished("load", "scenario", 0, 1, 3_000_000_000L, 1));
+        .containsExactly(new Unfinished("load", "scenario", 0, 1, 3_000_000_000L, 1, 0));
   }
 
   @Test
@@ -747,6 +749,81 @@ class RequestsTest {
     assertThat(run.iterations().interrupted()).isEqualTo(1 - failed);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    // grace, time of the earlier answer, whether it is between two reads, when it ends, outcomes
+    "30, 1, false, 60, 2, 0, 0", // Orca waits for its end, as for any response
+    "30, 1, true, 60, 2, 0, 0",
+    "30, 1, false, 999, 1, 1, 0",
+    "30, 1, true, 999, 1, 1, 0",
+    "5, 1, false, 999, 1, 1, 0", // it is overdue when the time is up
+    "0, 1, true, 999, 1, 1, 0",
+    "5, 8, false, 999, 1, 0, 1", // it may be healthy
+    "0, 8, true, 999, 1, 0, 1"
+  })
+  void judgesAnAnswerThatIsStillArrivingAfterTheLoad(
+      int grace, int earlier, boolean isBetweenReads, int end, long ok, long failed, long cut) {
+    Semaphore parts = new Semaphore(0);
+    AtomicInteger read = new AtomicInteger(earlier - 1);
+    bench =
+        Bench.started(
+            Plans.of(
+                arrivalRate(perSecond(0.1)).hold(ofSeconds(10)).grace(ofSeconds(grace)),
+                it -> {
+                  ClientIteration.of(it).request("answer").run(() -> take(earlier * 1_000L - 10));
+                  DeferredRequest answer = deferred(it);
+                  while (bench.millis() < end * 1_000L) {
+                    answer.resume(ofMinutes(1));
+                    answer.partArrived(notBeforeNow());
+                    if (!isBetweenReads) {
+                      answer.resume(ofMinutes(1));
+                    }
+                    read.incrementAndGet();
+                    parts.acquire();
+                  }
+                  answer.record(notBeforeNow(), null);
+                }));
+    bench.at(0).until(() -> read.get() == earlier);
+    for (int second = earlier + 1; second < 100 && bench.load.inFlight() > 0; second++) {
+      int expected = second;
+      bench.clock.set(bench.t0 + second * 1_000 * Bench.MILLI);
+      parts.release();
+      while (read.get() < expected && bench.load.inFlight() > 0) { // no tick between clock and read
+        assertThat(Thread.interrupted()).as("timed out").isFalse();
+        Thread.yield();
+      }
+      bench.until(() -> expected < 10 || bench.load.isStopped());
+    }
+    MetricsSnapshot snapshot = bench.ended();
+    Stats run = measured(snapshot);
+
+    assertThat(outcomes(run)).containsExactly(ok, failed);
+    assertThat(run.iterations().interrupted()).isEqualTo(cut);
+    assertThat(snapshot.unfinished().stream().mapToLong(Unfinished::withAnswers).sum())
+        .isEqualTo(cut);
+  }
+
+  @Test
+  void doesNotFailAnAnswerThatTheUserReadsLate() {
+    bench =
+        Bench.started(
+            Plans.of(
+                arrivalRate(perSecond(0.1)).hold(ofSeconds(10)).grace(Duration.ZERO),
+                it -> {
+                  ClientIteration.of(it).request("answer").run(() -> take(1_000));
+                  DeferredRequest answer = deferred(it);
+                  take(8_900);
+                  answer.resume(ofMinutes(1));
+                  answer.partArrived(System.nanoTime() - ofSeconds(8).toNanos());
+                  isDone = true;
+                  new CountDownLatch(1).await();
+                }));
+    Stats run = measured(bench.at(0).until(() -> isDone).at(10_000).ended());
+
+    assertThat(outcomes(run)).containsExactly(1L, 0L);
+    assertThat(run.iterations().interrupted()).isEqualTo(1);
+  }
+
   @Test
   void countsADeferredRequestThatFailsOnce() {
     Stats run =
@@ -789,8 +866,13 @@ class RequestsTest {
                   new CountDownLatch(1).await();
                 }));
     bench.at(0).until(() -> isDone).at(1_000).until(bench.load::isStopped);
-    Stats run = measured(bench.at(60_000).ended());
+    MetricsSnapshot snapshot = bench.at(60_000).ended();
+    Stats run = measured(snapshot);
 
+    assertThat(snapshot.errors())
+        .singleElement()
+        .asString()
+        .contains("the response began, but did not end");
     assertThat(outcomes(run.step("answer"))).containsExactly(0L, 1L);
     assertThat(outcomes(run.step("ask"))).containsExactly(1L, 0L);
   }

@@ -164,13 +164,19 @@ public final class Slices {
 
   /** Adds iterations of scenario "a" that started and were cut off while making progress. */
   public Slices interrupted(long count, long millis) {
-    unfinished.add(new Unfinished("load", "a", 0, count, count * millis * 1_000, 0));
+    unfinished.add(new Unfinished("load", "a", 0, count, count * millis * 1_000, 0, 0));
+    return load(count, count, 0).series(key("a", "", IterationOutcome.INTERRUPTED), count, millis);
+  }
+
+  /** Adds iterations of scenario "a" that started and were cut off in a streamed answer. */
+  public Slices interruptedAnswers(long count, long millis) {
+    unfinished.add(new Unfinished("load", "a", 0, count, count * millis * 1_000, 0, count));
     return load(count, count, 0).series(key("a", "", IterationOutcome.INTERRUPTED), count, millis);
   }
 
   /** Adds iterations of scenario "a" that started and were stuck in a request. */
   public Slices stuck(String step, long count, long millis) {
-    unfinished.add(new Unfinished("load", "a", count, 0, 0, 0));
+    unfinished.add(new Unfinished("load", "a", count, 0, 0, 0, 0));
     return iterations(0, count, millis).step(step, 0, count, millis);
   }
 

@@ -143,7 +143,8 @@ final class HostileDrone {
         .unfinished(
             some(
                 () ->
-                    new Unfinished(name("shoppers"), name("pay"), any(1), any(1), any(1), any(1))))
+                    new Unfinished(
+                        name("shoppers"), name("pay"), any(1), any(1), any(1), any(1), any(1))))
         .journeys(some(this::journey))
         .connections(
             some(

@@ -110,7 +110,7 @@ class MessageLimitsTest {
   void acceptsPlausibleValues() throws CodecException {
     for (Message.Batch batch :
         List.of(
-            unfinished(new Unfinished("shoppers", "pay", 1, 2, 0, 0)),
+            unfinished(new Unfinished("shoppers", "pay", 1, 2, 0, 0, 0)),
             journey(Slices.journey("card")),
             twoCalls(
                 calls ->
@@ -139,14 +139,15 @@ class MessageLimitsTest {
     for (Message.Batch batch :
         List.of(
             twoCalls(calls -> calls.pausedMicros(2 * 9_000_000)),
-            unfinished(new Unfinished("shoppers", "pay", 0, 20, 20 * 9_000_000, 0)))) {
+            unfinished(new Unfinished("shoppers", "pay", 0, 20, 20 * 9_000_000, 0, 0)))) {
       assertThat(read(batch)).isEqualTo(batch);
     }
     assertRejected(twoCalls(calls -> calls.pausedMicros(2 * TOO_LONG)), "pausedMicros");
     assertRejected(twoCalls(calls -> calls.pausedMicros(-1)), "pausedMicros");
     assertRejected(
-        unfinished(new Unfinished("shoppers", "pay", 0, 1, TOO_LONG, 0)), "interruptedMicros");
-    assertRejected(unfinished(new Unfinished("shoppers", "pay", 1, 0, 1, 0)), "interruptedMicros");
+        unfinished(new Unfinished("shoppers", "pay", 0, 1, TOO_LONG, 0, 0)), "interruptedMicros");
+    assertRejected(
+        unfinished(new Unfinished("shoppers", "pay", 1, 0, 1, 0, 0)), "interruptedMicros");
   }
 
   @Test
@@ -182,10 +183,14 @@ class MessageLimitsTest {
     assertRejected(
         journey(new MetricsSnapshot.Journey("shoppers", "pay", tooMany)), "steps of a journey");
     assertRejected(
-        unfinished(new Unfinished("shoppers", "pay", -1, 0, 0, 0)), "unfinished iterations");
-    assertRejected(unfinished(new Unfinished("shoppers", "pay", 0, 1, 0, 2)), "looping iterations");
-    assertRejected(unfinished(new Unfinished("shoppers", "steal", 1, 0, 0, 0)), "unknown scenario");
-    assertRejected(unfinished(new Unfinished("shoppers", "pay", 0, 1, -1, 0)), "interruptedMicros");
+        unfinished(new Unfinished("shoppers", "pay", -1, 0, 0, 0, 0)), "unfinished iterations");
+    assertRejected(
+        unfinished(new Unfinished("shoppers", "pay", 0, 1, 0, 2, 0)), "looping iterations");
+    assertRejected(unfinished(new Unfinished("shoppers", "pay", 0, 1, 0, 0, 2)), "with answers");
+    assertRejected(
+        unfinished(new Unfinished("shoppers", "steal", 1, 0, 0, 0, 0)), "unknown scenario");
+    assertRejected(
+        unfinished(new Unfinished("shoppers", "pay", 0, 1, -1, 0, 0)), "interruptedMicros");
   }
 
   @Test

@@ -75,7 +75,7 @@ final class Slices {
                     .receivedBytes(30)
                     .build()))
         .longest(List.of(new MetricsSnapshot.LongestSuccess("shoppers", "pay", 900_000_000)))
-        .unfinished(List.of(new Unfinished("shoppers", "pay", 2, 1, 40, 1)))
+        .unfinished(List.of(new Unfinished("shoppers", "pay", 2, 1, 40, 1, 0)))
         .journeys(List.of(journey(hostile)))
         .checks(List.of(new CheckResult("pay", hostile, 4, 1)))
         .connections(
@@ -144,7 +144,7 @@ final class Slices {
         .workloads(loads)
         .series(series)
         .longest(numbered(names, i -> new MetricsSnapshot.LongestSuccess("shoppers", text + i, i)))
-        .unfinished(numbered(names, i -> new Unfinished("shoppers", text + i, i, 1, 0, 0)))
+        .unfinished(numbered(names, i -> new Unfinished("shoppers", text + i, i, 1, 0, 0, 0)))
         .journeys(numbered(names, i -> journey(text + i)))
         .checks(numbered(names, i -> new CheckResult("pay", text + i, i, 1)))
         .counters(numbered(names, i -> new MetricsSnapshot.Counter(text + i, i)))

@@ -127,4 +127,15 @@ class LostConnectionsTest {
             first -> assertThat(first).contains("lost connections of scenario \"a\" was 100%"),
             second -> assertThat(second).contains("call hold()"));
   }
+
+  @Test
+  void doesNotAdviseHoldForAnswersThatWereCutOff() {
+    ScriptedRun run =
+        ScriptedRun.of(users(10).hold(ofSeconds(6)).grace(ofSeconds(2)))
+            .second(s -> s.opened("a", "sse", 10))
+            .idle(7)
+            .second(s -> s.interruptedAnswers(10, 5));
+
+    assertThat(notices(run.report()).toString()).contains("grace(...)").doesNotContain("hold()");
+  }
 }

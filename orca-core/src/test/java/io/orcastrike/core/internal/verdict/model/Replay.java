@@ -273,7 +273,9 @@ final class Replay {
             scenario.stuck();
           } else if (call.result() == Result.CUT_OFF) {
             scenario.interrupted(
-                nanos(call.end() - call.lap()), trip.journey().loop() == Design.Loop.WHILE_ACTIVE);
+                nanos(call.end() - call.lap()),
+                trip.journey().loop() == Design.Loop.WHILE_ACTIVE,
+                false);
           }
         }
       }
