@@ -176,6 +176,9 @@ public final class EventStream implements Conversation<EventStream.Event> {
    * up one reconnect. It counts as {@code http retries}, or as a failed step if it was the last. A
    * loss still counts as one, but does not fail the iteration if the stream resumes.
    *
+   * <p>Each reconnect is a request that ends with the headers. For a step {@code chat}, it is named
+   * {@code chat reconnect}.
+   *
    * <p>A reconnect that has begun goes on until its response or a timeout of the client, such as
    * {@link HttpBuilder#firstByteTimeout}. So if the server hangs, a read, wait or hold can last
    * beyond its own limit, and then fails.

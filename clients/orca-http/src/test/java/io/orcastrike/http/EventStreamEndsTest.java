@@ -65,7 +65,7 @@ class EventStreamEndsTest {
     assertThat(target.last().header("Last-Event-ID")).isEqualTo("1");
     assertThat(stream.next().data()).isEqualTo("2");
     assertThat(first.lostConnections()).hasSize(1);
-    assertThat(it.steps()).containsOnlyOnce("s");
+    assertThat(it.steps()).containsOnlyOnce("s reconnect").doesNotContain("s");
     assertThat(it.counters()).containsEntry("sse reconnects", 1L);
 
     cut(stream);
@@ -95,7 +95,7 @@ class EventStreamEndsTest {
         });
     assertThat(EventStreamTest.all(stream)).containsExactly("1", "2");
     assertThat(target.last().header("Last-Event-ID")).isEqualTo("1");
-    assertThat(it.steps()).filteredOn("s"::equals).hasSize(2);
+    assertThat(it.steps()).containsOnlyOnce("s", "s reconnect");
     assertThat(it.failedSteps()).isEmpty();
     assertThat(it.counters()).containsEntry("sse messages incomplete", 1L);
   }
@@ -118,7 +118,7 @@ class EventStreamEndsTest {
     until(() -> !stream.isOpen());
     target.close();
     assertThatIOException().isThrownBy(stream::hold);
-    assertThat(it.failedSteps()).containsExactly("s");
+    assertThat(it.failedSteps()).containsExactly("s reconnect");
     assertThat(it.counters()).containsEntry("http retries", 2L);
     assertThat(it.lostConnections()).isEmpty();
   }
@@ -175,7 +175,7 @@ class EventStreamEndsTest {
     target.on("/s", exchange -> Target.answer(exchange, 503, ""));
     assertThatThrownBy(stream::hold).isInstanceOf(HttpStatusException.class);
     assertThat(target.asked()).hasSize(2);
-    assertThat(it.failedSteps()).containsExactly("s");
+    assertThat(it.failedSteps()).containsExactly("s reconnect");
     assertThat(it.steps()).containsOnlyOnce(GAP);
   }
 
@@ -194,6 +194,21 @@ class EventStreamEndsTest {
       assertThatThrownBy(stream::hasNext).isInstanceOf(AssertionError.class);
     }
     assertThat(it.steps()).doesNotContain("s > stream");
+  }
+
+  @Test
+  void saysWhereTheTimeoutBelongsIfTheHeadersAreLate() throws Exception {
+    target.on("/s", exchange -> awaitProceed());
+    try (Http impatient =
+        Protocol.to(target.url()).connectionsPerUser(1).firstByteTimeout(ofMillis(50)).open()) {
+      assertThatIOException()
+          .isThrownBy(() -> impatient.user(it).step("s").events("GET", "/s").timeout(ofMinutes(2)))
+          .withMessageContaining("timed out after 50 ms")
+          .withMessageEndingWith("; to wait longer, put timeout(...) before events(...)");
+      assertThatIOException()
+          .isThrownBy(() -> impatient.user(it).step("s").timeout(ofMillis(50)).events("GET", "/s"))
+          .withMessageNotContaining("before events");
+    }
   }
 
   @Test

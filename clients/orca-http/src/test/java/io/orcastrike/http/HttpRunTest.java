@@ -390,6 +390,8 @@ class HttpRunTest {
                     http.user(it).step("news").events("GET", "/news").reconnects(5)));
 
     assertThat(report.measured().statuses()).containsExactly(entry("200", 2L), entry("503", 1L));
+    assertThat(report.measured().step("news").count()).isEqualTo(1);
+    assertThat(report.measured().step("news reconnect").count()).isEqualTo(2);
     try (Stream<Path> files = Files.list(requestLog)) {
       assertThat(Files.readAllLines(files.findFirst().orElseThrow()))
           .filteredOn(row -> row.contains("/news,"))

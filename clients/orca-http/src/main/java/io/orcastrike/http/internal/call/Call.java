@@ -40,6 +40,10 @@ public record Call(
       boolean continues,
       Predicate<Reply> loadsResources) {}
 
+  public Call named(String other) {
+    return new Call(other, request, tokens, checks, options);
+  }
+
   public Call withRequest(Request other) {
     return new Call(name, other, tokens, checks, options);
   }

@@ -17,6 +17,7 @@ import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.exchange.DecodedBody;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.session.Client;
+import io.orcastrike.http.internal.wire.HttpTimeoutException;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -154,7 +155,8 @@ final class EventCall implements Receiver {
   }
 
   /**
-   * Sends the call again, for the events after the given id.
+   * Sends the call again, for the events after the given id. The request has a name of its own,
+   * since its time ends with the headers.
    *
    * @param isLast whether a failure ends the stream, even if it is no {@linkplain #isRejection
    *     rejection}
@@ -166,7 +168,9 @@ final class EventCall implements Receiver {
     reader = null;
     phase.set(Phase.CALLING);
     String header = id.isEmpty() ? null : new String(id.getBytes(UTF_8), ISO_8859_1);
-    send(call.withRequest(call.request().withHeader("Last-Event-ID", header)));
+    send(
+        call.named(call.name() + " reconnect")
+            .withRequest(call.request().withHeader("Last-Event-ID", header)));
   }
 
   /** A test that stops waiting for late headers does not fail the step. */
@@ -185,11 +189,21 @@ final class EventCall implements Receiver {
             exchange.run();
           } catch (IOException | InterruptedException e) {
             if (isRejection(e) || !isCancelled()) {
-              throw e;
+              throw withAdvice(e);
             }
           }
           return true;
         });
+  }
+
+  /** A timeout on the stream comes too late to extend the wait for the headers. */
+  private Exception withAdvice(Exception failure) {
+    return failure instanceof HttpTimeoutException timeout
+            && timeout.isFirstByte()
+            && call.request().timeouts().call() == null
+        ? new HttpTimeoutException(
+            timeout.getMessage() + "; to wait longer, put timeout(...) before events(...)")
+        : failure;
   }
 
   /**

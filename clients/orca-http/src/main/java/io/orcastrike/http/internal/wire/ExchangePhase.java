@@ -82,6 +82,6 @@ public enum ExchangePhase {
           case SENDING, BODY -> "stalled for more than";
         };
     return new HttpTimeoutException(
-        "%s %s %s%s".formatted(at(origin), how, Formats.duration(limit(timeouts)), detail));
+        "%s %s %s%s".formatted(at(origin), how, Formats.duration(limit(timeouts)), detail), this);
   }
 }
