@@ -20,7 +20,7 @@ public record Header(
    * and {@link Message.Refuse} stay the same in all versions, so that a drone can refuse any
    * leader.
    */
-  public static final int VERSION = 28;
+  public static final int VERSION = 29;
 
   private static final int MAX_ID_LENGTH = 64;
 

@@ -40,7 +40,8 @@ class ProtocolVersionTest {
           entry(25, "302c1bc62625eb17"),
           entry(26, "a63b3c2c3e07ce21"),
           entry(27, "027466c59cfa9d1c"),
-          entry(28, "bb5abcd106f5259e"));
+          entry(28, "bb5abcd106f5259e"),
+          entry(29, "1abd6a424623f4f7"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
