@@ -181,18 +181,25 @@ final class IterationSteps {
   }
 
   /**
-   * Fails the steps that the trigger of a failed wait is still in, and tells whether it has any.
+   * Fails the steps that the trigger of a failed wait is still in, and tells whether it did. A
+   * request that began in the second half of the wait is not to blame for it.
    */
   private boolean failTrigger(StepRecorder.Mark wait, Throwable failure) {
     List<StepRecorder.Mark> open = trail.openInTrigger(wait);
+    long now = now();
+    if (open.isEmpty() || 2 * (now - open.getFirst().begin()) < now - wait.begin()) {
+      return false;
+    }
+    boolean hasFailed = false;
     for (StepRecorder.Mark mark : open) {
-      Call call = mark.call(failure, now());
+      Call call = mark.call(failure, now);
       StepRecorder.Report report = mark.report();
       if (recordOnce(mark, call)) {
         listener.requestRecorded(mark.step().name(), call.took(), failure, report);
+        hasFailed = true;
       }
     }
-    return !open.isEmpty();
+    return hasFailed;
   }
 
   private void defer(

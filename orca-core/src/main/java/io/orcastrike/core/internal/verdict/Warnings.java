@@ -76,7 +76,8 @@ record Warnings(Measurements run) {
       faults.addAll(usedUpShares());
       faults.addAll(withoutSteps());
       faults.addAll(neverRan());
-      if (run.measured().iterations().succeeded() > 0) { // else they may not have got that far
+      // A failed iteration may end before the exempted step.
+      if (run.measured().iterations().succeeded() > 0) {
         faults.addAll(RecordedNames.of(run.whole()).unknownExemptions(run.plan()));
       }
     }

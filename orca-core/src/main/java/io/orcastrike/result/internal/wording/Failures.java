@@ -118,7 +118,7 @@ public record Failures(RunReport report) {
         && Stream.concat(
                 report.faults().stream(),
                 report.thresholds().stream().flatMap(each -> each.faults().stream()))
-            .noneMatch(Fault.Hang.class::isInstance);
+            .noneMatch(each -> each instanceof Fault.Hang it && it.place().step().equals(wait.name()));
   }
 
   Stats requestOf(ErrorGroup error) {

@@ -526,6 +526,18 @@ class RequestsTest {
   }
 
   @Test
+  void doesNotBlameARequestThatBeganJustBeforeItsWaitTimedOut() {
+    Stats run =
+        once(
+            it ->
+                timeOutIn(
+                    it, hang -> it.step("cart", () -> take(40)) && it.step("order", hang)));
+
+    assertThat(outcomes(run.step("order"))).containsExactly(1L, 0L);
+    assertThat(outcomes(run.step("confirmed"))).containsExactly(0L, 1L);
+  }
+
+  @Test
   void failsAWaitWhoseTriggerHangsOutsideAStep() {
     Stats run = once(it -> timeOutIn(it, hang -> it.step("order", () -> take(40)) && hang.call()));
 
