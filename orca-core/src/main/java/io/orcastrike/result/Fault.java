@@ -247,7 +247,8 @@ public sealed interface Fault {
   /**
    * Iterations were cut off after their grace period. The counts include the warm-up.
    *
-   * @param hasConnections whether the scenario opens sockets or streams, and no interrupted iteration had waited for a streamed answer
+   * @param hasConnections whether the scenario opens sockets or streams, and no interrupted
+   *     iteration had waited for a streamed answer
    */
   @Experimental
   record IterationsInterrupted(

@@ -579,6 +579,20 @@ class GalleryTest {
     assertAnswer("passed-with-counter-and-late-timeout", report());
   }
 
+  @Test
+  void includesFeedsThatOutlastTheLoadInTheRateOfACounter() throws Exception {
+    buyers()
+        .scenario(
+            "listen",
+            it -> {
+              call(it, "prices", 40);
+              it.pause(ofSeconds(20));
+              it.count("prices", 200);
+            });
+
+    assertAnswer("passed-with-counter-of-feeds", report());
+  }
+
   private void timeOutAfter25Seconds() throws Exception {
     run.sleep(25_000);
     throw new TimeoutException("no response within 25 s");

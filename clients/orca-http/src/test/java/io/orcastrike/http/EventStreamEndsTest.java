@@ -358,7 +358,10 @@ class EventStreamEndsTest {
 
       assertThatIOException().isThrownBy(stream::hold).withMessageContaining("stalled");
     }
-    assertThat(it.lostConnections()).singleElement().asString().startsWith("silent beyond");
+    assertThat(it.lostConnections())
+        .singleElement()
+        .asString()
+        .startsWith("silent or open for longer");
   }
 
   @Test

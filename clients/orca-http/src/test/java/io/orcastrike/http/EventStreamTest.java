@@ -114,6 +114,15 @@ class EventStreamTest {
   }
 
   @Test
+  void failsOnlyTheWaitIfAFeedStaysSilent() throws Exception {
+    try (EventStream stream = events("/live")) {
+      assertThatThrownBy(() -> stream.await("told", ofMillis(20), event -> true))
+          .isInstanceOf(TimeoutException.class);
+    }
+    assertThat(it.failedSteps()).containsExactly("told");
+  }
+
+  @Test
   void eventThatIsNotJsonMatchesNoJsonCondition() throws Exception {
     serve("/s", "data: ping\n\ndata: {\"id\":7}\n\n");
     Response plain = user.get("/");

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Follows an iteration's steps: which are open, and which is inside which. It keeps those that have
  * ended in case the iteration turns out to be slow, and only the longest if there are many.
  *
- * <p>Written by the iteration's thread without a shared lock, since nearly all of it is discarded. Steps
- * of other threads are stored separately. A thread that cuts off the iteration reads concurrently,
- * and sees at least what was there when the last step began or ended.
+ * <p>Written by the iteration's thread without a shared lock, since nearly all of it is discarded.
+ * Steps of other threads are stored separately. A thread that cuts off the iteration reads
+ * concurrently, and sees at least what was there when the last step began or ended.
  */
 public final class StepRecorder {
   private static final int FEW = 4;

@@ -118,7 +118,8 @@ public record Failures(RunReport report) {
         && Stream.concat(
                 report.faults().stream(),
                 report.thresholds().stream().flatMap(each -> each.faults().stream()))
-            .noneMatch(each -> each instanceof Fault.Hang it && it.place().step().equals(wait.name()));
+            .noneMatch(
+                each -> each instanceof Fault.Hang it && it.place().step().equals(wait.name()));
   }
 
   Stats requestOf(ErrorGroup error) {

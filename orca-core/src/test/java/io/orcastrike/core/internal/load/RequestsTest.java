@@ -529,9 +529,7 @@ class RequestsTest {
   void doesNotBlameARequestThatBeganJustBeforeItsWaitTimedOut() {
     Stats run =
         once(
-            it ->
-                timeOutIn(
-                    it, hang -> it.step("cart", () -> take(40)) && it.step("order", hang)));
+            it -> timeOutIn(it, hang -> it.step("cart", () -> take(40)) && it.step("order", hang)));
 
     assertThat(outcomes(run.step("order"))).containsExactly(1L, 0L);
     assertThat(outcomes(run.step("confirmed"))).containsExactly(0L, 1L);

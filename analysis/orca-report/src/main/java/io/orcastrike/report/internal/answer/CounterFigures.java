@@ -48,14 +48,14 @@ final class CounterFigures {
   }
 
   /**
-   * Returns the measured load and the time after it in which requests still succeeded; at least a
-   * second, as for a throughput. Without that time, a service that falls behind would seem to keep
-   * up. A request that only waits for its timeout adds nothing.
+   * Returns the measured load and the time after it in which requests or iterations still
+   * succeeded; at least a second, as for a throughput. Without that time, a service that falls
+   * behind would seem to keep up. A request that only waits for its timeout adds nothing.
    */
   private static double seconds(RunReport report) {
     int lastSuccess =
         report.timeline().stream()
-            .filter(each -> !each.requestTimesMicros().isEmpty())
+            .filter(each -> each.succeededIterations() > 0 || !each.requestTimesMicros().isEmpty())
             .mapToInt(Interval::toSecond)
             .max()
             .orElse(0);

@@ -213,7 +213,7 @@ public final class EventSource<E> {
 
   /** Starts a wait, whose condition passes through the given wrapper. */
   public Wait<E> step(String step, UnaryOperator<Wait.Condition<Message<E>>> wrapper) {
-    connection.recordUntilLastRead();
+    allowEmpty(); // the wait itself fails if its event does not come
     return new MessageWait<>(state, step, Object::toString) {
       @Override
       protected @Nullable Message<E> take(
@@ -503,7 +503,7 @@ public final class EventSource<E> {
     /** Leaves out the addresses and counts that would give each loss a reason of its own. */
     private static String reason(IOException failure) {
       return switch (failure) {
-        case HttpTimeoutException e -> "silent beyond bodyTimeout, or open beyond callTimeout";
+        case HttpTimeoutException e -> "silent or open for longer than a timeout of the test";
         case EOFException e -> "connection closed";
         default ->
             String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
