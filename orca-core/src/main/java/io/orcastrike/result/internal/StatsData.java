@@ -51,6 +51,7 @@ public record StatsData(
     List<Stats> children,
     Map<String, Stats> byWorkload)
     implements Stats {
+  private static final Duration NOTABLE_WAIT = Duration.ofMillis(100);
   /** What stands between the names of a request and its phase. */
   public static final String BEFORE_PHASE = " > ";
 
@@ -169,6 +170,20 @@ public record StatsData(
   /** Returns a node and all below it, each followed by its own parts. */
   public static Stream<Stats> nodes(Stats root) {
     return Stream.concat(Stream.of(root), root.children().stream().flatMap(StatsData::nodes));
+  }
+
+  /** Tells whether a group spends notable time outside its steps, as a poll does. */
+  public static boolean outlastsItsSteps(Stats group) {
+    Duration own =
+        group.children().stream()
+            .filter(each -> each.kind() != Stats.Kind.PHASE)
+            .map(StatsData::totalTime)
+            .reduce(totalTime(group), Duration::minus);
+    return own.compareTo(NOTABLE_WAIT.multipliedBy(group.succeeded())) > 0;
+  }
+
+  private static Duration totalTime(Stats step) {
+    return step.mean().orElse(Duration.ZERO).multipliedBy(step.succeeded());
   }
 
   /**

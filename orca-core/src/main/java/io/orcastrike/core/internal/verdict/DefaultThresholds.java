@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.core.internal.verdict.HungRequests.Outage;
+import java.util.stream.Stream;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
@@ -29,8 +31,8 @@ import java.util.function.Predicate;
 
 /**
  * The thresholds on the load that apply without being in the plan; docs/reference/verdict.md has
- * them as a table. Each default has a constant limit. A threshold in the plan can replace a default
- * or turn it into a warning.
+ * them as a table. Each default has a constant limit. Only a limit on the same figure replaces one,
+ * for the requests that it covers: see {@link Replacements} and {@link TimeLimits}.
  *
  * <p>Used by one thread at a time.
  */
@@ -42,36 +44,37 @@ final class DefaultThresholds {
   static final double MAX_ERRORS_OF_NAME = 0.3;
 
   private static final double MAX_FAILED_TIME = 0.2;
-  private static final double MAX_FAILED_TIME_AT_ALL = 0.5;
   private static final double MAX_DROPPED = 0.01;
   private static final double MAX_ARRIVALS_CUT_OFF = 0.05;
   private static final double MAX_ARRIVALS_CUT_OFF_BY_GRACE = 0.5;
   private static final double MAX_USER_TIME_CUT_OFF = 0.75;
   private static final double MAX_SLOWDOWN = 2;
 
-  private static final Set<Kind> ON_ERRORS =
-      Set.of(Kind.ERROR_RATE, Kind.FAILED_TIME, Kind.LOST_CONNECTIONS);
   private static final Set<Kind> ON_TIME = Set.of(Kind.LATENCY, Kind.SLOWDOWN);
 
   private final Plan plan;
   private final ThresholdEvaluators evaluators;
 
+  /** The whole run, and the times of the plan's errorRate limits. The run shows which apply. */
+  private final List<JudgedTime> times;
+
   private final List<Rule> rules = new ArrayList<>();
 
-  /** The requests and checks that already have rules. Rules are added at their first failure. */
+  /** The requests and checks that already have rules. */
   private final Set<Object> watched = new HashSet<>();
 
-  /** Whether a threshold of the plan can turn a default into a warning. */
-  private enum Strength {
-    SOFT,
-    HARD
+  /** What follows if a default is exceeded. */
+  enum Effect {
+    DECIDES,
+    /** The plan has replaced it, but by a limit that does not speak of what went wrong. */
+    WARNS,
+    NONE
   }
 
-  /** A default threshold, and the step to which it is confined. */
-  private record Rule(
-      Threshold threshold, ThresholdEvaluator evaluator, Strength strength, Optional<String> step) {
-    Rule(Threshold threshold, ThresholdEvaluator evaluator, Strength strength) {
-      this(threshold, evaluator, strength, Inspection.selector(threshold.metric()).step());
+  /** A default, and its effect; without one, {@link Replacements} decides that. */
+  private record Rule(Threshold threshold, ThresholdEvaluator evaluator, Optional<Effect> effect) {
+    Effect effect(Measurements run) {
+      return effect.orElseGet(new Replacements(run, threshold)::effect);
     }
   }
 
@@ -96,6 +99,14 @@ final class DefaultThresholds {
   DefaultThresholds(Plan plan, ThresholdEvaluators evaluators) {
     this.plan = plan;
     this.evaluators = evaluators;
+    this.times =
+        Stream.concat(
+                Stream.of(JudgedTime.WHOLE_RUN),
+                plan.thresholds().stream()
+                    .filter(each -> each.metric().kind() == Kind.ERROR_RATE)
+                    .map(JudgedTime::of))
+            .distinct()
+            .toList();
 
     Inspection.workloads(plan).stream()
         .flatMap(workload -> Selection.scenarios(workload).stream())
@@ -105,33 +116,22 @@ final class DefaultThresholds {
   }
 
   private void addScenario(String name) {
+    addReplaceable(Metric.lostConnections().scenario(name).atMost(MAX_ERRORS));
     Metric.ErrorRate errors = Metric.errorRate().scenario(name);
-    add(Metric.lostConnections().scenario(name).atMost(MAX_ERRORS), Strength.SOFT);
-    add(errors.atMost(MAX_ERRORS), Strength.SOFT);
-    add(errors.iterations().atMost(MAX_ERRORS), Strength.SOFT);
-    addSlowdown(name);
-    if (!limits(errors::equals) && !limits(errors.iterations()::equals)) {
+    inEachTime(errors.atMost(MAX_ERRORS)).forEach(this::addReplaceable);
+    inEachTime(errors.iterations().atMost(MAX_ERRORS)).forEach(this::addReplaceable);
+    Threshold slowdown = Metric.slowdown().scenario(name).atMost(MAX_SLOWDOWN);
+    addSlowdown(slowdown, limits -> !limits.replaceDefault(), Effect.DECIDES);
+    addSlowdown(slowdown, limits -> limits.replaceDefault() && !limits.accept(), Effect.WARNS);
+    if (!mayAlwaysFail(name, "")) {
       Metric.ErrorRate whole = errors.iterations();
-      add(whole.below(1), new ShareReader.Errors(Inspection.selector(whole), true), Strength.HARD);
+      add(whole.below(1), new ShareReader.Errors(Inspection.selector(whole), true));
     }
   }
 
-  /** An exempted step needs its own rule, since the limit on the others softens the scenario's. */
-  private void addSlowdown(String scenario) {
-    Threshold limit = Metric.slowdown().scenario(scenario).atMost(MAX_SLOWDOWN);
-    add(limit, Strength.SOFT);
-    List<String> exempted =
-        plan.thresholds().stream()
-            .map(Threshold::metric)
-            .filter(metric -> ON_TIME.contains(metric.kind()))
-            .flatMap(metric -> Inspection.exempted(metric).stream())
-            .distinct()
-            .toList();
-    for (String step : exempted) {
-      ThresholdEvaluator evaluator =
-          evaluators.slowdowns().evaluator(limit, Origin.DEFAULT, step::equals);
-      rules.add(new Rule(limit, evaluator, Strength.SOFT, Optional.of(step)));
-    }
+  private void addSlowdown(Threshold limit, Predicate<TimeLimits> steps, Effect effect) {
+    ThresholdEvaluator evaluator = evaluators.slowdowns().evaluator(limit, Origin.DEFAULT, steps);
+    rules.add(new Rule(limit, evaluator, Optional.of(effect)));
   }
 
   private void addWorkload(Workload workload) {
@@ -142,20 +142,17 @@ final class DefaultThresholds {
       boolean hasGrace = rate.bounds().grace().isPresent();
       maxCutOff = hasGrace ? MAX_ARRIVALS_CUT_OFF_BY_GRACE : MAX_ARRIVALS_CUT_OFF;
       if (rate.maxInFlight() > 0 && !limits(dropped::equals) && !limits(Metric.dropped()::equals)) {
-        add(dropped.atMost(MAX_DROPPED), Strength.HARD);
+        add(dropped.atMost(MAX_DROPPED), new ShareReader.Dropped(workload.name()::equals));
       }
-    } else {
-      add(failedTime.atMost(MAX_FAILED_TIME), Strength.SOFT);
-      if (!limits(failedTime::equals)) {
-        add(failedTime.atMost(MAX_FAILED_TIME_AT_ALL), Strength.HARD);
-      }
+    } else if (!limits(failedTime::equals)) {
+      inEachTime(failedTime.atMost(MAX_FAILED_TIME)).forEach(this::addReplaceable);
     }
     for (String scenario : Selection.scenarios(workload)) {
       Metric.OfScenarios cutOff = Metric.interrupted().scenario(scenario);
       if (!limits(cutOff::equals) && !limits(Metric.interrupted()::equals)) {
         MetricReader reader =
             new ShareReader.Interrupted(Inspection.selector(cutOff), workload.name()::equals);
-        add(cutOff.atMost(maxCutOff), reader, Strength.HARD);
+        add(cutOff.atMost(maxCutOff), reader);
       }
     }
   }
@@ -164,20 +161,29 @@ final class DefaultThresholds {
     Metric.ErrorRate errors = Metric.errorRate().scenario(scenario).step(name);
     Selector of =
         new Selector(Optional.of(scenario), Selector.Scope.EACH_REQUEST, Optional.of(name));
-    add(errors.atMost(MAX_ERRORS_OF_NAME), new ShareReader.Errors(of, false), Strength.SOFT);
-    if (!limitsByName(scenario, name)) {
-      add(errors.below(1), new ShareReader.Errors(of, true), Strength.HARD);
+    inEachTime(errors.atMost(MAX_ERRORS_OF_NAME))
+        .forEach(each -> add(each, new ShareReader.Errors(of, false), Optional.empty()));
+    if (!mayAlwaysFail(scenario, name)) {
+      add(errors.below(1), new ShareReader.Errors(of, true));
     }
   }
 
-  private void add(Threshold threshold, Strength strength) {
-    rules.add(new Rule(threshold, evaluators.of(threshold, Origin.DEFAULT), strength));
+  private Stream<Threshold> inEachTime(Threshold threshold) {
+    return times.stream().map(each -> each.applyTo(threshold));
   }
 
-  private void add(Threshold threshold, MetricReader reader, Strength strength) {
+  private void addReplaceable(Threshold threshold) {
+    rules.add(new Rule(threshold, evaluators.of(threshold, Origin.DEFAULT), Optional.empty()));
+  }
+
+  private void add(Threshold threshold, MetricReader reader) {
+    add(threshold, reader, Optional.of(Effect.DECIDES));
+  }
+
+  private void add(Threshold threshold, MetricReader reader, Optional<Effect> effect) {
     Selector of = Inspection.selector(threshold.metric());
     rules.add(
-        new Rule(threshold, new ThresholdTracker(threshold, Origin.DEFAULT, of, reader), strength));
+        new Rule(threshold, new ThresholdTracker(threshold, Origin.DEFAULT, of, reader), effect));
   }
 
   /** Tells whether the plan has a threshold on such a metric. */
@@ -185,26 +191,30 @@ final class DefaultThresholds {
     return plan.thresholds().stream().map(Threshold::metric).anyMatch(metric);
   }
 
-  /** Tells whether the plan limits the errors of a request, in its scenario or in all. */
-  private boolean limitsByName(String scenario, String request) {
-    return limits(Metric.errorRate().scenario(scenario).step(request)::equals)
-        || limits(Metric.errorRate().step(request)::equals);
+  /** Tells whether the plan allows all errors of a request, or else of a scenario, by its name. */
+  private boolean mayAlwaysFail(String scenario, String request) {
+    Metric.ErrorRate errors = Metric.errorRate().scenario(scenario);
+    return (request.isEmpty()
+            ? Stream.of(errors, errors.iterations())
+            : Stream.of(errors.step(request), Metric.errorRate().step(request)))
+        .anyMatch(metric -> plan.thresholds().contains(metric.atMost(1)));
   }
 
   /** Adds a second. Call once for each, in order. */
   void add(LoadPeriods periods, GeneratorLag lag) {
+    // A rule for the whole run reads the run's totals, so it can wait for the first failure.
+    int minFailures = times.size() == 1 ? 1 : 0;
     for (Stats scenario : lag.second().measured().children()) {
-      for (Stats request : scenario.failed() == 0 ? List.<Stats>of() : scenario.requests()) {
-        if (request.failed() > 0 && watched.add(List.of(scenario.name(), request.name()))) {
+      for (Stats request : scenario.failed() < minFailures ? List.<Stats>of() : scenario.requests()) {
+        if (request.failed() >= minFailures && watched.add(List.of(scenario.name(), request.name()))) {
           addRequest(scenario.name(), request.name());
         }
       }
     }
     for (CheckResult check : lag.second().counts().checks()) {
       Metric.WithMinimum rate = Metric.checkRate(check.name());
-      if (check.failed() > 0 && watched.add(rate) && !limits(rate::equals)) {
-        add(rate.atLeast(1 - MAX_ERRORS_OF_NAME), Strength.SOFT);
-        add(rate.above(0), Strength.HARD);
+      if (check.failed() >= minFailures && watched.add(rate) && !limits(rate::equals)) {
+        inEachTime(rate.atLeast(1 - MAX_ERRORS_OF_NAME)).forEach(this::addReplaceable);
       }
     }
     rules.forEach(rule -> rule.evaluator.add(periods, lag));
@@ -215,32 +225,59 @@ final class DefaultThresholds {
    * most severe is returned, or the first of equally severe ones.
    *
    * @param missing iterations that may have ended without being reported
-   * @param others the results of the plan's thresholds, and of hangs
+   * @param planned the results of the plan's thresholds
    */
   List<Breach> breaches(
-      Measurements run, long missing, FailurePeriods periods, List<ThresholdResult> others) {
+      Measurements run, long missing, FailurePeriods periods, List<Outage> outages, List<ThresholdResult> planned) {
+    List<Outage> judged = outages.stream().filter(each -> isJudged(each, run)).toList();
+    List<Breach> distinct = ofOutages(judged.stream().filter(Outage::timedOut), run, periods);
+    List<ThresholdResult> others = results(planned, distinct);
     List<Breach> all = new ArrayList<>();
-    for (Rule rule : rules) {
-      ThresholdResult result = rule.evaluator.result(run, missing, periods);
-      if (result.state() == State.PASSED || result.state() == State.NO_DATA) {
-        continue;
-      }
-      boolean isWarning =
-          isSoftened(rule, run)
-              || (rule.strength == Strength.SOFT
-                  && others.stream().anyMatch(each -> repeats(result, each)));
-      if (!isWarning || result.state() == State.FAILED) {
-        all.add(new Breach(rule.threshold, result, isWarning));
-      }
-    }
+    rules.forEach(rule -> breach(rule, run, rule.evaluator.result(run, missing, periods), others).ifPresent(all::add));
     all.sort(Comparator.comparing(Breach::isWarning).thenComparing(each -> each.result.state()));
-    List<Breach> distinct = new ArrayList<>();
     for (Breach breach : all) {
       if (distinct.stream().noneMatch(each -> each.covers(breach))) {
         distinct.add(breach);
       }
     }
+    List<ThresholdResult> decisive = results(planned, distinct);
+    Stream<Outage> unreported =
+        judged.stream()
+            .filter(each -> !each.timedOut())
+            .filter(each -> decisive.stream().noneMatch(it -> blames(it, each.hang().place())));
+    distinct.addAll(ofOutages(unreported, run, periods));
     return distinct;
+  }
+
+  private static List<ThresholdResult> results(List<ThresholdResult> planned, List<Breach> defaults) {
+    return Stream.concat(
+            planned.stream(), defaults.stream().filter(it -> !it.isWarning).map(Breach::result))
+        .toList();
+  }
+
+  private static Optional<Breach> breach(
+      Rule rule, Measurements run, ThresholdResult result, List<ThresholdResult> others) {
+    if (result.state() == State.PASSED || result.state() == State.NO_DATA) {
+      return Optional.empty();
+    }
+    Effect effect = rule.effect(run);
+    if (effect == Effect.NONE || others.stream().anyMatch(each -> wasTooSlowAnyway(result, each))) {
+      return Optional.empty();
+    }
+    ThresholdResult narrowed =
+        rule.effect.isPresent() ? result : new Replacements(run, rule.threshold).narrow(result, effect);
+    boolean isWarning =
+        effect == Effect.WARNS || others.stream().anyMatch(each -> repeats(narrowed, each));
+    return Optional.of(new Breach(rule.threshold, narrowed, isWarning))
+        .filter(any -> !isWarning || result.state() == State.FAILED);
+  }
+
+  /** Tells whether a scenario that slowed down has also broken a limit of the plan on its time. */
+  private static boolean wasTooSlowAnyway(ThresholdResult result, ThresholdResult other) {
+    return result.kind() == Kind.SLOWDOWN
+        && other.state() == State.FAILED
+        && ON_TIME.contains(other.kind())
+        && (other.scenario().isEmpty() || other.scenario().equals(result.scenario()));
   }
 
   /** Tells whether a default failed on errors that already fail the run by another threshold. */
@@ -253,177 +290,61 @@ final class DefaultThresholds {
         : other.faults().containsAll(result.faults());
   }
 
-  /** Returns the defaults that some hangs break: for each workload, only that of the first. */
-  List<ThresholdResult> ofHangs(List<Fault.Hang> hangs, FailurePeriods periods) {
-    Map<String, ThresholdResult> first = new TreeMap<>();
-    hangs.stream()
-        .filter(hang -> !isLeftToPlan(hang))
-        .forEach(hang -> first.computeIfAbsent(hang.workload(), any -> ofHang(hang, periods)));
-    return List.copyOf(first.values());
+  /** Tells whether a threshold failed on the errors of a request. */
+  private static boolean blames(ThresholdResult result, Fault.Place request) {
+    return result.state() == State.FAILED
+        && (result.requests().stream().anyMatch(each -> blames(each, request))
+            || result.faults().stream()
+                .anyMatch(each -> each instanceof Fault.StepFailed it && it.place().equals(request)));
   }
 
-  /**
-   * Tells whether the plan limits the errors of a hung request by name, or its users' failedTime.
-   */
-  boolean isLeftToPlan(Fault.Hang hang) {
-    return limitsByName(hang.place().scenario(), hang.place().step())
-        || limits(Metric.failedTime(hang.workload())::equals);
+  /** An outage is excused if the plan had stopped judging the request's errors by then. */
+  private boolean isJudged(Outage outage, Measurements run) {
+    Fault.Place place = outage.hang().place();
+    return !mayAlwaysFail(place.scenario(), place.step())
+        && new ErrorLimits(run, run.measured().scenario(place.scenario()))
+            .times(place.step()).stream()
+                .anyMatch(time -> time.reaches(outage.firstStart() + StallDetector.MIN_SECONDS));
   }
 
-  /**
-   * Returns the default that a hang breaks: from then on, the waiting request must succeed once.
-   */
-  private static ThresholdResult ofHang(Fault.Hang hang, FailurePeriods periods) {
+  /** Returns the defaults that some outages break: for each workload, only that of the first. */
+  private static List<Breach> ofOutages(Stream<Outage> outages, Measurements run, FailurePeriods periods) {
+    Map<String, Breach> first = new TreeMap<>();
+    outages.forEach(it -> first.computeIfAbsent(it.hang().workload(), any -> ofOutage(it, run, periods)));
+    return new ArrayList<>(first.values());
+  }
+
+  /** Returns the default that an outage breaks: from then on, the request must succeed once. */
+  private static Breach ofOutage(Outage outage, Measurements run, FailurePeriods periods) {
+    Fault.Hang hang = outage.hang();
     String step = hang.place().step();
     Metric.ErrorRate errors = Metric.errorRate().scenario(hang.place().scenario());
     Threshold threshold = (step.isEmpty() ? errors : errors.step(step)).below(1).from(hang.since());
+    MetricReader reader = new ShareReader.Errors(Inspection.selector(threshold.metric()), false);
     LoadPeriods load = periods.load();
     int end = (int) Math.ceil(load.end(load.plan().schedule(hang.workload())));
-    return ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
-        .observed(1)
-        .period(periods.of(new Stretch((int) hang.since().toSeconds(), end), false))
-        .faults(List.of(hang))
-        .build();
+    ThresholdResult result =
+        ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
+            .observed(1)
+            .period(periods.of(new Stretch((int) hang.since().toSeconds(), end), false))
+            .faults(outage.timedOut() ? List.of(hang) : new Causes(run).of(threshold, reader, 1))
+            .build();
+    return new Breach(threshold, result, false);
   }
 
-  /** Tells whether the defaults that can fail the run held in the {@link LastSeconds}. */
+  /**
+   * Tells whether the defaults that can fail the run held in the {@link LastSeconds}. A slowdown
+   * cannot be judged on them, so the plan's limits on time stand in for it.
+   */
   boolean heldAtEnd(Measurements run) {
-    return rules.stream().allMatch(rule -> rule.evaluator.heldAtEnd(run) || isSoftened(rule, run));
-  }
-
-  /**
-   * Returns the breaches that are only warnings. A scenario that broke the plan's limit on time
-   * needs none for its slowdown.
-   */
-  List<Fault> warnings(List<Breach> breaches, List<ThresholdResult> thresholds) {
-    List<ThresholdResult> tooSlow =
-        thresholds.stream()
-            .filter(each -> each.state() == State.FAILED && ON_TIME.contains(each.kind()))
-            .toList();
-    return breaches.stream()
-        .filter(Breach::isWarning)
-        .filter(
-            breach ->
-                breach.result.kind() != Kind.SLOWDOWN
-                    || tooSlow.stream()
-                        .map(ThresholdResult::scenario)
-                        .noneMatch(name -> name.isEmpty() || name.equals(breach.result.scenario())))
-        .<Fault>map(breach -> new Fault.DefaultExceeded(breach.result))
-        .toList();
-  }
-
-  /** Tells whether a threshold of the plan turns a default into a warning. */
-  private boolean isSoftened(Rule rule, Measurements run) {
-    Metric metric = rule.threshold.metric();
-    if (rule.strength == Strength.HARD) {
-      return false;
-    }
-    Predicate<String> isCovered =
-        name ->
-            plan.thresholds().stream()
-                .anyMatch(
-                    own ->
-                        softens(own, metric)
-                            && covers(own.metric(), name, run)
-                            && !exempts(own.metric(), rule, name, run)
-                            && runsDuring(own, name, run));
-    List<String> scenarios = scenarios(metric, run);
-    return metric.kind() == Kind.CHECK_RATE
-        ? !scenarios.isEmpty() && scenarios.stream().allMatch(isCovered)
-        : scenarios.stream().anyMatch(isCovered);
-  }
-
-  /**
-   * Tells whether a metric leaves out the step that a default is about. A default on the errors of
-   * a whole scenario is about each step that fails more often than a scenario may.
-   */
-  private static boolean exempts(Metric own, Rule rule, String scenario, Measurements run) {
-    List<String> names = Inspection.exempted(own);
-    if (rule.step.isPresent()) {
-      String step = rule.step.get();
-      boolean namesAnother =
-          Inspection.selector(own)
-              .step()
-              .filter(it -> !it.equals(step) && !it.startsWith(SeriesKey.nameOfPhase(step, "")))
-              .isPresent();
-      return names.contains(step) || (namesAnother && ON_TIME.contains(own.kind()));
-    }
-    return own.kind() == Kind.ERROR_RATE
-        && names.stream()
-            .map(name -> run.measured().scenario(scenario).step(name))
-            .anyMatch(
-                step ->
-                    step.failed() >= Measurements.MIN_CASES
-                        && step.failed() > MAX_ERRORS * step.count());
-  }
-
-  /** Tells whether a threshold softens a default, provided that they share a scenario. */
-  private static boolean softens(Threshold own, Metric ofDefault) {
-    Metric metric = own.metric();
-    return switch (ofDefault.kind()) {
-      case SLOWDOWN -> ON_TIME.contains(metric.kind());
-      case ERROR_RATE ->
-          expectsErrors(own)
-              || (metric.kind() == Kind.ERROR_RATE
-                  && Inspection.selector(ofDefault)
-                      .step()
-                      .map(name -> judgesSeparately(Inspection.selector(metric), name))
-                      .orElse(true));
-      case LOST_CONNECTIONS -> expectsErrors(own) || metric.kind() == Kind.LOST_CONNECTIONS;
-      default -> expectsErrors(own) || metric.equals(ofDefault);
-    };
-  }
-
-  /**
-   * Tells whether a threshold allows more than 5% of errors, or any number of them in a part of the
-   * run. One that aborts the run is only a safety stop.
-   */
-  private static boolean expectsErrors(Threshold own) {
-    return ON_ERRORS.contains(own.metric().kind())
-        && !own.aborts()
-        && (own.bound() > MAX_ERRORS || Selection.hasPeriod(own));
-  }
-
-  private static boolean judgesSeparately(Selector of, String request) {
-    return of.scope() == Selector.Scope.EACH_REQUEST || of.step().equals(Optional.of(request));
-  }
-
-  /**
-   * Returns the scenarios of a default. For a check, those are the ones in which it often failed.
-   */
-  private static List<String> scenarios(Metric metric, Measurements run) {
-    String subject = metric.subject().orElse("");
-    return switch (metric.kind()) {
-      case FAILED_TIME -> Selection.scenarios(run.plan().schedule(subject).workload());
-      case CHECK_RATE ->
-          run.whole().checks().stream()
-              .filter(check -> check.name().equals(subject))
-              .filter(DefaultThresholds::exceedsLimit)
-              .map(CheckResult::scenario)
-              .toList();
-      default -> Inspection.selector(metric).scenario().stream().toList();
-    };
+    boolean limitsTime = limits(metric -> ON_TIME.contains(metric.kind()));
+    return rules.stream()
+        .filter(rule -> !(limitsTime && rule.threshold.metric().kind() == Kind.SLOWDOWN))
+        .allMatch(rule -> rule.evaluator.heldAtEnd(run) || rule.effect(run) != Effect.DECIDES);
   }
 
   /** Tells whether a larger share of some checks failed than the default allows. */
   static boolean exceedsLimit(CheckResult check) {
     return check.failed() > MAX_ERRORS_OF_NAME * (check.failed() + check.passed());
-  }
-
-  private static boolean runsDuring(Threshold threshold, String scenario, Measurements run) {
-    List<Schedule> workloads =
-        Selection.workloads(run.plan(), new Selector(Optional.of(scenario), Optional.empty()));
-    return !Selection.hasPeriod(threshold) || run.periods().seconds(workloads, threshold) > 0;
-  }
-
-  private static boolean covers(Metric metric, String scenario, Measurements run) {
-    if (metric.kind() == Kind.FAILED_TIME) {
-      return scenarios(metric, run).contains(scenario);
-    }
-    Selector of = Inspection.selector(metric);
-    return of.covers(scenario)
-        && of.step()
-            .map(step -> run.measured().scenario(scenario).step(step).count() > 0)
-            .orElse(true);
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import java.util.Set;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -13,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Finds request names that once succeeded, and then only timed out until the load ended. While
- * other requests succeed there is no stall, and the few timeouts can meet any limit on errors.
+ * Finds request names that once succeeded, and then only failed until the load ended. While other
+ * requests succeed there is no stall, and in a long run the few failures can meet any limit on errors.
  *
  * <p>Used by one thread at a time.
  */
@@ -22,10 +23,18 @@ final class HungRequests {
   /** The status with which a proxy reports that it gave up before the test did. */
   private static final String GATEWAY_TIMEOUT = "504";
 
-  private static final Comparator<Fault.Hang> EARLIEST_FIRST =
-      Comparator.comparing(Fault.Hang::since)
-          .thenComparing(each -> each.place().scenario())
-          .thenComparing(each -> each.place().step());
+  /** The statuses of gRPC that google.rpc.Code maps to a 4xx, apart from a cancellation. */
+  private static final Set<String> GRPC_REFUSALS =
+      Set.of("INVALID_ARGUMENT", "NOT_FOUND", "ALREADY_EXISTS", "PERMISSION_DENIED", "RESOURCE_EXHAUSTED",
+          "FAILED_PRECONDITION", "ABORTED", "OUT_OF_RANGE", "UNAUTHENTICATED");
+
+  /** A service that sheds load fails several calls in a row now and then, by chance. */
+  private static final double MAX_CHANCE = 0.001;
+
+  private static final Comparator<Outage> EARLIEST_FIRST =
+      Comparator.comparing((Outage each) -> each.hang.since())
+          .thenComparing(each -> each.hang.place().scenario())
+          .thenComparing(each -> each.hang.place().step());
 
   /** Has an entry for each name that has succeeded. */
   private final Map<Name, Silence> silences = new HashMap<>();
@@ -36,12 +45,21 @@ final class HungRequests {
     }
   }
 
-  /** The timeouts of a name since it last ended in any other way. Times are seconds of the run. */
+  /**
+   * Requests that failed until the load ended.
+   *
+   * @param firstStart the second in which the first of them began
+   * @param timedOut whether they all timed out; only then is {@code hang} true to its name
+   */
+  record Outage(Fault.Hang hang, long firstStart, boolean timedOut) {}
+
+  /** The failures of a name since it last succeeded or was refused. Times are seconds of the run. */
   private static final class Silence {
     final int since;
     int firstStart = Integer.MAX_VALUE;
     int lastEnd;
-    long timeouts;
+    long failures;
+    boolean timedOut = true;
 
     Silence(int since) {
       this.since = since;
@@ -51,20 +69,21 @@ final class HungRequests {
      * Counts only the calls that began in the second of the last response, or later. Timeouts take
      * long, so they are the last calls to end even if later ones succeeded.
      */
-    void add(SeriesStats timedOut, Second second) {
+    void add(SeriesStats failed, Second second) {
       long tooOldMicros = (second.end() - since) * 1_000_000L + 500_000;
-      timeouts += timedOut.count() - timedOut.times().countFrom(tooOldMicros);
-      firstStart = Math.clamp(second.start(timedOut.times().max().orElse(0)), since, firstStart);
+      failures += failed.count() - failed.times().countFrom(tooOldMicros);
+      timedOut &= failed.timeouts() + failed.statuses().getOrDefault(GATEWAY_TIMEOUT, 0L) >= failed.count();
+      firstStart = Math.clamp(second.start(failed.times().max().orElse(0)), since, firstStart);
       lastEnd = second.end();
     }
 
     /**
-     * Users think between their calls, so the timeouts reach the end of the load if less of it
+     * Users think between their calls, so the failures reach the end of the load if less of it
      * remained than they had lasted. A login that only the ramp-up calls does not.
      */
-    boolean isHang(double loadEnd) {
+    boolean lastedUntil(double loadEnd) {
       double length = Math.min(lastEnd, loadEnd) - firstStart;
-      return timeouts >= Measurements.MIN_CASES
+      return failures >= Measurements.MIN_CASES
           && length >= StallDetector.MIN_SECONDS
           && loadEnd - lastEnd < length;
     }
@@ -85,8 +104,7 @@ final class HungRequests {
       if (silence == null || silence.since == second.end()) {
         continue;
       }
-      if (failed.timeouts() + failed.statuses().getOrDefault(GATEWAY_TIMEOUT, 0L)
-          < failed.count()) {
+      if (refusals(failed) > 0) {
         silences.put(name, new Silence(second.end()));
       } else if (!lag.explainsSilenceSince(silence.since)) {
         silence.add(failed, second);
@@ -100,17 +118,43 @@ final class HungRequests {
         && key.outcome() == outcome;
   }
 
-  /** Returns the requests that hung, the earliest first. */
-  Stream<Fault.Hang> hangs(Measurements run) {
-    Stream.Builder<Fault.Hang> hangs = Stream.builder();
+  /** A service that refuses a request is working: a sale may sell out. */
+  private static long refusals(SeriesStats failed) {
+    return failed.statuses().entrySet().stream()
+        .filter(each -> isRefusal(each.getKey()))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
+  }
+
+  private static boolean isRefusal(String status) {
+    return (status.length() == 3 && status.startsWith("4")) || GRPC_REFUSALS.contains(status);
+  }
+
+  /** Returns the requests that failed until the end, the earliest first. */
+  Stream<Outage> outages(Measurements run) {
+    Stream.Builder<Outage> outages = Stream.builder();
     silences.forEach(
         (name, silence) -> {
-          if (silence.isHang(run.periods().end(run.plan().schedule(name.workload)))) {
+          if (silence.lastedUntil(run.periods().end(run.plan().schedule(name.workload)))
+              && chance(name, silence.failures, run) < MAX_CHANCE) {
             Fault.Place place = run.place(name.scenario, name.step);
-            hangs.add(
-                new Fault.Hang(name.workload, place, Duration.ofSeconds(silence.since), false));
+            Fault.Hang hang = new Fault.Hang(name.workload, place, Duration.ofSeconds(silence.since), false);
+            outages.add(new Outage(hang, silence.firstStart, silence.timedOut));
           }
         });
-    return hangs.build().sorted(EARLIEST_FIRST);
+    return outages.build().sorted(EARLIEST_FIRST);
+  }
+
+  /** Returns how likely the last failures in a row are, at the error rate of the earlier calls. */
+  private static double chance(Name name, long last, Measurements run) {
+    long calls = 0;
+    long failures = 0;
+    for (SeriesStats each : run.whole().series(key -> key.kind() == SeriesKey.Kind.REQUEST && new Name(key).equals(name))) {
+      calls += each.count();
+      if (each.key().outcome() == IterationOutcome.FAILED) {
+        failures += each.count() - refusals(each);
+      }
+    }
+    return Math.pow((double) (failures - last) / (calls - last), (double) last);
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
@@ -76,6 +77,16 @@ public record Measurements(
   /** Returns the figures that a metric looks at. */
   Stats select(Selector of) {
     return figures.select(of);
+  }
+
+  /** Returns the plan's limits of one kind that judge a scenario while it has load. */
+  Stream<Threshold> limits(Threshold.Kind kind, String scenario) {
+    List<Schedule> workloads =
+        Selection.workloads(plan(), new Selector(Optional.of(scenario), Optional.empty()));
+    return plan().plan().thresholds().stream()
+        .filter(each -> each.metric().kind() == kind)
+        .filter(each -> Inspection.selector(each.metric()).covers(scenario))
+        .filter(each -> !Selection.hasPeriod(each) || periods.seconds(workloads, each) > 0);
   }
 
   /** Returns the iterations of a workload after its warm-up. */

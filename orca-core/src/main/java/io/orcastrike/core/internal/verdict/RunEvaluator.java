@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.core.internal.verdict.HungRequests.Outage;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Second;
@@ -77,8 +78,8 @@ public final class RunEvaluator {
   public Evaluation evaluate(Measurements run, RunEnd end, List<String> mergedNames) {
     ValidityCheck check = new ValidityCheck(run, maxLag);
     // Without the load, a silence may be the drones' own.
-    List<Fault.Hang> hangs = check.faults().isEmpty() ? hangs(run) : List.of();
-    RunThresholds.Judged judged = thresholds.atEnd(run, end, hangs, stalls.faults(run, List.of()));
+    List<Outage> outages = check.faults().isEmpty() ? outages(run) : List.of();
+    RunThresholds.Judged judged = thresholds.atEnd(run, end, outages, stalls.faults(run, List.of()));
     VerdictRules rules = new VerdictRules(check, end, judged.results());
     List<Fault> faults = new ArrayList<>(rules.faults());
     faults.addAll(end.reported());
@@ -99,8 +100,11 @@ public final class RunEvaluator {
     return new Evaluation(rules.verdict(), rules.validity(faults), faults, judged.results());
   }
 
-  /** Returns the workloads that hung as a whole, and then the requests that hung. */
-  private List<Fault.Hang> hangs(Measurements run) {
-    return Stream.concat(stalls.hangs(run).stream(), hungRequests.hangs(run)).toList();
+  /** Returns the workloads that hung as a whole, and then the requests that failed until the end. */
+  private List<Outage> outages(Measurements run) {
+    return Stream.concat(
+            stalls.hangs(run).stream().map(it -> new Outage(it, it.since().toSeconds(), true)),
+            hungRequests.outages(run))
+        .toList();
   }
 }

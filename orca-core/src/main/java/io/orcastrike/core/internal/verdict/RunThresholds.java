@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.core.internal.verdict.HungRequests.Outage;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
@@ -69,14 +70,14 @@ final class RunThresholds {
   }
 
   /** Judges a run that has ended. */
-  Judged atEnd(Measurements run, RunEnd end, List<Fault.Hang> hangs, List<Fault.Stall> stalls) {
+  Judged atEnd(Measurements run, RunEnd end, List<Outage> outages, List<Fault.Stall> stalls) {
     List<ThresholdResult> verified = verify(run, end.verified());
     boolean endedWell =
         end.complete()
             && heldAtEnd(run)
             && verified.stream().noneMatch(each -> each.state() == State.FAILED);
     return judge(
-        run, end.missing(), new FailurePeriods(run.periods(), endedWell, stalls), hangs, verified);
+        run, end.missing(), new FailurePeriods(run.periods(), endedWell, stalls), outages, verified);
   }
 
   /** Returns the results of ledgers and final checks only. */
@@ -88,7 +89,7 @@ final class RunThresholds {
       Measurements run,
       long missing,
       FailurePeriods periods,
-      List<Fault.Hang> hangs,
+      List<Outage> outages,
       List<ThresholdResult> verified) {
     PlanPart part = run.plan().part();
     List<ThresholdResult> results = new ArrayList<>();
@@ -112,10 +113,11 @@ final class RunThresholds {
         }
       }
     }
-    results.addAll(defaults.ofHangs(hangs, periods));
-    List<Breach> breaches = defaults.breaches(run, missing, periods, results);
-    for (Breach each : breaches) {
-      if (!each.isWarning()) {
+    List<Fault> warnings = new ArrayList<>();
+    for (Breach each : defaults.breaches(run, missing, periods, outages, List.copyOf(results))) {
+      if (each.isWarning()) {
+        warnings.add(new Fault.DefaultExceeded(each.result()));
+      } else {
         results.add(each.result());
         unmet.add(each);
       }
@@ -127,15 +129,6 @@ final class RunThresholds {
         results.add(each);
       }
     }
-
-    List<Fault> warnings = new ArrayList<>(defaults.warnings(breaches, results));
-    // A workload that hung as a whole already has the warning of its stall.
-    List<String> stalled =
-        hangs.stream().filter(Fault.Hang::isOfWorkload).map(Fault.Hang::workload).toList();
-    hangs.stream()
-        .filter(each -> !stalled.contains(each.workload()) && defaults.isLeftToPlan(each))
-        .findFirst()
-        .ifPresent(warnings::add);
     if (!omitted.isEmpty()) {
       warnings.addFirst(new Fault.ThresholdsOmitted(omitted));
     }

@@ -1,5 +1,10 @@
 package io.orcastrike.core.internal.verdict;
 
+import java.util.stream.Collectors;
+import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.Stats;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.WeightedScenario;
@@ -23,6 +28,26 @@ final class Selection {
           case STEP, EACH_REQUEST -> of.step().orElseThrow().equals(key.step());
           case ITERATIONS -> key.isIteration();
         };
+  }
+
+  /**
+   * Returns the names of a scenario's steps that a metric covers. A group covers the steps inside
+   * it, and the empty name stands for the requests that have none.
+   */
+  static Predicate<String> names(Metric metric, Stats scenario) {
+    Selector of = Inspection.selector(metric);
+    return switch (of.scope()) {
+      case REQUESTS, ITERATIONS -> name -> true;
+      case EACH_REQUEST -> name -> !name.isEmpty() && !Inspection.exempted(metric).contains(name);
+      case STEP ->
+          StatsData.nodes(scenario)
+                  .filter(each -> each.name().equals(of.step().orElseThrow()))
+                  .filter(each -> each.kind() != Stats.Kind.SCENARIO)
+                  .flatMap(StatsData::nodes)
+                  .map(Stats::name)
+                  .collect(Collectors.toSet())
+              ::contains;
+    };
   }
 
   /** Returns the workloads that have a selected scenario. */

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import java.util.stream.Stream;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
@@ -35,7 +36,7 @@ final class Slowdowns {
   private final Map<Step, StepHistory> warmUp = new HashMap<>();
 
   /** The requests or the groups of a name; the name is empty for iterations without steps. */
-  private record Step(String scenario, SeriesKey.Kind kind, String name) {}
+  record Step(String scenario, SeriesKey.Kind kind, String name) {}
 
   void add(GeneratorLag lag) {
     Second second = lag.second();
@@ -65,10 +66,16 @@ final class Slowdowns {
     return evaluator(threshold, origin, any -> true);
   }
 
-  /** Returns an evaluator that looks only at the steps with some names. */
-  ThresholdEvaluator evaluator(Threshold threshold, Origin origin, Predicate<String> steps) {
+  /** Returns an evaluator that looks only at some steps, chosen by the limits on their time. */
+  ThresholdEvaluator evaluator(Threshold threshold, Origin origin, Predicate<TimeLimits> steps) {
     return (run, missing, periods) ->
-        worst(Inspection.selector(threshold.metric()), steps)
+        all(Inspection.selector(threshold.metric()))
+            .sorted(Map.Entry.comparingByValue(Slowdown.ORDER.reversed()))
+            .filter(
+                each ->
+                    threshold.comparison().passes(each.getValue().factor(), threshold.bound())
+                        || steps.test(new TimeLimits(run, each.getKey(), each.getValue())))
+            .findFirst()
             .map(
                 worst ->
                     judge(
@@ -99,17 +106,16 @@ final class Slowdowns {
         .build();
   }
 
-  /** Returns the slowdown of the worst step of the selected scenarios, if any has enough calls. */
-  private Optional<Map.Entry<Step, Slowdown>> worst(Selector of, Predicate<String> steps) {
+  /** Returns the slowdown of each step of the selected scenarios that has enough calls. */
+  private Stream<Map.Entry<Step, Slowdown>> all(Selector of) {
     return measured.entrySet().stream()
-        .filter(each -> of.covers(each.getKey().scenario()) && steps.test(each.getKey().name()))
+        .filter(each -> of.covers(each.getKey().scenario()))
         .flatMap(
             each ->
                 each
                     .getValue()
                     .slowdown(warmUp.getOrDefault(each.getKey(), new StepHistory()))
                     .map(found -> Map.entry(each.getKey(), found))
-                    .stream())
-        .max(Map.Entry.comparingByValue(Slowdown.ORDER));
+                    .stream());
   }
 }

@@ -35,6 +35,12 @@ public final class MetricWords {
         + threshold.until().map(time -> " until " + Formats.clock(time.toSeconds())).orElse("");
   }
 
+  /** Returns the words that leave some steps out of a metric, with a space before them. */
+  public static String except(List<String> steps) {
+    return " except "
+        + FaultWording.list(steps.stream().map(MetricWords::quote).toList(), ", ", MAX_EXEMPTED);
+  }
+
   /** Returns the words for a final check. */
   public static String ofFinalCheck(String name) {
     return "final check " + quote(name);
@@ -52,9 +58,8 @@ public final class MetricWords {
             .orElse(of.scope() == Selector.Scope.EACH_REQUEST ? "each request" : "");
     String place =
         step.isEmpty() || scenario.isEmpty() ? step + scenario : step + " in " + scenario;
-    List<String> exempted = Inspection.exempted(metric).stream().map(MetricWords::quote).toList();
-    if (of.step().isEmpty() && !exempted.isEmpty()) {
-      place += " except " + FaultWording.list(exempted, ", ", MAX_EXEMPTED);
+    if (of.step().isEmpty() && !Inspection.exempted(metric).isEmpty()) {
+      place += except(Inspection.exempted(metric));
     }
     String where =
         place.isEmpty() ? "" : (step.isEmpty() && !isWhole ? " of scenario " : " of ") + place;

@@ -223,7 +223,7 @@ public final class ThresholdWording {
     List<String> lines =
         defaults.stream()
             .filter(each -> each.kind() != Kind.LEDGER && each.kind() != Kind.FINAL_CHECK)
-            .map(each -> source(each, "…"))
+            .map(each -> source(each, new ThresholdWords(each).mustSucceedOnce() ? "1" : "…"))
             .distinct()
             .toList();
     if (lines.isEmpty()) {
@@ -236,11 +236,6 @@ public final class ThresholdWording {
 
   /** Returns the Java code that adds a threshold in place of a default. */
   private static String source(ThresholdResult result, String bound) {
-    if (result.step().isEmpty()
-        && result.faults().stream().findFirst().orElse(null) instanceof Fault.Hang hang) {
-      // There is no step that an errorRate could name.
-      return ".threshold(failedTime(%s).atMost(%s))".formatted(literal(hang.workload()), bound);
-    }
     String subject = literal(result.subject().orElse(""));
     String function =
         switch (result.kind()) {

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
 final class RequestFigures {
   private static final int MAX_ROWS = 10;
   private static final int MAX_WAITS = 4;
-  private static final Duration NOTABLE_WAIT = Duration.ofMillis(100);
 
   private final RunReport report;
   private final boolean hasTimes;
@@ -88,7 +88,7 @@ final class RequestFigures {
     Stream<Row> groups =
         report.measured().children().stream()
             .flatMap(RequestFigures::groups)
-            .filter(RequestFigures::outlastsItsSteps)
+            .filter(StatsData::outlastsItsSteps)
             .map(Stats::name)
             .distinct()
             .map(name -> new Row(name, report.measured().step(name)))
@@ -105,19 +105,6 @@ final class RequestFigures {
         "a limit on times covers these only if it names the step"
             + (all.size() > MAX_WAITS ? "; " + more(all.size() - MAX_WAITS) : "");
     return Optional.of(new Figures<>("waits", table, this::status, note, true));
-  }
-
-  private static boolean outlastsItsSteps(Stats group) {
-    Duration own =
-        group.children().stream()
-            .filter(each -> each.kind() != Stats.Kind.PHASE)
-            .map(RequestFigures::totalTime)
-            .reduce(totalTime(group), Duration::minus);
-    return own.compareTo(NOTABLE_WAIT.multipliedBy(group.succeeded())) > 0;
-  }
-
-  private static Duration totalTime(Stats step) {
-    return step.mean().orElse(Duration.ZERO).multipliedBy(step.succeeded());
   }
 
   private static Stream<Stats> groups(Stats parent) {

@@ -1,0 +1,168 @@
+package io.orcastrike.core.internal.verdict;
+
+import static io.orcastrike.core.internal.verdict.DefaultThresholds.MAX_ERRORS;
+import static java.util.stream.Collectors.toSet;
+
+import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The plan's {@code errorRate} limits on one scenario: when they judge it, and which of its errors
+ * they speak of. The requests without a name count as one request, whose name is empty.
+ *
+ * <p>Immutable.
+ */
+final class ErrorLimits {
+  /** A request that failed more often had an outage, which a lower limit on all does not mean. */
+  private static final double OUTAGE = 0.5;
+
+  private final Stats scenario;
+  private final List<Limit> limits;
+
+  /** A limit, and the names of the requests and groups that it covers. */
+  private record Limit(Threshold threshold, Predicate<String> names) {
+    Selector of() {
+      return Inspection.selector(threshold.metric());
+    }
+
+    boolean namesStep() {
+      return of().step().isPresent();
+    }
+
+    /** A limit that aborts the run is only a safety stop. */
+    boolean isTolerant() {
+      return threshold.bound() > MAX_ERRORS && !threshold.aborts();
+    }
+
+    boolean allowsOutage() {
+      return namesStep() && Selection.hasPeriod(threshold);
+    }
+
+    boolean allowsErrors() {
+      return isTolerant() || allowsOutage();
+    }
+
+    double acceptedShare() {
+      if (allowsOutage()) {
+        return 1;
+      }
+      return isTolerant() ? Math.max(OUTAGE, threshold.bound()) : MAX_ERRORS;
+    }
+  }
+
+  /**
+   * What is left of a scenario without some of its requests.
+   *
+   * @param without the names of the requests that are left out, and had failures
+   * @param failedSeconds the time that the remaining failures took
+   */
+  record Rest(List<String> without, long failed, long count, double failedSeconds) {}
+
+  /** Takes the figures of a scenario, in the whole run or in one workload. */
+  ErrorLimits(Measurements run, Stats scenario) {
+    this.scenario = scenario;
+    this.limits =
+        run.limits(Threshold.Kind.ERROR_RATE, scenario.name())
+            .map(each -> new Limit(each, Selection.names(each.metric(), scenario)))
+            .toList();
+  }
+
+  /** Returns the times in which the errors of the scenario as a whole are judged. */
+  Set<JudgedTime> times() {
+    return JudgedTime.of(limits.stream().filter(each -> !each.namesStep()).map(Limit::threshold));
+  }
+
+  /** Returns the times in which the errors of a request are judged. */
+  Set<JudgedTime> times(String request) {
+    return JudgedTime.of(covering(request).map(Limit::threshold));
+  }
+
+  /** Tells whether a limit allows a request to fail, or judges its own share of errors. */
+  boolean replaceDefaultOf(String request) {
+    return covering(request)
+        .anyMatch(
+            each ->
+                each.allowsErrors()
+                    || each.of().scope() == Selector.Scope.EACH_REQUEST
+                    || each.of().step().filter(request::equals).isPresent());
+  }
+
+  /** Leaves out the requests that may fail. */
+  Rest withoutAllowed() {
+    return without(Limit::allowsErrors);
+  }
+
+  /** Leaves out the requests that may fail, or have a limit on the errors of the whole scenario. */
+  Rest withoutLimited() {
+    return without(each -> each.allowsErrors() || !each.namesStep());
+  }
+
+  /** Returns the names of the requests that failed more often than any of their limits means. */
+  Set<String> surprises() {
+    return requests()
+        .filter(request -> request.failed() >= Measurements.MIN_CASES)
+        .filter(
+            request ->
+                covering(request.name()).mapToDouble(Limit::acceptedShare).max().stream()
+                    .anyMatch(share -> request.failed() > share * calls(request)))
+        .map(Stats::name)
+        .collect(toSet());
+  }
+
+  /** A failure between two requests has no successes to be compared with but the iterations. */
+  private long calls(Stats request) {
+    return Math.max(request.count(), request.name().isEmpty() ? scenario.iterations().count() : 0);
+  }
+
+  private Rest without(Predicate<Limit> selected) {
+    Predicate<String> isLeftOut = name -> covering(name).anyMatch(selected);
+    List<Stats> rest = requests().filter(each -> !isLeftOut.test(each.name())).toList();
+    List<Stats> failing =
+        Stream.concat(requests(), groups())
+            .filter(each -> ownFailures(each) > 0 && isLeftOut.test(each.name()))
+            .toList();
+    // A group that fails by itself, as a poll does when it times out, is an unnamed failure.
+    long ofGroups =
+        Math.min(
+            failing.stream().filter(ErrorLimits::isGroup).mapToLong(ErrorLimits::ownFailures).sum(),
+            rest.stream().filter(each -> each.name().isEmpty()).mapToLong(Stats::failed).sum());
+    return new Rest(
+        failing.stream().map(Stats::name).distinct().toList(),
+        rest.stream().mapToLong(Stats::failed).sum() - ofGroups,
+        rest.stream().mapToLong(Stats::count).sum() - ofGroups,
+        rest.stream().mapToDouble(each -> each.failureTimesMicros().sum() / 1e6).sum());
+  }
+
+  private static long ownFailures(Stats step) {
+    return step.failed()
+        - step.children().stream()
+            .filter(each -> each.kind() != Stats.Kind.PHASE)
+            .mapToLong(Stats::failed)
+            .sum();
+  }
+
+  private static boolean isGroup(Stats step) {
+    return step.kind() == Stats.Kind.GROUP;
+  }
+
+  private Stream<Stats> groups() {
+    return StatsData.nodes(scenario).filter(ErrorLimits::isGroup);
+  }
+
+  private Stream<Stats> requests() {
+    return Stream.concat(
+        scenario.requests().stream(),
+        scenario.children().stream().filter(each -> each.kind() == Stats.Kind.UNNAMED));
+  }
+
+  private Stream<Limit> covering(String name) {
+    return limits.stream().filter(each -> each.names.test(name));
+  }
+}

@@ -1,0 +1,178 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.verdict.DefaultThresholds.Effect;
+import io.orcastrike.core.internal.verdict.ErrorLimits.Rest;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import io.orcastrike.result.internal.wording.MetricWords;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides what the plan's limits leave of a default on a share of errors, checks or connections.
+ * That depends on the run, which shows the requests inside a group, and when a scenario had load.
+ */
+record Replacements(Measurements run, Threshold ofDefault) {
+  /**
+   * The figure of a default without the requests that the plan has taken out of it.
+   *
+   * @param without their names; empty if none of them failed, so that the figure stands
+   */
+  private record Remainder(List<String> without, long failed, double share) {}
+
+  /** Returns the effect of the default if it is exceeded. */
+  Effect effect() {
+    return switch (ofDefault.metric().kind()) {
+      case ERROR_RATE -> of().step().map(this::ofRequest).orElseGet(this::ofScenario);
+      case FAILED_TIME -> decidesIf(isJudged(failingScenarios()) && !holds(remainingTime()));
+      case CHECK_RATE -> decidesIf(isJudged(scenariosOfCheck()));
+      case LOST_CONNECTIONS -> ofConnections();
+      default -> throw new IllegalArgumentException("not a share of errors: " + ofDefault);
+    };
+  }
+
+  private Effect ofRequest(String name) {
+    ErrorLimits limits = limits();
+    if (!limits.times(name).contains(JudgedTime.of(ofDefault))) {
+      return Effect.NONE;
+    }
+    return limits.replaceDefaultOf(name) ? warnsIf(limits.surprises().contains(name)) : Effect.DECIDES;
+  }
+
+  private Effect ofScenario() {
+    if (!limits().times().contains(JudgedTime.of(ofDefault))) {
+      return Effect.NONE;
+    }
+    return holds(remainingErrors()) ? warnsIf(!limits().surprises().isEmpty()) : Effect.DECIDES;
+  }
+
+  private Effect ofConnections() {
+    List<Threshold> limits = run.limits(Kind.LOST_CONNECTIONS, scenario()).toList();
+    if (limits.isEmpty()) {
+      return Effect.DECIDES;
+    }
+    Sample lost = new ShareReader.LostConnections(of()).whole(run).orElseThrow();
+    return warnsIf(
+        limits.stream()
+            .noneMatch(it -> Selection.hasPeriod(it) || lost.amount <= it.bound() * lost.total));
+  }
+
+  private static Effect decidesIf(boolean condition) {
+    return condition ? Effect.DECIDES : Effect.NONE;
+  }
+
+  private static Effect warnsIf(boolean condition) {
+    return condition ? Effect.WARNS : Effect.NONE;
+  }
+
+  /** Tells whether the default's time is one in which the errors of some scenarios are judged. */
+  private boolean isJudged(Stream<Stats> scenarios) {
+    List<Set<JudgedTime>> times = scenarios.map(it -> new ErrorLimits(run, it).times()).toList();
+    return times.isEmpty()
+        ? !Selection.hasPeriod(ofDefault)
+        : times.stream().anyMatch(each -> each.contains(JudgedTime.of(ofDefault)));
+  }
+
+  private Stream<Stats> scenariosOfCheck() {
+    return run.whole().checks().stream()
+        .filter(check -> check.name().equals(subject()))
+        .filter(check -> check.failed() >= Measurements.MIN_CASES)
+        .map(CheckResult::scenario)
+        .map(run.measured()::scenario);
+  }
+
+  private Stream<Stats> failingScenarios() {
+    return run.measured().workload(subject()).children().stream().filter(it -> it.failed() > 0);
+  }
+
+  private boolean holds(Remainder rest) {
+    return !rest.without.isEmpty()
+        && (rest.share <= ofDefault.bound() || rest.failed < run.minCases(ofDefault.metric()));
+  }
+
+  private Remainder remainingErrors() {
+    Rest rest = limits().withoutLimited();
+    Stats iterations = run.measured().scenario(scenario()).iterations();
+    boolean ofIterations = of().scope() == Selector.Scope.ITERATIONS;
+    long failed = ofIterations ? Math.min(rest.failed(), iterations.failed()) : rest.failed();
+    // The rest may be only a few failures between requests, which are no 100% of errors.
+    long total = Math.max(iterations.count(), ofIterations ? 0 : rest.count());
+    return new Remainder(rest.without(), failed, (double) failed / Math.max(1, total));
+  }
+
+  /**
+   * The drones do not tell the pauses after one request's failures from those after another's, so
+   * none of them count. A user who left counts as away for the whole load.
+   */
+  private Remainder remainingTime() {
+    List<Rest> rests = failingScenarios().map(it -> new ErrorLimits(run, it).withoutAllowed()).toList();
+    Schedule users = run.plan().schedule(subject());
+    double away = run.usersLeft(users).map(it -> (double) it.left() / it.total()).orElse(0.0);
+    double seconds = rests.stream().mapToDouble(Rest::failedSeconds).sum();
+    return new Remainder(
+        rests.stream().flatMap(each -> each.without().stream()).distinct().toList(),
+        away > 0 ? Measurements.MIN_CASES : rests.stream().mapToLong(Rest::failed).sum(),
+        away + (seconds == 0 ? 0 : seconds / run.periods().userSeconds(users)));
+  }
+
+  /** Returns the default's result without the errors that the plan accepts. */
+  ThresholdResult narrow(ThresholdResult result, Effect effect) {
+    boolean isOfScenario = result.kind() == Kind.ERROR_RATE && result.step().isEmpty();
+    if (effect == Effect.WARNS) {
+      return isOfScenario ? withFaults(result, limits().surprises()::contains).build() : result;
+    }
+    if (!isOfScenario && result.kind() != Kind.FAILED_TIME) {
+      return result;
+    }
+    Remainder rest = isOfScenario ? remainingErrors() : remainingTime();
+    List<String> named = rest.without.stream().filter(name -> !name.isEmpty()).toList();
+    if (named.isEmpty()) {
+      return result;
+    }
+    ThresholdResultDataBuilder narrowed = withFaults(result, name -> !named.contains(name));
+    // The remainder is known only for the whole run.
+    if (!Selection.hasPeriod(ofDefault) && result.observed().isPresent()) {
+      narrowed
+          .observed(Math.min(rest.share, result.observed().getAsDouble()))
+          .words(Optional.of(result.description() + MetricWords.except(named)))
+          .period(Optional.empty());
+    }
+    return narrowed.build();
+  }
+
+  private static ThresholdResultDataBuilder withFaults(ThresholdResult result, Predicate<String> steps) {
+    List<Fault> faults =
+        result.faults().stream()
+            .filter(each -> steps.test(each instanceof Fault.StepFailed it ? it.place().step() : ""))
+            .toList();
+    return ThresholdResultData.toBuilder(result).faults(faults.isEmpty() ? result.faults() : faults);
+  }
+
+  private ErrorLimits limits() {
+    return new ErrorLimits(run, run.measured().scenario(scenario()));
+  }
+
+  private Selector of() {
+    return Inspection.selector(ofDefault.metric());
+  }
+
+  private String scenario() {
+    return of().scenario().orElseThrow();
+  }
+
+  private String subject() {
+    return ofDefault.metric().subject().orElseThrow();
+  }
+}

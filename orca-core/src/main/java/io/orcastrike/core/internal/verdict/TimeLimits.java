@@ -1,0 +1,87 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.verdict.Slowdowns.Step;
+import io.orcastrike.core.internal.verdict.StepHistory.Slowdown;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What the plan's limits on time say about a step that became slower. */
+record TimeLimits(Measurements run, Step step, Slowdown slowdown) {
+  /**
+   * Tells whether a limit judges the slowed calls. A percentile of the whole run does not: users
+   * make most of their calls while the service is fast.
+   */
+  boolean replaceDefault() {
+    return accept() || covering().anyMatch(it -> Selection.hasPeriod(it) || it.over().isPresent());
+  }
+
+  /** Tells whether the plan accepts the slowed calls, so that they need no warning. */
+  boolean accept() {
+    return covering().anyMatch(this::accepts)
+        || limits().anyMatch(this::isOnPhase)
+        || isSumOfLimitedRequests();
+  }
+
+  private boolean accepts(Threshold limit) {
+    return limit.metric().kind() == Kind.SLOWDOWN
+        || slowdown.after().toNanos() / 1e6 <= limit.bound()
+        || slowdown.from() < limit.from().toSeconds()
+        || !JudgedTime.of(limit).reaches(slowdown.from() + 1L);
+  }
+
+  /** A limit on the first event of an answer says which part of its time matters. */
+  private boolean isOnPhase(Threshold limit) {
+    String phases = SeriesKey.nameOfPhase(step.name(), "");
+    return selector(limit).step().filter(name -> name.startsWith(phases)).isPresent();
+  }
+
+  /** A group is slow when its requests are, and they are judged by themselves. A poll is not. */
+  private boolean isSumOfLimitedRequests() {
+    List<Stats> groups =
+        StatsData.nodes(scenario())
+            .filter(each -> each.kind() == Stats.Kind.GROUP && each.name().equals(step.name()))
+            .toList();
+    Predicate<String> isLimited =
+        limits()
+            .filter(limit -> selector(limit).scope() != Selector.Scope.ITERATIONS)
+            .map(limit -> Selection.names(limit.metric(), scenario()))
+            .reduce(name -> false, Predicate::or);
+    return covering().noneMatch(limit -> selector(limit).step().isPresent())
+        && groups.stream().noneMatch(StatsData::outlastsItsSteps)
+        && groups.stream()
+            .flatMap(group -> group.requests().stream())
+            .anyMatch(request -> isLimited.test(request.name()));
+  }
+
+  private Stream<Threshold> covering() {
+    return limits()
+        .filter(limit -> step.kind() != SeriesKey.Kind.GROUP || coversGroups(limit))
+        .filter(limit -> Selection.names(limit.metric(), scenario()).test(step.name()));
+  }
+
+  private static boolean coversGroups(Threshold limit) {
+    return limit.metric().kind() == Kind.SLOWDOWN
+        || selector(limit).scope() == Selector.Scope.STEP
+        || selector(limit).scope() == Selector.Scope.ITERATIONS;
+  }
+
+  private Stream<Threshold> limits() {
+    return Stream.of(Kind.LATENCY, Kind.SLOWDOWN).flatMap(it -> run.limits(it, step.scenario()));
+  }
+
+  private Stats scenario() {
+    return run.measured().scenario(step.scenario());
+  }
+
+  private static Selector selector(Threshold limit) {
+    return Inspection.selector(limit.metric());
+  }
+}
