@@ -76,6 +76,11 @@ public sealed interface Metric permits AbstractMetric {
    * Returns the failed requests divided by all requests, 0 to 1. A failed request counts even if
    * the test catches its exception. An iteration or a group that fails without a failed request, as
    * by a {@link Iteration#require}, counts as one more failed request.
+   *
+   * <p>A limit above 5% that does not abort the run allows errors: the default thresholds on the
+   * share of errors and on {@link #failedTime} ignore the requests that it covers. A request that
+   * never succeeds, or stops succeeding, still fails the run, unless the plan has {@code
+   * errorRate().step(name).atMost(1)}.
    */
   static ErrorRate errorRate() {
     return new ErrorRate(Definition.of(Kind.ERROR_RATE, "errorRate"));

@@ -215,7 +215,10 @@ public final class Plan {
       return replaceMix(mix);
     }
 
-    /** Adds a threshold. */
+    /**
+     * Adds a threshold. It replaces only a default threshold on the same figure, and only for the
+     * requests that it covers.
+     */
     public Builder threshold(Threshold threshold) {
       thresholds.add(threshold);
       return this;

@@ -204,6 +204,9 @@ public final class Threshold {
    * p95().below(ofMillis(200)).from(ofMinutes(6))  // has it recovered by minute 6?
    * }</pre>
    *
+   * <p>If all limits on {@link Metric#errorRate} have a period, the default thresholds on the share
+   * of errors, checks and failed time judge only those periods.
+   *
    * @param time whole seconds since the start of the run
    */
   @CheckReturnValue
