@@ -109,8 +109,8 @@ public sealed interface Fault {
   record ThresholdNotPassed(ThresholdResult threshold) implements Decisive {}
 
   /**
-   * A default threshold failed. That is only a warning, because a threshold of the plan softens it,
-   * or because the same errors have already failed the run.
+   * A default threshold failed. That is only a warning, because a limit of the plan replaces it
+   * without allowing what went wrong, or because the same errors have already failed the run.
    */
   @Experimental
   record DefaultExceeded(ThresholdResult threshold) implements Fault {}
@@ -202,8 +202,7 @@ public sealed interface Fault {
 
   /**
    * Requests stopped getting responses, and never succeeded again. That fails a default threshold,
-   * which has this as its fault. If the plan replaces that default, a request that hung alone is a
-   * warning.
+   * which has this as its fault.
    *
    * @param place a request that waited in vain
    * @param since when the last response arrived, rounded up

@@ -328,17 +328,15 @@ class HttpRunTest {
       assertThat(all.step("buy").failed()).isEqualTo(4);
       assertThat(all.iterations().succeeded()).isEqualTo(4);
 
-      // Users who do nothing but make these attempts also spend most of their time in failures.
       RunReport allowed =
           run(
               iterations(4),
               body,
               errorRate().below(0.7),
-              errorRate().iterations().below(0.01),
-              failedTime("load").atMost(1));
+              errorRate().iterations().below(0.01));
 
       assertThat(allowed.verdict()).as("%s", allowed.reasons()).isEqualTo(Verdict.PASSED);
-      assertThat(allowed.faults(Fault.DefaultExceeded.class)).isNotEmpty();
+      assertThat(allowed.faults(Fault.DefaultExceeded.class)).isEmpty();
     }
   }
 

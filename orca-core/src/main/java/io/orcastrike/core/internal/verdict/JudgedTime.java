@@ -27,6 +27,10 @@ record JudgedTime(Duration from, Optional<Duration> until) {
     return until.map(later::until).orElse(later);
   }
 
+  boolean overlaps(Duration start, Duration end) {
+    return from.compareTo(end) <= 0 && reaches(start.toSeconds() + 1);
+  }
+
   /** Tells whether it lasts at least until a second of the run. */
   boolean reaches(long second) {
     return until.map(end -> end.toSeconds() >= second).orElse(true);

@@ -85,7 +85,7 @@ public final class RunEvaluator {
     faults.addAll(end.reported());
     faults.addAll(rules.usersLeft());
     faults.addAll(judged.warnings());
-    faults.addAll(stalls.faults(run, judged.results()));
+    stalls.faults(run, judged.results()).stream().filter(it -> isJudged(it, run)).forEach(faults::add);
     if (rules.isValid() && !stalls.hasStalled(run)) {
       PoolWaits waits = new PoolWaits(run);
       waits.fault(judged.unmet()).map(Fault.class::cast).or(waits::queued).ifPresent(faults::add);
@@ -98,6 +98,15 @@ public final class RunEvaluator {
     faults.addAll(rules.ignoredLag());
     inflated.fault(run, judged.results()).ifPresent(faults::add);
     return new Evaluation(rules.verdict(), rules.validity(faults), faults, judged.results());
+  }
+
+  /** A stall is expected in a time that all limits on errors and on time leave out. */
+  private static boolean isJudged(Fault.Stall stall, Measurements run) {
+    Stream<Threshold> limits =
+        Stream.of(Threshold.Kind.ERROR_RATE, Threshold.Kind.LATENCY)
+            .flatMap(kind -> run.limits(kind, stall.place().scenario()));
+    return JudgedTime.of(limits).stream()
+        .anyMatch(time -> time.overlaps(stall.since(), stall.since().plus(stall.length())));
   }
 
   /** Returns the workloads that hung as a whole, and then the requests that failed until the end. */

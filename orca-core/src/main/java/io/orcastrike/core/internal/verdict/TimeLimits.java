@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import java.time.Duration;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
@@ -31,10 +32,10 @@ record TimeLimits(Measurements run, Step step, Slowdown slowdown) {
   }
 
   private boolean accepts(Threshold limit) {
+    Duration began = Duration.ofSeconds(slowdown.from());
     return limit.metric().kind() == Kind.SLOWDOWN
         || slowdown.after().toNanos() / 1e6 <= limit.bound()
-        || slowdown.from() < limit.from().toSeconds()
-        || !JudgedTime.of(limit).reaches(slowdown.from() + 1L);
+        || !JudgedTime.of(limit).overlaps(began, began);
   }
 
   /** A limit on the first event of an answer says which part of its time matters. */

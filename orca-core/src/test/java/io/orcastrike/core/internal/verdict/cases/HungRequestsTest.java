@@ -114,12 +114,12 @@ class HungRequestsTest extends Cases {
   }
 
   @Case
-  void onlyWarnsIfThePlanLimitsTheErrorsOfThatRequest(int drones) throws Exception {
+  void passesIfThePlanAllowsAllErrorsOfThatRequest(int drones) throws Exception {
     plan.load("buyers", open(4, 60))
         .scenario("buy", it -> buy(it, now() > 39.7, 10_000))
         .threshold(errorRate().step("pay").atMost(1));
 
-    assertThat(assertVerdict(drones, Verdict.PASSED).faults()).contains(PAY_HUNG);
+    assertPasses(drones);
   }
 
   @Case
