@@ -244,7 +244,7 @@ final class DefaultThresholds {
     Stream<Outage> unreported =
         judged.stream()
             .filter(each -> !each.timedOut())
-            .filter(each -> decisive.stream().noneMatch(it -> blames(it, each.hang().place())));
+            .filter(each -> decisive.stream().noneMatch(it -> blames(it, each.hang())));
     distinct.addAll(ofOutages(unreported, run, periods));
     return distinct;
   }
@@ -290,12 +290,15 @@ final class DefaultThresholds {
         : other.faults().containsAll(result.faults());
   }
 
-  /** Tells whether a threshold failed on the errors of a request. */
-  private static boolean blames(ThresholdResult result, Fault.Place request) {
+  /** Tells whether a threshold failed on the errors of an outage, or on a hang of its workload. */
+  private static boolean blames(ThresholdResult result, Fault.Hang outage) {
+    Predicate<Fault> isOfOutage =
+        fault ->
+            (fault instanceof Fault.StepFailed errors && errors.place().equals(outage.place()))
+                || (fault instanceof Fault.Hang hang && hang.workload().equals(outage.workload()));
     return result.state() == State.FAILED
-        && (result.requests().stream().anyMatch(each -> blames(each, request))
-            || result.faults().stream()
-                .anyMatch(each -> each instanceof Fault.StepFailed it && it.place().equals(request)));
+        && (result.faults().stream().anyMatch(isOfOutage)
+            || result.requests().stream().anyMatch(each -> blames(each, outage)));
   }
 
   /** An outage is excused if the plan had stopped judging the request's errors by then. */

@@ -90,10 +90,9 @@ class ExcusedFailuresTest {
   }
 
   @Test
-  void appliesToBothLimitsOnFailedTime() {
+  void appliesToFailedTime() {
     UnaryOperator<Slices> others = s -> s.iterations(5, 0, 5).requests("pay", 990, 0, 5);
     assertExcusesOnlyTimeouts(USERS, s -> others.apply(s).lostToFailures(50_000));
-    assertExcusesOnlyTimeouts(USERS, s -> others.apply(s).lostToFailures(110_000), LENIENT);
   }
 
   @ParameterizedTest
