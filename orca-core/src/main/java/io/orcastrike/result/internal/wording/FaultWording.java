@@ -313,9 +313,7 @@ public record FaultWording(int drones) {
             of(fault.interrupted(), fault.total()),
             journey == Journey.USER || journey == Journey.LOOP ? "iterations" : "arrivals",
             scenario(fault.scenario()),
-            journey == Journey.LOOP
-                ? " in the middle of a lap"
-                : ", so any later steps were not tested")
+            journey == Journey.LOOP ? " in the middle of a lap" : " before they finished")
         .advising(advice);
   }
 

@@ -291,7 +291,7 @@ class DefaultThresholdsTest {
     assertThat(arrivalsCutOff(ARRIVALS, 6, 100).fails())
         .isEqualTo(
             "cut-off share of scenario \"a\" was 6%, limit 5% by default: 6 of 100 arrivals of"
-                + " scenario \"a\" were cut off, so any later steps were not tested; raise"
+                + " scenario \"a\" were cut off before they finished; raise"
                 + " grace(...) to let the iterations finish");
     arrivalsCutOff(ARRIVALS, 2, 4).passes();
     arrivalsCutOff(ARRIVALS, 3, 4).fails();

@@ -79,7 +79,7 @@ class UnfinishedIterationsTest {
         .singleElement()
         .asString()
         .endsWith(
-            "%s of %s arrivals of scenario \"a\" were cut off, so any later steps were not tested"
+            "%s of %s arrivals of scenario \"a\" were cut off before they finished"
                 .formatted(cut, 100 + cut));
     assertThat(notices(report).getFirst().advice())
         .hasValue("raise grace(...) to let the iterations finish");
@@ -130,7 +130,7 @@ class UnfinishedIterationsTest {
     assertThat(run.notices())
         .containsExactly(
             "cut-off share of scenario \"a\" was 100%, limit 75% by default: 5 of 5 iterations of"
-                + " scenario \"a\" were cut off, so any later steps were not tested; raise"
+                + " scenario \"a\" were cut off before they finished; raise"
                 + " grace(...) to let the iterations finish, or let a loop end with while"
                 + " (it.isActive())");
   }
