@@ -15,6 +15,7 @@ import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,8 +100,8 @@ public final class Baseline {
 
   /**
    * Compares a run with the baseline, and stores it if it passed and is no worse or accepted. A run
-   * whose deliveries {@linkplain Deliveries#failed failed} is neither compared nor stored. A run
-   * does not pass if it cannot be stored, or if the stored runs of its load are all unreadable.
+   * that is invalid, or whose deliveries {@linkplain Deliveries#failed failed}, is neither compared
+   * nor stored. A run does not pass if it cannot be stored, or if the stored runs of its load are all unreadable.
    */
   public Conclusion check(RunReport report, Deliveries deliveries) {
     return check(report, deliveries, any -> true);
@@ -119,8 +120,9 @@ public final class Baseline {
   }
 
   private Conclusion compare(RunReport report, Deliveries deliveries, BaselineFolder runs) {
-    boolean isGood = BaselineFolder.isGood(report) && !deliveries.failed();
-    List<RunReport> stored = deliveries.failed() ? List.of() : runs.history();
+    boolean isCompared = report.verdict() != Verdict.INVALID && !deliveries.failed();
+    boolean isGood = isCompared && BaselineFolder.isGood(report);
+    List<RunReport> stored = isCompared ? runs.history() : List.of();
     Optional<RunReport> reference =
         stored.isEmpty() ? Optional.empty() : Optional.of(stored.getLast());
     Optional<Comparison> comparison =
@@ -135,7 +137,7 @@ public final class Baseline {
       comparison = Optional.of(RunComparer.notComparable(other.get(), report, changes));
     }
     Optional<Outcome> outcome =
-        isUnreadable && !deliveries.failed()
+        isUnreadable && isCompared
             ? Optional.of(Outcome.NOT_COMPARABLE)
             : comparison.map(Comparison::outcome);
     boolean accepted = accepts && isGood;

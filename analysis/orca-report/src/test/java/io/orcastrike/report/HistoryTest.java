@@ -14,6 +14,7 @@ import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.SimulatedRun;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.Measure;
 import io.orcastrike.report.internal.history.RunRecord;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +60,20 @@ class HistoryTest {
         .map(RunRecord::result)
         .containsExactly(
             Result.PASSED, Result.FAILED, Result.NOT_JUDGED, Result.FAILED, Result.ACCEPTED);
+  }
+
+  @Test
+  void neitherComparesNorStoresAnInvalidRun() {
+    baseline().check(run(1).report());
+
+    Conclusion invalid = baseline().check(run(2).slower(3).verdict(Verdict.INVALID).report());
+
+    assertThat(invalid.baseline().orElseThrow())
+        .returns(Optional.empty(), BaselineResult::outcome)
+        .returns(Optional.empty(), BaselineResult::reference)
+        .returns(BaselineResult.Storage.INELIGIBLE, BaselineResult::storage);
+    assertThat(new ConclusionAnswer(invalid).answer().baseline())
+        .isEqualTo("This run was not stored or compared, because it is invalid.");
   }
 
   @Test

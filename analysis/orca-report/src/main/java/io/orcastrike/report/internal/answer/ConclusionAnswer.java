@@ -113,7 +113,7 @@ public record ConclusionAnswer(Conclusion run) {
 
   /** Says what became of the comparison, unless the answer is about it. */
   private String comparisonLeftOut(BaselineResult result) {
-    if (isComparisonDecisive() || run.deliveries().failed()) {
+    if (isComparisonDecisive() || whyNotCompared().isPresent()) {
       return "";
     }
     if (result.isUnreadable()) {
@@ -132,6 +132,13 @@ public record ConclusionAnswer(Conclusion run) {
     return ComparisonAnswer.words(result.comparison().get().outcome(), false) + change + ".";
   }
 
+  private Optional<String> whyNotCompared() {
+    if (run.deliveries().failed()) {
+      return Optional.of("its results were not delivered");
+    }
+    return run.runOutcome() == Verdict.INVALID ? Optional.of("it is invalid") : Optional.empty();
+  }
+
   private String storage(BaselineResult result) {
     boolean isAccepted = result.comparison().filter(Comparison::accepted).isPresent();
     if (result.storage() == Storage.STORED) {
@@ -142,9 +149,9 @@ public record ConclusionAnswer(Conclusion run) {
           case STORED, PENDING -> " yet.";
           case REJECTED -> result.isUnreadable() ? "." : ", because the change was not accepted.";
           case INELIGIBLE ->
-              run.deliveries().failed()
-                  ? " or compared, because its results were not delivered."
-                  : ", because it did not pass.";
+              whyNotCompared()
+                  .map(" or compared, because %s."::formatted)
+                  .orElse(", because it did not pass.");
           case WRITE_FAILED -> ", because it could not be written.";
           case READ_ONLY ->
               ", because the baseline is read-only."
