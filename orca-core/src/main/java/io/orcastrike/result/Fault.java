@@ -26,8 +26,8 @@ public sealed interface Fault {
   }
 
   /**
-   * A reason why a run did not pass, or a detail of one. Any other of a run's faults is only a
-   * warning.
+   * A reason why a run did not pass, or a detail of one. Any other of a run's faults is at most
+   * a warning.
    */
   @Experimental
   sealed interface Decisive extends Fault {}
@@ -116,7 +116,7 @@ public sealed interface Fault {
   record DefaultExceeded(ThresholdResult threshold) implements Fault {}
 
   /**
-   * Thresholds were left out, because only part of the plan ran.
+   * Thresholds were left out, because only part of the plan ran. That is not a warning.
    *
    * @param thresholds their expressions
    */
@@ -308,10 +308,6 @@ public sealed interface Fault {
       drones = List.copyOf(drones);
     }
   }
-
-  /** All pauses were multiplied by a factor, so the load differs from the plan's. */
-  @Experimental
-  record PausesScaled(double factor) implements Fault {}
 
   /**
    * A few users had most of a workload's errors.

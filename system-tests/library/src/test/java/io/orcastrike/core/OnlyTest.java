@@ -11,6 +11,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
@@ -49,9 +50,11 @@ class OnlyTest {
         .extracting(ThresholdResult::expression)
         .contains("count(scenario buy) >= 10")
         .doesNotContainAnyElementsOf(omitted);
-    assertThat(report.warnings().toString()).contains(omitted).contains("views");
+    assertThat(report.faults(Fault.ThresholdsOmitted.class).toString())
+        .contains(omitted)
+        .contains("views");
     assertThat(SummaryMarkdown.text(report))
-        .contains("only \"buy\" of the plan", "left out 4 thresholds");
+        .contains("only \"buy\" of the plan", "without 4 thresholds");
   }
 
   @Test
@@ -61,7 +64,8 @@ class OnlyTest {
     RunReport report = test().only("buy").start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.warnings()).singleElement().asString().contains("except pay, list");
+    assertThat(report.warnings()).isEmpty();
+    assertThat(SummaryMarkdown.text(report)).contains("without 1 threshold", "except pay, list");
   }
 
   @Test

@@ -41,7 +41,8 @@ class PauseScaleTest {
 
     assertThat(shortened.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(shortened.info().pauseScale()).isEqualTo(0.000_001);
-    assertThat(SummaryMarkdown.text(skipped)).contains("all pauses were multiplied by 0,");
+    assertThat(SummaryMarkdown.text(skipped)).contains("with all pauses multiplied by 0");
+    assertThat(skipped.warnings()).noneMatch(text -> text.contains("pauses"));
     assertThat(Baseline.in(folder).check(shortened).baseline().orElseThrow().storage())
         .isEqualTo(BaselineResult.Storage.STORED);
     assertThat(Baseline.in(folder).check(skipped).baseline().orElseThrow().reference()).isEmpty();

@@ -230,9 +230,6 @@ final class ReportAssembler {
         .flatMapToDouble(last -> last.sharedMachineBusy().stream())
         .max()
         .ifPresent(share -> warnings.add(new Fault.SharedMachineBusy(share)));
-    if (settings.overrides().pauseScale() != 1) {
-      warnings.add(new Fault.PausesScaled(settings.overrides().pauseScale()));
-    }
     Map<String, IterationTotals> workloads = balance.workloads();
     RunEnd end =
         RunEndBuilder.builder()

@@ -206,8 +206,7 @@ final class VerdictRules {
     return fault instanceof Fault.PaceMissed
         || fault instanceof Fault.RowsUsedUp
         || fault instanceof Fault.UsersLeft
-        || fault instanceof Fault.WorkloadAbandoned
-        || fault instanceof Fault.PausesScaled;
+        || fault instanceof Fault.WorkloadAbandoned;
   }
 
   /** Returns a warning for each workload that some users left, unless they abandoned it. */

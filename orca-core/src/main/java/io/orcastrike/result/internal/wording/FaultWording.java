@@ -104,7 +104,7 @@ public record FaultWording(int drones) {
           say("threshold %s did not pass", it.threshold().expression());
       case Fault.ThresholdsOmitted it ->
           say(
-              "only part of the plan ran, so Orca left out %s: %s",
+              "without %s for the rest of the plan: %s",
               plural(it.thresholds().size(), "threshold"), String.join(", ", it.thresholds()));
       case Fault.NothingMeasured it ->
           say("nothing was measured: no request began and ended after the warm-up");
@@ -197,10 +197,6 @@ public record FaultWording(int drones) {
                       + " other drones had rows left",
                   workload(it.workload()), list(it.drones(), ", ", MAX_NAMED))
               .advising("add rows to the feeder");
-      case Fault.PausesScaled it ->
-          say(
-              "all pauses were multiplied by %s, so the load differs from the plan's",
-              Formats.exact(it.factor()));
       case Fault.FewUsersFailed it ->
           say(
                   "%,d of the %,d users of %s had %,d of its %,d errors (user %s)",

@@ -35,6 +35,7 @@ public record ToldFault(RunReport report, Fault fault, List<Fault> faults) {
         case Fault.ThresholdNotPassed it -> LIMIT;
         case Fault.EndedByThreshold it -> TESTED;
         case Fault.EndedWithoutUsers it -> TESTED;
+        case Fault.ThresholdsOmitted it -> TESTED;
         case Fault.LoadNotGenerated it -> TRUST;
         case Fault.ThresholdsUndecided it -> TRUST;
         case Fault.Lag it -> TRUST;
@@ -62,13 +63,11 @@ public record ToldFault(RunReport report, Fault fault, List<Fault> faults) {
         case Fault.ConnectionsEnded it -> SERVICE_WARNING;
         case Fault.RequestsRetried it -> SERVICE_WARNING;
         case Fault.DuplicateReplies it -> SERVICE_WARNING;
-        case Fault.ThresholdsOmitted it -> WARNING;
         case Fault.RareChecksFailed it -> WARNING;
         case Fault.IterationsInterrupted it -> WARNING;
         case Fault.PaceMissed it -> WARNING;
         case Fault.UsersLeft it -> WARNING;
         case Fault.RowsUsedUp it -> WARNING;
-        case Fault.PausesScaled it -> WARNING;
         case Fault.FewUsersFailed it -> WARNING;
         case Fault.PoolWait it -> WARNING;
         case Fault.RequestsQueued it -> WARNING;

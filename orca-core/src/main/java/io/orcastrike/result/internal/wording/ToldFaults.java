@@ -34,6 +34,7 @@ public final class ToldFaults {
       case Fault.ThresholdNotPassed it -> addThresholds(it);
       case Fault.DefaultExceeded it -> addDefault(it);
       case Fault.DataMissing it when isLossTold() -> {}
+      case Fault.ThresholdsOmitted it -> {} // told with what was tested
       case Fault.Decisive it -> reasons.add(new ToldFault(report, it));
       default -> warnings.add(new ToldFault(report, fault));
     }

@@ -71,7 +71,6 @@ class FaultWordingTest {
           new Fault.UsersLeft("load", 9, 15, "the login failed"),
           new Fault.WorkloadAbandoned(new Fault.UsersLeft("load", 1, 15, "the login failed"), 9),
           new Fault.RowsUsedUp("load", List.of("north")),
-          new Fault.PausesScaled(0.5),
           new Fault.FewUsersFailed("load", List.of(3L, 7L), 20, 9, 15),
           new Fault.RequestsQueued(PAY, 9, 15, TIME),
           new Fault.PoolWait(0.97, Duration.ofMillis(130)),

@@ -142,7 +142,7 @@ public final class CapacityAnswer {
     runs.best()
         .ifPresent(
             run -> {
-              lines.addAll(RunAnswer.subject(run.report().info()));
+              lines.addAll(RunAnswer.subject(run.report()));
               lines.add(
                   "%s, measured for %s at a steady load"
                       .formatted(

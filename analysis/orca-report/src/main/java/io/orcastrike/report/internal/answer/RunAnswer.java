@@ -17,6 +17,7 @@ import io.orcastrike.result.internal.wording.AnswerWording;
 import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.result.internal.wording.Period;
 import io.orcastrike.result.internal.wording.Texts;
+import io.orcastrike.result.internal.wording.ToldFault;
 import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,10 +89,11 @@ public final class RunAnswer {
   }
 
   /**
-   * Returns the services that a run tested, the build of a published test, and the part of the plan
-   * unless all of it ran.
+   * Returns the services that a run tested, the build of a published test, and what the user chose
+   * to leave out or change.
    */
-  static List<String> subject(RunInfo info) {
+  static List<String> subject(RunReport report) {
+    RunInfo info = report.info();
     List<String> lines = new ArrayList<>(info.targets().stream().limit(MAX_TARGETS).toList());
     if (info.targets().size() > MAX_TARGETS) {
       lines.add("and more services"); // a result keeps only the first, so their number is unknown
@@ -99,6 +101,12 @@ public final class RunAnswer {
     build(info).ifPresent(build -> lines.add("with the test " + build));
     if (!info.only().isEmpty()) {
       lines.add(SelectionWords.of(info.only()));
+    }
+    for (Fault omitted : report.faults(Fault.ThresholdsOmitted.class)) {
+      lines.add(new ToldFault(report, omitted).text());
+    }
+    if (info.pauseScale() != 1) {
+      lines.add("with all pauses multiplied by " + Formats.exact(info.pauseScale()));
     }
     return lines;
   }
@@ -116,7 +124,7 @@ public final class RunAnswer {
     if (report.validity() == Validity.NO_LOAD) {
       return List.of();
     }
-    List<String> lines = subject(report.info());
+    List<String> lines = subject(report);
     lines.addAll(Texts.few(report.info().load()));
     boolean endedEarly =
         report.iterationTotals().notReached() > 0
