@@ -91,9 +91,11 @@ public final class LoadDescription {
                       Formats.plural(schedule.users(), "user"));
         };
     String relation = schedule.profile() instanceof Iterations ? "including" : "after";
+    boolean hasNoGrace = schedule.profile().bounds().grace().filter(Duration::isZero).isPresent();
     return load
         + (warmUp.isZero() ? "" : ", %s a warm-up of %s".formatted(relation, words(warmUp)))
-        + start(schedule.workload());
+        + start(schedule.workload())
+        + (hasNoGrace ? ", without a grace period" : "");
   }
 
   /** Describes the load after the warm-up. */

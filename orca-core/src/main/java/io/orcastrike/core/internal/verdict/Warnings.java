@@ -9,10 +9,13 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.Holds;
+import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
@@ -225,7 +228,7 @@ record Warnings(Measurements run) {
 
   /**
    * Returns a warning for each scenario of which arrivals were cut off, or of which users were cut
-   * off and no iteration succeeded.
+   * off and no iteration succeeded, unless the plan asked for that.
    */
   private List<Fault> interrupted() {
     return Causes.sorted(
@@ -234,7 +237,38 @@ record Warnings(Measurements run) {
                 each ->
                     run.plan().schedule(each.workload()).hasArrivals()
                         || run.measured().scenario(each.scenario()).iterations().succeeded() == 0)
+            .filter(each -> !isLimited(each) && !isDueToZeroGrace(each))
             .map(new Causes(run)::ofInterrupted));
+  }
+
+  private boolean isLimited(Unfinished cutOff) {
+    return run.plan().plan().thresholds().stream()
+        .map(Threshold::metric)
+        .filter(metric -> metric.kind() == Threshold.Kind.INTERRUPTED)
+        .anyMatch(metric -> Inspection.selector(metric).covers(cutOff.scenario()));
+  }
+
+  /**
+   * A grace period of zero cuts off whatever is running. It does not explain iterations that had
+   * run far longer than those that succeeded, such as those that poll for a lost job.
+   */
+  private boolean isDueToZeroGrace(Unfinished cutOff) {
+    Optional<Duration> grace = run.plan().schedule(cutOff.workload()).profile().bounds().grace();
+    if (cutOff.interrupted() == 0 || grace.filter(Duration::isZero).isEmpty()) {
+      return false;
+    }
+    Predicate<SeriesKey> succeeded =
+        key ->
+            key.isIteration()
+                && key.scenario().equals(cutOff.scenario())
+                && key.outcome() == IterationOutcome.SUCCEEDED;
+    long longest = 0;
+    for (SeriesStats each : run.whole().series(succeeded)) {
+      // Of the pauses, only the sum is known.
+      long paused = each.pausedMicros() / Math.max(1, each.count());
+      longest = Math.max(longest, each.times().max().orElse(0) + paused);
+    }
+    return !Grace.isOverdue(cutOff.interruptedMicros() / cutOff.interrupted(), longest);
   }
 
   /**

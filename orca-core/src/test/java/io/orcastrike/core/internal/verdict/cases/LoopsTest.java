@@ -9,7 +9,6 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold.Kind;
-import io.orcastrike.result.Verdict;
 import java.time.Duration;
 
 /** A loop is judged by its laps. Here a lap takes 40.2 s, and there is no grace period. */
@@ -18,7 +17,7 @@ class LoopsTest extends Cases {
   void passesUsersWhoEndedMostOfTheirLaps(int drones) throws Exception {
     loopFor(120);
 
-    assertThat(reasons(assertVerdict(drones, Verdict.PASSED))).doesNotContain("isActive");
+    assertPasses(drones);
   }
 
   @Case
