@@ -13,11 +13,13 @@ import io.orcastrike.http.AccessToken;
 import io.orcastrike.http.Grant;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpUser;
+import io.orcastrike.http.Response;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The visits to the shop, for Orca. */
 public final class Visits implements LoadTest {
   private static final boolean LOGS_OUT = "logs-users-out".equals(System.getenv("SHOP_BEHAVIOUR"));
+  private static final boolean EXPIRES = "expires-tokens".equals(System.getenv("SHOP_BEHAVIOUR"));
   private static final long SECONDS = Long.parseLong(System.getenv("SHOP_SECONDS"));
 
   private Http http;
@@ -43,8 +45,7 @@ public final class Visits implements LoadTest {
     if (!it.userState("has visited", AtomicBoolean::new).getAndSet(true)) {
       user.step("icon").get("/favicon.ico");
     }
-    AccessToken token =
-        http.token(it, "login", (me, refresh) -> Grant.of(me.step("login").post("/login")));
+    AccessToken token = http.token(it, "login", (me, refresh) -> logIn(me));
     user.step("home").bearer(token).get("/home");
     user.step("pay").bearer(token).get("/pay");
     if (LOGS_OUT) {
@@ -52,5 +53,13 @@ public final class Visits implements LoadTest {
       token.forget();
     }
     it.pause(ofMillis(50));
+  }
+
+  /** Where tokens are known to expire early, the test says so, and a 401 is no error. */
+  private static Grant logIn(HttpUser user) throws Exception {
+    Response response = user.step("login").post("/login");
+    return EXPIRES
+        ? Grant.of(response.json("/access_token", String.class), ofSeconds(1))
+        : Grant.of(response);
   }
 }

@@ -19,9 +19,9 @@ import java.io.IOException;
  * is sent once more. A streamed body or a write that a redirect has turned into a GET is not sent
  * again. Then, and if the new token is rejected too, a 401 causes no renewal for 5 seconds.
  *
- * <p>If the rejected token was within the lifetime that the server or the test stated, and its
- * renewal had not begun, the call counts as a failed request. It still returns the second response,
- * so the iteration goes on. After a logout, call {@link #forget}.
+ * <p>If the rejected token was within its {@linkplain Grant lifetime}, and its renewal had not
+ * begun, the call counts as a failed request. It still returns the second response, so the
+ * iteration goes on. After a logout, call {@link #forget}.
  *
  * <p>Safe for use by many threads.
  */

@@ -36,26 +36,24 @@ public final class Grant {
     if (!lifetime.isPositive()) {
       throw new IllegalArgumentException("lifetime must be positive, was " + lifetime);
     }
-    return new Grant(new Token(token, lifetime, true, Optional.empty()));
+    return new Grant(new Token(token, lifetime, Optional.empty()));
   }
 
   /**
    * Reads the response of an OAuth 2 token endpoint (RFC 6749, 5.1). Without {@code expires_in},
-   * the token is used for up to a minute, and the target may let it expire sooner.
+   * the lifetime is 60 seconds. If the token expires sooner, use {@link #of(String, Duration)}.
    *
    * @throws IOException if it has no {@code access_token}, or {@code expires_in} is not a number
    */
   public static Grant of(Response response) throws IOException {
     try {
       Optional<String> token = response.json("/access_token").filter(text -> !text.isBlank());
-      Optional<String> expiresIn = response.json("/expires_in");
       // Some endpoints write it as a decimal or a string.
-      double seconds = Double.parseDouble(expiresIn.orElse(DEFAULT_SECONDS));
+      double seconds = Double.parseDouble(response.json("/expires_in").orElse(DEFAULT_SECONDS));
       return new Grant(
           new Token(
               token.orElseThrow(() -> invalid("has no access_token", response)),
               Duration.ofMillis(Math.max(1_000, (long) (seconds * 1_000))),
-              expiresIn.isPresent(),
               response.json("/refresh_token")));
     } catch (InvalidJsonException e) {
       throw invalid("is not JSON", response);

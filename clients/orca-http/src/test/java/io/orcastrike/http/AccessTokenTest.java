@@ -590,8 +590,43 @@ class AccessTokenTest {
   }
 
   @Test
-  void excusesCallIfOneOfItsTokensHasNoStatedLifetime() throws Exception {
-    rejectFirstTokenAfter(Duration.ZERO);
+  void assumesALifetimeOfAMinuteIfNoneIsStated() throws Exception {
+    target.on("/token", exchange -> Target.answer(exchange, 200, grantWithoutLifetime()));
+    rejectFirstTokenAfter(Duration.ofSeconds(58));
+
+    assertThat(user.request().bearer(login.token()).get("/api").status()).isEqualTo(200);
+    assertThat(it.failedSteps()).containsExactly("GET /api");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 40, 400})
+  void renewsInTimeATokenThatExpiresUnannouncedAfterMinutes(int pauseSeconds) throws Exception {
+    AtomicLong expiresAt = new AtomicLong();
+    target.on(
+        "/token",
+        exchange -> {
+          expiresAt.set(nanos.get() + Duration.ofMinutes(2).toNanos());
+          Target.answer(exchange, 200, grantWithoutLifetime());
+        });
+    target.on(
+        "/api", exchange -> Target.answer(exchange, nanos.get() < expiresAt.get() ? 200 : 401, ""));
+
+    for (int second = 0; second <= 400; second += pauseSeconds) {
+      user.request().bearer(login.token()).get("/api");
+      nanos.addAndGet(Duration.ofSeconds(pauseSeconds).toNanos());
+    }
+
+    assertThat(it.failedSteps()).isEmpty();
+    assertThat(it.counters()).doesNotContainKey("http retries after 401");
+  }
+
+  private String grantWithoutLifetime() {
+    return "{\"access_token\": \"t%s\"}".formatted(granted.incrementAndGet());
+  }
+
+  @Test
+  void excusesCallIfOneOfItsTokensMayHaveExpired() throws Exception {
+    rejectFirstTokenAfter(Duration.ofSeconds(60));
     target.on("/key", exchange -> Target.answer(exchange, 200, "{\"access_token\": \"k\"}"));
     AccessToken key =
         http.token("key", (me, refresh) -> Grant.of(me.post("/key")).refreshToken("r"));

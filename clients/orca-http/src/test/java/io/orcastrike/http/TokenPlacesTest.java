@@ -118,7 +118,7 @@ class TokenPlacesTest {
     assertThat(step.note()).startsWith("401 ").doesNotContain(SECRET);
     assertThat(step.failure().orElseThrow())
         .hasMessage(
-            "http 401 from GET /api before the token's lifetime was over; after a logout, call"
+            "http 401 from GET /api within the token's lifetime (60 s unless stated); after a logout, call"
                 + " token.forget()")
         .isInstanceOfSatisfying(
             ResponseDetails.class, e -> assertThat(e.responseText()).endsWith("unknown: ***"));

@@ -3,7 +3,7 @@ package io.orcastrike.faults;
 /** A row of the table: what the service does after its first few calls, until the run ends. */
 enum Behaviour {
   HEALTHY,
-  /** Healthy: it states no lifetime for its tokens, and lets them expire soon. */
+  /** Healthy: it grants tokens for a second, and they expire within that second. */
   EXPIRES_TOKENS,
   /** Healthy: each visit ends with a logout, which revokes the token. */
   LOGS_USERS_OUT,

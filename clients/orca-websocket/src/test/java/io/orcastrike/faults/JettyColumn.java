@@ -108,9 +108,8 @@ abstract class JettyColumn implements Column {
     }
 
     private String grant() {
-      String expiry =
-          service.statedLifetime().map(time -> ", \"expires_in\": " + time.toSeconds()).orElse("");
-      return "{\"access_token\": \"%s\"%s}".formatted(service.logIn(), expiry);
+      return "{\"access_token\": \"%s\", \"expires_in\": %s}"
+          .formatted(service.logIn(), service.statedLifetime().toSeconds());
     }
   }
 }

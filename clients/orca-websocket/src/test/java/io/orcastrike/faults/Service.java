@@ -5,7 +5,6 @@ import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Decides how a shop reacts to each call, whatever the protocol. Its fault begins after a number of
@@ -47,10 +46,8 @@ final class Service {
     return token;
   }
 
-  Optional<Duration> statedLifetime() {
-    return behaviour == Behaviour.EXPIRES_TOKENS
-        ? Optional.empty()
-        : Optional.of(Duration.ofHours(1));
+  Duration statedLifetime() {
+    return behaviour == Behaviour.EXPIRES_TOKENS ? Duration.ofSeconds(1) : Duration.ofHours(1);
   }
 
   synchronized long rejections() {

@@ -11,7 +11,9 @@ final class TokenRejectedException extends ReplyException {
 
   TokenRejectedException(Reply rejection) {
     super(
-        rejection + " before the token's lifetime was over; after a logout, call token.forget()",
+        rejection
+            + " within the token's lifetime (60 s unless stated); after a logout, call"
+            + " token.forget()",
         rejection);
   }
 }

@@ -15,20 +15,16 @@ public final class Token {
 
   private final String text;
   private final Duration lifetime;
-  private final boolean isLifetimeStated;
   private final Optional<String> refreshToken;
 
   /**
    * Creates a token.
    *
-   * @param isLifetimeStated whether the server or the test gave the lifetime; if not, it is a guess
    * @throws IllegalArgumentException if it cannot be sent in a header
    */
-  public Token(
-      String text, Duration lifetime, boolean isLifetimeStated, Optional<String> refreshToken) {
+  public Token(String text, Duration lifetime, Optional<String> refreshToken) {
     this.text = new HeaderField("Authorization", text).value(); // fails now, not in each call
     this.lifetime = lifetime.compareTo(MAX_LIFETIME) < 0 ? lifetime : MAX_LIFETIME;
-    this.isLifetimeStated = isLifetimeStated;
     this.refreshToken = refreshToken;
   }
 
@@ -37,15 +33,11 @@ public final class Token {
   }
 
   public Token withRefreshToken(String value) {
-    return new Token(text, lifetime, isLifetimeStated, Optional.of(value));
+    return new Token(text, lifetime, Optional.of(value));
   }
 
   Duration lifetime() {
     return lifetime;
-  }
-
-  boolean isLifetimeStated() {
-    return isLifetimeStated;
   }
 
   Optional<String> refreshToken() {

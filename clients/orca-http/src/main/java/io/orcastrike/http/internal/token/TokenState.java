@@ -129,7 +129,7 @@ public final class TokenState {
     refreshToken = granted.refreshToken().or(() -> offered); // RFC 6749, section 6
     failure = null;
     // The server may have issued the token at any time during the login.
-    guaranteedUntil = granted.isLifetimeStated() ? loginBegin + lifetime - ROUNDING.toNanos() : now;
+    guaranteedUntil = loginBegin + lifetime - ROUNDING.toNanos();
     expiresAt = now + lifetime;
     renewAt = now + (long) (lifetime * ThreadLocalRandom.current().nextDouble(0.7, 0.8));
   }
@@ -162,7 +162,7 @@ public final class TokenState {
   }
 
   /**
-   * Tells whether the target has to accept a token: it is certainly within a stated lifetime, and
+   * Tells whether the target has to accept a token: it is certainly within its lifetime, and
    * its replacement has not begun. A replacement that the target forced by rejecting it excuses
    * none of the other calls that carried it.
    */
