@@ -216,8 +216,8 @@ public sealed interface Fault {
   /**
    * Only some requests of a name were redirected, and the test did not expect it.
    *
-   * @param path where most of them ended; empty if there is no such path
-   * @param redirected how many ended there or, without a path, were redirected at all
+   * @param path where nearly all of them ended
+   * @param redirected how many ended there
    * @param succeeded how many succeeded, with or without a redirect
    */
   @Experimental

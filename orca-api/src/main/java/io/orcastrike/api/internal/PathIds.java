@@ -4,6 +4,9 @@ import java.util.regex.Pattern;
 
 /** Recognises ids in the path of a URL. */
 public final class PathIds {
+  /** What replaces an id. */
+  public static final String PLACEHOLDER = "{id}";
+
   private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
 
   /** The middle of an e-mail address, unlike the start of a name such as {@code @me}. */
@@ -25,7 +28,7 @@ public final class PathIds {
     String[] segments = path.split("/", -1);
     for (int i = 0; i < segments.length; i++) {
       if (EMAIL.matcher(segments[i]).find() || isId(ESCAPE.matcher(segments[i]).replaceAll(""))) {
-        segments[i] = "{id}";
+        segments[i] = PLACEHOLDER;
       }
     }
     return String.join("/", segments);

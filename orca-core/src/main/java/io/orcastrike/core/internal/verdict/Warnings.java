@@ -9,6 +9,7 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.Holds;
+import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.SeriesCount;
@@ -62,6 +63,9 @@ record Warnings(Measurements run) {
    * A smaller share of redirects, such as one for each user's first visit, barely moves a figure.
    */
   private static final double MIN_REDIRECTED = 0.01;
+
+  /** The share of a request's unexpected redirects that must end at one path. */
+  private static final double ONE_DESTINATION = 0.9;
 
   /**
    * Returns all warnings.
@@ -346,18 +350,18 @@ record Warnings(Measurements run) {
             each ->
                 unexpected(each)
                     >= Math.max(Measurements.MIN_CASES, MIN_REDIRECTED * each.succeeded()))
-        .max(Comparator.comparingLong(Warnings::unexpected))
-        .map(this::redirected);
+        .sorted(Comparator.comparingLong(Warnings::unexpected).reversed())
+        .flatMap(this::redirectedToOnePage)
+        .findFirst();
   }
 
-  private Fault redirected(RedirectResult result) {
+  /** Expired sessions all end at the login page, whereas a search leads to its various hits. */
+  private Stream<Fault> redirectedToOnePage(RedirectResult result) {
     Fault.Place place = run.place(result.scenario(), result.request());
-    for (Destination to : result.destinations()) {
-      if (2 * to.unexpected() > unexpected(result) && !to.path().equals(Stats.OTHER)) {
-        return new Fault.RequestsRedirected(place, to.path(), to.count(), result.succeeded());
-      }
-    }
-    return new Fault.RequestsRedirected(place, "", result.redirected(), result.succeeded());
+    return result.destinations().stream()
+        .filter(to -> to.unexpected() >= ONE_DESTINATION * unexpected(result))
+        .filter(to -> !to.path().equals(Stats.OTHER) && !to.path().contains(PathIds.PLACEHOLDER))
+        .map(to -> new Fault.RequestsRedirected(place, to.path(), to.count(), result.succeeded()));
   }
 
   private static long unexpected(RedirectResult result) {

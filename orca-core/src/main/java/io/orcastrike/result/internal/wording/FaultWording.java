@@ -153,10 +153,8 @@ public record FaultWording(int drones) {
                       .formatted(place(it.place())));
       case Fault.RequestsRedirected it ->
           say(
-                  "%s successful calls of %s %s",
-                  of(it.redirected(), it.succeeded()),
-                  place(it.place()),
-                  it.path().isEmpty() ? "were redirected" : "ended at " + it.path())
+                  "%s successful calls of %s ended at %s",
+                  of(it.redirected(), it.succeeded()), place(it.place()), it.path())
               .advising(
                   "add require(HttpCheck.notRedirected()) to %s or, if its redirects are intended, acceptStatus(302)"
                       .formatted(place(it.place())));

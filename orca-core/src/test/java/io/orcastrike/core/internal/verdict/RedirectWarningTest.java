@@ -79,6 +79,38 @@ class RedirectWarningTest {
   }
 
   @Test
+  void ignoresRedirectsToAPathWithAnIdButReportsThem() {
+    RunReport report = run(cart(100, 0).redirected("cart", "/items/{id}", false, 50)).report();
+
+    assertThat(new ToldFaults(report).warnings()).isEmpty();
+    assertThat(report.redirects()).map(RedirectResult::redirected).containsExactly(50L);
+  }
+
+  @Test
+  void warnsOnlyIfNearlyAllEndAtOnePath() {
+    assertThat(warnings(toLoginAndTea(44, 6))).isEmpty();
+    assertThat(warnings(toLoginAndTea(45, 5)))
+        .containsExactly("45 of 100 successful calls of \"cart\" ended at /login");
+  }
+
+  private static Slices toLoginAndTea(int login, int tea) {
+    return cart(100, 0)
+        .redirected("cart", "/login", false, login)
+        .redirected("cart", "/wiki/Tea", false, tea);
+  }
+
+  @Test
+  void warnsOfExpiredSessionsBesideASearchWithMoreRedirects() {
+    assertThat(
+            warnings(
+                cart(100, 0)
+                    .redirected("cart", "/login", false, 9)
+                    .requests("search", 100, 0, 5)
+                    .redirected("search", "/items/{id}", false, 50)))
+        .containsExactly("9 of 100 successful calls of \"cart\" ended at /login");
+  }
+
+  @Test
   void keepsCountsAndOtherDronesPathsIfOneSendsCountlessPaths() {
     Slices flood = cart(500, 0);
     for (int i = 0; i < 400; i++) {
@@ -90,8 +122,6 @@ class RedirectWarningTest {
         .flatMap(RedirectResult::destinations)
         .hasSize(22)
         .startsWith(new Destination(Stats.OTHER, 380, 380), new Destination("/login", 9, 9));
-    assertThat(new ToldFaults(report).warnings())
-        .map(ToldFault::text)
-        .containsExactly("409 of 509 successful calls of \"cart\" were redirected");
+    assertThat(new ToldFaults(report).warnings()).isEmpty();
   }
 }
