@@ -367,7 +367,7 @@ public final class HttpCall {
   }
 
   /**
-   * Also loads the page's styles, scripts, images and icons within the step, if they are on the
+   * Also loads the page's styles, scripts and images within the step, if they are on the
    * client's target and not {@linkplain HttpBuilder#excludeResources excluded}. Each user caches
    * and revalidates them as a browser does. If any fails to load, the step still succeeds, but the
    * check {@code resources loaded} fails, and an error of the phase {@code resources} names it.

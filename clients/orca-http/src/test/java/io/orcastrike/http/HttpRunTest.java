@@ -50,6 +50,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the result of a run says about HTTP calls, compared with what the server saw. */
 @Timeout(120)
@@ -151,6 +153,58 @@ class HttpRunTest {
     assertThat(leaked).hasValue(5);
     assertThat(report.checks()).map(CheckResult::failed).containsExactly(leaked.get());
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @ValueSource(ints = {1, 2})
+  void namesAMissingResourceInTheAnswerWithoutItsQuery(int every) throws Exception {
+    serve("/good", 200, "<h1>Tea</h1>", "Content-Type", "text/html");
+    serve("/bad", 200, "<img src=/logo.png?sig=hush>", "Content-Type", "text/html");
+    serve("/logo.png", 404, "no");
+
+    RunReport report =
+        run(
+            iterations(50),
+            it ->
+                http.user(it)
+                    .step("page")
+                    .withResources()
+                    .get(it.number() % every == 0 ? "/bad" : "/good"));
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.answer().toString())
+        .contains("cannot load /logo.png (http 404)")
+        .doesNotContain("hush", "use require");
+  }
+
+  @Test
+  @Tag("slow")
+  void namesAMissingResourceBesideAWarning() throws Exception {
+    serve("/good", 200, "<h1>Tea</h1>", "Content-Type", "text/html");
+    serve("/bad", 200, "<script src=/app.js></script>", "Content-Type", "text/html");
+    serve("/app.js", 404, "no");
+    class Pages implements LoadTest {
+      @Override
+      public Plan plan(Parameters parameters) {
+        return Plan.named("pages")
+            .load("many", iterations(20))
+            .scenario("good", it -> http.user(it).get("/good"))
+            .load("few", iterations(3))
+            .scenario("bad", it -> http.user(it).get("/bad"))
+            .build();
+      }
+
+      @Override
+      public void prepare(DroneContext drone) {
+        http = Http.to(target.url()).connectionsPerUser(2).withResources().open(drone);
+      }
+    }
+
+    RunReport report = run(Orca.test(Pages::new));
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.answer().cause().toString()).contains("cannot load /app.js (http 404)");
   }
 
   @Test

@@ -113,7 +113,7 @@ class PageTest {
 
   @Test
   void leavesOutResourcesWhoseWholePathIsExcluded() throws Exception {
-    String page = "<link rel=icon href=a.ico?v=1><img src=/ads/b.png><img src=/img/ads/c.png>";
+    String page = "<img src=a.ico?v=1><img src=/ads/b.png><img src=/img/ads/c.png>";
     target.on("/home", exchange -> Target.answer(exchange, 200, page));
     HttpBuilder builder = Protocol.to(target.url()).connectionsPerUser(6);
 
@@ -122,6 +122,16 @@ class PageTest {
     }
 
     assertThat(paths()).containsExactly("/home", "/img/ads/c.png");
+  }
+
+  @Test
+  void loadsNoIcons() throws Exception {
+    String page = "<link rel=icon href=/a.ico><link rel='shortcut icon' href=/b.ico>";
+    target.on("/home", exchange -> Target.answer(exchange, 200, page));
+
+    user.step("home").withResources().get("/home");
+
+    assertThat(paths()).containsExactly("/home");
   }
 
   private List<String> paths() {

@@ -11,6 +11,9 @@ public final class BuiltInCounters {
   public static final String HTTP_FAILOVERS = "http address failovers";
   public static final String INCOMPLETE_EVENTS = "sse messages incomplete";
 
+  /** The check that fails if a page's resource does not load. */
+  public static final String RESOURCES_CHECK = "resources loaded";
+
   /** The duplicates of all instances of {@code Replies}. */
   public static final String DUPLICATE_REPLIES = "duplicate replies";
 

@@ -1,6 +1,7 @@
 package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Answer.Line;
@@ -188,7 +189,30 @@ public final class Cause {
         lines.add(Line.quote(TextClipper.text(body(error), MAX_QUOTE)));
       }
     }
+    missingResources().ifPresent(error -> lines.add(Line.text(describe(error))));
     return lines;
+  }
+
+  /** Returns the commonest error of a page's resources, if the answer mentions their check. */
+  private Optional<ErrorGroup> missingResources() {
+    boolean isMentioned =
+        failed.stream().anyMatch(Cause::isOfResources)
+            || !warnings(Cause::isOfResources).isEmpty();
+    return afterWarmUp().filter(each -> isMentioned && Failures.isOfResources(each)).findFirst();
+  }
+
+  private static boolean isOfResources(Breach breach) {
+    return breach.worst().faults().stream().anyMatch(Cause::isOfResources);
+  }
+
+  private static boolean isOfResources(Fault fault) {
+    return fault instanceof Fault.CheckFailed it
+        && it.check().equals(BuiltInCounters.RESOURCES_CHECK);
+  }
+
+  private Stream<ErrorGroup> afterWarmUp() {
+    long start = Period.loadStart(report).toSeconds();
+    return report.errors().stream().filter(each -> each.lastAt().toSeconds() >= start);
   }
 
   private static String describe(ErrorGroup error) {
@@ -218,10 +242,8 @@ public final class Cause {
     for (Breach each : failed) {
       each.worst().faults().forEach(fault -> place(fault).ifPresent(places::add));
     }
-    Duration start = Period.loadStart(report);
     Set<List<Object>> kinds = new HashSet<>();
-    return report.errors().stream()
-        .filter(each -> each.lastAt().toSeconds() >= start.toSeconds())
+    return afterWarmUp()
         .filter(each -> places.stream().anyMatch(place -> Failures.isIn(each.key(), place)))
         .filter(each -> kinds.add(List.of(each.key().type(), each.key().status())))
         .limit(MAX_ERRORS)
@@ -385,12 +407,7 @@ public final class Cause {
     }
     return switch (worst.limit().kind()) {
       case LEDGER -> NextSteps.say("look for those ids in the service's log");
-      case CHECK_RATE ->
-          worst.limit().observed().orElse(0) == 0 // else one iteration could pass by chance
-              ? steps.once("see whether the check fails without load too")
-              : NextSteps.say(
-                  "use require instead of check, so that Orca names an iteration that you can"
-                      + " repeat");
+      case CHECK_RATE -> againstCheck(worst);
       case LOST_CONNECTIONS ->
           lostOnlyByRejection()
               ? againstErrors(worst)
@@ -399,6 +416,16 @@ public final class Cause {
       case ERROR_RATE, FAILED_TIME -> againstErrors(worst);
       default -> isSlow() ? againstSlowness(worst) : null;
     };
+  }
+
+  private List<Line> againstCheck(Breach worst) {
+    if (worst.limit().observed().orElse(0) == 0) { // else one iteration could pass by chance
+      return steps.once("see whether the check fails without load too");
+    }
+    return NextSteps.say(
+        isOfResources(worst) // which cannot be required
+            ? "look for those files in the service's log"
+            : "use require instead of check, so that Orca names an iteration that you can repeat");
   }
 
   private boolean lostOnlyByRejection() {

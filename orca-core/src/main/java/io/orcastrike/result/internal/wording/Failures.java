@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal.wording;
 
+import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.UserLeftException;
 import io.orcastrike.api.internal.WaitTimeoutException;
@@ -8,6 +9,7 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -29,6 +31,11 @@ public record Failures(RunReport report) {
 
   static boolean couldNotConnect(ErrorGroup error) {
     return UNREACHABLE.contains(error.key().type());
+  }
+
+  /** Tells whether a page's resources failed to load. */
+  static boolean isOfResources(ErrorGroup error) {
+    return error.key().step().endsWith(StatsData.BEFORE_PHASE + Phase.RESOURCES.label());
   }
 
   /** Tells whether the test made a user leave. */

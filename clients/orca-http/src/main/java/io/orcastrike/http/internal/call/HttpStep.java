@@ -172,7 +172,7 @@ public final class HttpStep {
     }
     timings.resources(System.nanoTime() - begin, resources.receivedBytes(), failure);
     iteration.count(BuiltInCounters.HTTP_RESOURCES, resources.requests());
-    iteration.check("resources loaded", failure == null);
+    iteration.check(BuiltInCounters.RESOURCES_CHECK, failure == null);
   }
 
   private void recordPhases() {

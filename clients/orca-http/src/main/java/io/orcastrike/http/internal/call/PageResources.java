@@ -40,8 +40,8 @@ import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a page's styles, scripts, images and icons from the client's target. They load in parallel,
- * up to the limit of connections or HTTP/2 streams.
+ * Loads a page's styles, scripts and images from the client's target. They load in parallel, up to
+ * the limit of connections or HTTP/2 streams. Icons are left out, since no page waits for them.
  */
 final class PageResources {
   /** Each resource takes a thread, and a long {@code <base>} is repeated in every address. */
@@ -52,7 +52,7 @@ final class PageResources {
   private static final int MAX_NAMED = 5;
 
   private static final String LINKS =
-      "link[rel~=(?i)(^|\\s)(stylesheet|icon|modulepreload)(\\s|$)]";
+      "link[rel~=(?i)(^|\\s)(stylesheet|modulepreload)(\\s|$)]";
 
   /** A URL, which may contain commas, and its size. */
   private static final Pattern CANDIDATE = Pattern.compile("([^\\s,](?:\\S*[^\\s,])?)(\\s[^,]*)?");
