@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.result.ThresholdResult;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Metric.p99;
@@ -30,7 +31,7 @@ class FaultsTest {
                         .error("pay", 500, 15))
             .report();
 
-    assertThat(report.thresholds()).hasSizeGreaterThan(2);
+    assertThat(report.thresholds()).hasSize(2).noneMatch(each -> each.state() == ThresholdResult.State.PASSED);
     assertThat(notices(report))
         .singleElement()
         .hasToString(

@@ -63,11 +63,11 @@ class SlowdownTest {
   }
 
   @Test
-  void warnsOfSlowCallsThatAreTooFewForAPercentileButFailItsWindows() {
+  void failsSlowCallsThatAreTooFewForAPercentile() {
     Threshold p95 = p95().below(ofMillis(500));
-    RunReport report = slowingDown(USERS, p95).report();
-    assertThat(report.verdict()).isEqualTo(PASSED);
-    assertThat(notices(report)).singleElement().asString().contains("add .threshold(slowdown()");
+    ScriptedRun run = slowingDown(USERS, p95);
+    assertThat(run.state()).isEqualTo(State.PASSED);
+    assertThat(run.result("slowdown").state()).isEqualTo(State.FAILED);
     assertThat(slowingDown(USERS, p95.over(ofSeconds(10))).verdict()).isEqualTo(FAILED);
   }
 

@@ -54,7 +54,7 @@ class BrokenTargetsTest extends Cases {
             })
         .threshold(QUICK);
 
-    assertFails(drones, Kind.FAILED_TIME);
+    assertThat(reasons(assertFails(drones, Kind.ERROR_RATE))).contains("\"query\" hung");
   }
 
   @Case

@@ -175,7 +175,7 @@ class HealthyTargetsTest extends Cases {
         .scenario("s", it -> call(it, "upload", 50 + it.number() * 15))
         .threshold(max().below(ofSeconds(5)));
 
-    assertPasses(drones, Part.DEFAULT_WARNING);
+    assertPasses(drones);
   }
 
   @Case
@@ -275,7 +275,7 @@ class HealthyTargetsTest extends Cases {
             })
         .threshold(errorRate().below(0.03));
 
-    assertPasses(drones, Part.DEFAULT_WARNING);
+    assertPasses(drones);
   }
 
   @Case
@@ -285,7 +285,7 @@ class HealthyTargetsTest extends Cases {
         .scenario("t", it -> call(it, "report", 50))
         .threshold(p95().below(ofSeconds(4)));
 
-    assertPasses(drones, Part.DEFAULT_WARNING);
+    assertPasses(drones);
   }
 
   @Case

@@ -125,7 +125,7 @@ class ReasonsTest extends Cases {
 
   @Case
   void warnsOfBothScenariosThatFailAlike(int drones) throws Exception {
-    loseSockets().threshold(errorRate().below(0.1));
+    loseSockets().threshold(errorRate().below(0.1)).threshold(Metric.lostConnections().atMost(1).abort());
 
     assertThat(reasons(assertPasses(drones, Part.DEFAULT_WARNING))).contains("chat", "alerts");
   }
