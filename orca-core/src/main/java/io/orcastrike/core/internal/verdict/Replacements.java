@@ -66,7 +66,7 @@ record Replacements(Measurements run, Threshold ofDefault) {
     Sample lost = new ShareReader.LostConnections(of()).whole(run).orElseThrow();
     return warnsIf(
         limits.stream()
-            .noneMatch(it -> !it.aborts() && (Selection.hasPeriod(it) || lost.amount <= it.bound() * lost.total)));
+            .noneMatch(it -> lost.amount <= it.bound() * lost.total));
   }
 
   private static Effect decidesIf(boolean condition) {

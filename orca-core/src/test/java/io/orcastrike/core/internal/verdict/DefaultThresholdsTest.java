@@ -371,9 +371,9 @@ class DefaultThresholdsTest {
     connections(2, 2).passes();
     connections(3, 3).fails();
     connections(3, 3).passes(lostConnections().atMost(1));
-    connections(6, 100)
+    Story.of(ARRIVALS, s -> s.iterations(10, 0, 5).opened("a", "sse", 100).opened("c", "sse", 900).lost("a", "sse", 6, "reset"))
         .offers(
-            lostConnections().atMost(0.5).abort(),
+            lostConnections().atMost(0.01),
             lostConnections().scenario("a").atMost(0.05),
             "lostConnections().scenario(\"a\").atMost(0.05)");
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict.cases;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;

@@ -125,7 +125,15 @@ class ReasonsTest extends Cases {
 
   @Case
   void warnsOfBothScenariosThatFailAlike(int drones) throws Exception {
-    loseSockets().threshold(errorRate().below(0.1)).threshold(Metric.lostConnections().atMost(1).abort());
+    loseSockets()
+        .load("viewers", open(20, 10))
+        .scenario(
+            "watch",
+            it -> {
+ call(it, "connect", 1);
+ ClientIteration.of(it).opened("websocket").closed();
+})
+        .threshold(Metric.lostConnections().below(0.5));
 
     assertThat(reasons(assertPasses(drones, Part.DEFAULT_WARNING))).contains("chat", "alerts");
   }
