@@ -124,11 +124,11 @@ public sealed interface Metric permits AbstractMetric {
   }
 
   /**
-   * Returns how much was cut off at the end of the grace period, 0 to 1: the share of the
-   * arrivals, or the share of the users' time that they spent in
-   * such iterations since their last call of {@link Iteration#isActive}, if any. With both kinds of
-   * load, the higher share counts. Holds, stopped runs and the trials of a capacity search do not
-   * count. Only available for the whole run.
+   * Returns how much was cut off at the end of the grace period, 0 to 1: the share of the arrivals,
+   * or the share of the users' time that they spent in such iterations since their last call of
+   * {@link Iteration#isActive}, if any. With both kinds of load, the higher share counts. Holds,
+   * stopped runs and the trials of a capacity search do not count. Only available for the whole
+   * run.
    */
   static OfScenarios interrupted() {
     return new OfScenarios(Definition.of(Kind.INTERRUPTED, "interrupted"));

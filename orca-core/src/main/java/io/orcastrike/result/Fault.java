@@ -26,8 +26,8 @@ public sealed interface Fault {
   }
 
   /**
-   * A reason why a run did not pass, or a detail of one. Any other of a run's faults is at most
-   * a warning.
+   * A reason why a run did not pass, or a detail of one. Any other of a run's faults is at most a
+   * warning.
    */
   @Experimental
   sealed interface Decisive extends Fault {}

@@ -101,7 +101,8 @@ public final class Baseline {
   /**
    * Compares a run with the baseline, and stores it if it passed and is no worse or accepted. A run
    * that is invalid, or whose deliveries {@linkplain Deliveries#failed failed}, is neither compared
-   * nor stored. A run does not pass if it cannot be stored, or if the stored runs of its load are all unreadable.
+   * nor stored. A run does not pass if it cannot be stored, or if the stored runs of its load are
+   * all unreadable.
    */
   public Conclusion check(RunReport report, Deliveries deliveries) {
     return check(report, deliveries, any -> true);

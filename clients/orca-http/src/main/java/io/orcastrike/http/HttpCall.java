@@ -367,9 +367,9 @@ public final class HttpCall {
   }
 
   /**
-   * Also loads the page's styles, scripts and images within the step, if they are on the
-   * client's target and not {@linkplain HttpBuilder#excludeResources excluded}. Each user caches
-   * and revalidates them as a browser does. If any fails to load, the step still succeeds, but the
+   * Also loads the page's styles, scripts and images within the step, if they are on the client's
+   * target and not {@linkplain HttpBuilder#excludeResources excluded}. Each user caches and
+   * revalidates them as a browser does. If any fails to load, the step still succeeds, but the
    * check {@code resources loaded} fails, and an error of the phase {@code resources} names it.
    * Like any check, it fails the run by default if it fails over 30% of the time. An {@linkplain
    * Http#unmeasured unmeasured} call throws that error.

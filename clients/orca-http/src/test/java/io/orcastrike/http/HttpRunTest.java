@@ -3,7 +3,6 @@ package io.orcastrike.http;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Metric.errorRate;
-import static io.orcastrike.api.Metric.failedTime;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
@@ -383,11 +382,7 @@ class HttpRunTest {
       assertThat(all.iterations().succeeded()).isEqualTo(4);
 
       RunReport allowed =
-          run(
-              iterations(4),
-              body,
-              errorRate().below(0.7),
-              errorRate().iterations().below(0.01));
+          run(iterations(4), body, errorRate().below(0.7), errorRate().iterations().below(0.01));
 
       assertThat(allowed.verdict()).as("%s", allowed.reasons()).isEqualTo(Verdict.PASSED);
       assertThat(allowed.faults(Fault.DefaultExceeded.class)).isEmpty();

@@ -118,8 +118,8 @@ class TokenPlacesTest {
     assertThat(step.note()).startsWith("401 ").doesNotContain(SECRET);
     assertThat(step.failure().orElseThrow())
         .hasMessage(
-            "http 401 from GET /api within the token's lifetime (60 s unless stated); after a logout, call"
-                + " token.forget()")
+            "http 401 from GET /api within the token's lifetime (60 s unless stated); after a"
+                + " logout, call token.forget()")
         .isInstanceOfSatisfying(
             ResponseDetails.class, e -> assertThat(e.responseText()).endsWith("unknown: ***"));
   }

@@ -52,6 +52,7 @@ public record StatsData(
     Map<String, Stats> byWorkload)
     implements Stats {
   private static final Duration NOTABLE_WAIT = Duration.ofMillis(100);
+
   /** What stands between the names of a request and its phase. */
   public static final String BEFORE_PHASE = " > ";
 

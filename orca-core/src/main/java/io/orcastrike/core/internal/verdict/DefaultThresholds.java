@@ -1,7 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.internal.verdict.HungRequests.Outage;
-import java.util.stream.Stream;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
@@ -10,8 +8,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.Workload;
-import io.orcastrike.core.internal.load.Schedule;
-import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.verdict.HungRequests.Outage;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
@@ -28,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The thresholds on the load that apply without being in the plan; docs/reference/verdict.md has
@@ -205,8 +203,10 @@ final class DefaultThresholds {
     // A rule for the whole run reads the run's totals, so it can wait for the first failure.
     int minFailures = times.size() == 1 ? 1 : 0;
     for (Stats scenario : lag.second().measured().children()) {
-      for (Stats request : scenario.failed() < minFailures ? List.<Stats>of() : scenario.requests()) {
-        if (request.failed() >= minFailures && watched.add(List.of(scenario.name(), request.name()))) {
+      for (Stats request :
+          scenario.failed() < minFailures ? List.<Stats>of() : scenario.requests()) {
+        if (request.failed() >= minFailures
+            && watched.add(List.of(scenario.name(), request.name()))) {
           addRequest(scenario.name(), request.name());
         }
       }
@@ -228,12 +228,19 @@ final class DefaultThresholds {
    * @param planned the results of the plan's thresholds
    */
   List<Breach> breaches(
-      Measurements run, long missing, FailurePeriods periods, List<Outage> outages, List<ThresholdResult> planned) {
+      Measurements run,
+      long missing,
+      FailurePeriods periods,
+      List<Outage> outages,
+      List<ThresholdResult> planned) {
     List<Outage> judged = outages.stream().filter(each -> isJudged(each, run)).toList();
     List<Breach> distinct = ofOutages(judged.stream().filter(Outage::timedOut), run, periods);
     List<ThresholdResult> others = results(planned, distinct);
     List<Breach> all = new ArrayList<>();
-    rules.forEach(rule -> breach(rule, run, rule.evaluator.result(run, missing, periods), others).ifPresent(all::add));
+    rules.forEach(
+        rule ->
+            breach(rule, run, rule.evaluator.result(run, missing, periods), others)
+                .ifPresent(all::add));
     all.sort(Comparator.comparing(Breach::isWarning).thenComparing(each -> each.result.state()));
     for (Breach breach : all) {
       if (distinct.stream().noneMatch(each -> each.covers(breach))) {
@@ -249,7 +256,8 @@ final class DefaultThresholds {
     return distinct;
   }
 
-  private static List<ThresholdResult> results(List<ThresholdResult> planned, List<Breach> defaults) {
+  private static List<ThresholdResult> results(
+      List<ThresholdResult> planned, List<Breach> defaults) {
     return Stream.concat(
             planned.stream(), defaults.stream().filter(it -> !it.isWarning).map(Breach::result))
         .toList();
@@ -265,7 +273,9 @@ final class DefaultThresholds {
       return Optional.empty();
     }
     ThresholdResult narrowed =
-        rule.effect.isPresent() ? result : new Replacements(run, rule.threshold).narrow(result, effect);
+        rule.effect.isPresent()
+            ? result
+            : new Replacements(run, rule.threshold).narrow(result, effect);
     boolean isWarning =
         effect == Effect.WARNS || others.stream().anyMatch(each -> repeats(narrowed, each));
     return Optional.of(new Breach(rule.threshold, narrowed, isWarning))
@@ -311,9 +321,11 @@ final class DefaultThresholds {
   }
 
   /** Returns the defaults that some outages break: for each workload, only that of the first. */
-  private static List<Breach> ofOutages(Stream<Outage> outages, Measurements run, FailurePeriods periods) {
+  private static List<Breach> ofOutages(
+      Stream<Outage> outages, Measurements run, FailurePeriods periods) {
     Map<String, Breach> first = new TreeMap<>();
-    outages.forEach(it -> first.computeIfAbsent(it.hang().workload(), any -> ofOutage(it, run, periods)));
+    outages.forEach(
+        it -> first.computeIfAbsent(it.hang().workload(), any -> ofOutage(it, run, periods)));
     return new ArrayList<>(first.values());
   }
 

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import java.util.Set;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -11,11 +10,13 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Finds request names that once succeeded, and then only failed until the load ended. While other
- * requests succeed there is no stall, and in a long run the few failures can meet any limit on errors.
+ * requests succeed there is no stall, and in a long run the few failures can meet any limit on
+ * errors.
  *
  * <p>Used by one thread at a time.
  */
@@ -25,8 +26,16 @@ final class HungRequests {
 
   /** The statuses of gRPC that google.rpc.Code maps to a 4xx, apart from a cancellation. */
   private static final Set<String> GRPC_REFUSALS =
-      Set.of("INVALID_ARGUMENT", "NOT_FOUND", "ALREADY_EXISTS", "PERMISSION_DENIED", "RESOURCE_EXHAUSTED",
-          "FAILED_PRECONDITION", "ABORTED", "OUT_OF_RANGE", "UNAUTHENTICATED");
+      Set.of(
+          "INVALID_ARGUMENT",
+          "NOT_FOUND",
+          "ALREADY_EXISTS",
+          "PERMISSION_DENIED",
+          "RESOURCE_EXHAUSTED",
+          "FAILED_PRECONDITION",
+          "ABORTED",
+          "OUT_OF_RANGE",
+          "UNAUTHENTICATED");
 
   /** A service that sheds load fails several calls in a row now and then, by chance. */
   private static final double MAX_CHANCE = 0.001;
@@ -53,7 +62,9 @@ final class HungRequests {
    */
   record Outage(Fault.Hang hang, long firstStart, boolean timedOut) {}
 
-  /** The failures of a name since it last succeeded or was refused. Times are seconds of the run. */
+  /**
+   * The failures of a name since it last succeeded or was refused. Times are seconds of the run.
+   */
   private static final class Silence {
     final int since;
     int firstStart = Integer.MAX_VALUE;
@@ -72,7 +83,8 @@ final class HungRequests {
     void add(SeriesStats failed, Second second) {
       long tooOldMicros = (second.end() - since) * 1_000_000L + 500_000;
       failures += failed.count() - failed.times().countFrom(tooOldMicros);
-      timedOut &= failed.timeouts() + failed.statuses().getOrDefault(GATEWAY_TIMEOUT, 0L) >= failed.count();
+      timedOut &=
+          failed.timeouts() + failed.statuses().getOrDefault(GATEWAY_TIMEOUT, 0L) >= failed.count();
       firstStart = Math.clamp(second.start(failed.times().max().orElse(0)), since, firstStart);
       lastEnd = second.end();
     }
@@ -138,7 +150,8 @@ final class HungRequests {
           if (silence.lastedUntil(run.periods().end(run.plan().schedule(name.workload)))
               && chance(name, silence.failures, run) < MAX_CHANCE) {
             Fault.Place place = run.place(name.scenario, name.step);
-            Fault.Hang hang = new Fault.Hang(name.workload, place, Duration.ofSeconds(silence.since), false);
+            Fault.Hang hang =
+                new Fault.Hang(name.workload, place, Duration.ofSeconds(silence.since), false);
             outages.add(new Outage(hang, silence.firstStart, silence.timedOut));
           }
         });
@@ -149,7 +162,9 @@ final class HungRequests {
   private static double chance(Name name, long last, Measurements run) {
     long calls = 0;
     long failures = 0;
-    for (SeriesStats each : run.whole().series(key -> key.kind() == SeriesKey.Kind.REQUEST && new Name(key).equals(name))) {
+    for (SeriesStats each :
+        run.whole()
+            .series(key -> key.kind() == SeriesKey.Kind.REQUEST && new Name(key).equals(name))) {
       calls += each.count();
       if (each.key().outcome() == IterationOutcome.FAILED) {
         failures += each.count() - refusals(each);

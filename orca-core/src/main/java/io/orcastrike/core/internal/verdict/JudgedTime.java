@@ -15,7 +15,9 @@ record JudgedTime(Duration from, Optional<Duration> until) {
     return new JudgedTime(threshold.from(), threshold.until());
   }
 
-  /** Returns the times of some thresholds; just the whole run if one judges it, or there is none. */
+  /**
+   * Returns the times of some thresholds; just the whole run if one judges it, or there is none.
+   */
   static Set<JudgedTime> of(Stream<Threshold> thresholds) {
     Set<JudgedTime> times = new LinkedHashSet<>(thresholds.map(JudgedTime::of).toList());
     return times.isEmpty() || times.contains(WHOLE_RUN) ? Set.of(WHOLE_RUN) : times;

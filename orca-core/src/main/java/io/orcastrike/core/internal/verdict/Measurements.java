@@ -1,11 +1,11 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Threshold;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;

@@ -48,7 +48,9 @@ record Replacements(Measurements run, Threshold ofDefault) {
     if (!limits.times(name).contains(JudgedTime.of(ofDefault))) {
       return Effect.NONE;
     }
-    return limits.replaceDefaultOf(name) ? warnsIf(limits.surprises().contains(name)) : Effect.DECIDES;
+    return limits.replaceDefaultOf(name)
+        ? warnsIf(limits.surprises().contains(name))
+        : Effect.DECIDES;
   }
 
   private Effect ofScenario() {
@@ -64,9 +66,7 @@ record Replacements(Measurements run, Threshold ofDefault) {
       return Effect.DECIDES;
     }
     Sample lost = new ShareReader.LostConnections(of()).whole(run).orElseThrow();
-    return warnsIf(
-        limits.stream()
-            .noneMatch(it -> lost.amount <= it.bound() * lost.total));
+    return warnsIf(limits.stream().noneMatch(it -> lost.amount <= it.bound() * lost.total));
   }
 
   private static Effect decidesIf(boolean condition) {
@@ -117,7 +117,8 @@ record Replacements(Measurements run, Threshold ofDefault) {
    * none of them count. A user who left counts as away for the whole load.
    */
   private Remainder remainingTime() {
-    List<Rest> rests = failingScenarios().map(it -> new ErrorLimits(run, it).withoutAllowed()).toList();
+    List<Rest> rests =
+        failingScenarios().map(it -> new ErrorLimits(run, it).withoutAllowed()).toList();
     Schedule users = run.plan().schedule(subject());
     double away = run.usersLeft(users).map(it -> (double) it.left() / it.total()).orElse(0.0);
     double seconds = rests.stream().mapToDouble(Rest::failedSeconds).sum();
@@ -152,12 +153,15 @@ record Replacements(Measurements run, Threshold ofDefault) {
     return narrowed.build();
   }
 
-  private static ThresholdResultDataBuilder withFaults(ThresholdResult result, Predicate<String> steps) {
+  private static ThresholdResultDataBuilder withFaults(
+      ThresholdResult result, Predicate<String> steps) {
     List<Fault> faults =
         result.faults().stream()
-            .filter(each -> steps.test(each instanceof Fault.StepFailed it ? it.place().step() : ""))
+            .filter(
+                each -> steps.test(each instanceof Fault.StepFailed it ? it.place().step() : ""))
             .toList();
-    return ThresholdResultData.toBuilder(result).faults(faults.isEmpty() ? result.faults() : faults);
+    return ThresholdResultData.toBuilder(result)
+        .faults(faults.isEmpty() ? result.faults() : faults);
   }
 
   private ErrorLimits limits() {

@@ -1,9 +1,9 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.internal.verdict.HungRequests.Outage;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.verdict.HungRequests.Outage;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.ThresholdResult;
 import java.time.Duration;
@@ -79,13 +79,16 @@ public final class RunEvaluator {
     ValidityCheck check = new ValidityCheck(run, maxLag);
     // Without the load, a silence may be the drones' own.
     List<Outage> outages = check.faults().isEmpty() ? outages(run) : List.of();
-    RunThresholds.Judged judged = thresholds.atEnd(run, end, outages, stalls.faults(run, List.of()));
+    RunThresholds.Judged judged =
+        thresholds.atEnd(run, end, outages, stalls.faults(run, List.of()));
     VerdictRules rules = new VerdictRules(check, end, judged.results());
     List<Fault> faults = new ArrayList<>(rules.faults());
     faults.addAll(end.reported());
     faults.addAll(rules.usersLeft());
     faults.addAll(judged.warnings());
-    stalls.faults(run, judged.results()).stream().filter(it -> isJudged(it, run)).forEach(faults::add);
+    stalls.faults(run, judged.results()).stream()
+        .filter(it -> isJudged(it, run))
+        .forEach(faults::add);
     if (rules.isValid() && !stalls.hasStalled(run)) {
       PoolWaits waits = new PoolWaits(run);
       waits.fault(judged.unmet()).map(Fault.class::cast).or(waits::queued).ifPresent(faults::add);
@@ -109,7 +112,9 @@ public final class RunEvaluator {
         .anyMatch(time -> time.overlaps(stall.since(), stall.since().plus(stall.length())));
   }
 
-  /** Returns the workloads that hung as a whole, and then the requests that failed until the end. */
+  /**
+   * Returns the workloads that hung as a whole, and then the requests that failed until the end.
+   */
   private List<Outage> outages(Measurements run) {
     return Stream.concat(
             stalls.hangs(run).stream().map(it -> new Outage(it, it.since().toSeconds(), true)),

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.internal.verdict.HungRequests.Outage;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
@@ -8,6 +7,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
+import io.orcastrike.core.internal.verdict.HungRequests.Outage;
 import io.orcastrike.core.internal.verdict.ThresholdEvaluators.Planned;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
@@ -77,7 +77,11 @@ final class RunThresholds {
             && heldAtEnd(run)
             && verified.stream().noneMatch(each -> each.state() == State.FAILED);
     return judge(
-        run, end.missing(), new FailurePeriods(run.periods(), endedWell, stalls), outages, verified);
+        run,
+        end.missing(),
+        new FailurePeriods(run.periods(), endedWell, stalls),
+        outages,
+        verified);
   }
 
   /** Returns the results of ledgers and final checks only. */

@@ -1,10 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
-import java.util.stream.Collectors;
-import io.orcastrike.result.internal.StatsData;
-import io.orcastrike.result.Stats;
-import io.orcastrike.api.Metric;
 import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.WeightedScenario;
@@ -13,8 +10,11 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds the series and workloads that a metric's selector refers to. */
 final class Selection {

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import java.util.stream.Stream;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Watches whether steps become slower during a run.

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import java.time.Duration;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
@@ -10,6 +9,7 @@ import io.orcastrike.core.internal.verdict.Slowdowns.Step;
 import io.orcastrike.core.internal.verdict.StepHistory.Slowdown;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -196,8 +196,7 @@ public final class Cause {
   /** Returns the commonest error of a page's resources, if the answer mentions their check. */
   private Optional<ErrorGroup> missingResources() {
     boolean isMentioned =
-        failed.stream().anyMatch(Cause::isOfResources)
-            || !warnings(Cause::isOfResources).isEmpty();
+        failed.stream().anyMatch(Cause::isOfResources) || !warnings(Cause::isOfResources).isEmpty();
     return afterWarmUp().filter(each -> isMentioned && Failures.isOfResources(each)).findFirst();
   }
 

@@ -145,8 +145,9 @@ public record FaultWording(int drones) {
       case Fault.Hang it when !it.isOfWorkload() ->
           say("every call of %s timed out after %s", place(it.place()), clock(it.since()));
       case Fault.Hang it ->
-          say("%s hung: no request of %s succeeded after %s",
-                  place(it.place()), workload(it.workload()), clock(it.since()));
+          say(
+              "%s hung: no request of %s succeeded after %s",
+              place(it.place()), workload(it.workload()), clock(it.since()));
       case Fault.RequestsRedirected it ->
           say(
                   "%s successful calls of %s ended at %s",

@@ -20,7 +20,6 @@ import static io.orcastrike.api.Rate.perSecond;
 import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static io.orcastrike.result.Verdict.FAILED;
 import static io.orcastrike.result.Verdict.PASSED;
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -120,7 +119,9 @@ class DefaultThresholdsTest {
       return report.warnings().getFirst();
     }
 
-    /** Checks a row that a limit replaces without allowing the fault, and the line that it offers. */
+    /**
+     * Checks a row that a limit replaces without allowing the fault, and the line that it offers.
+     */
     void offers(Threshold own, Threshold offered, String source) {
       failsBesideOtherLimits();
       assertThat(warns(own)).endsWith(" add .threshold(" + source + ")");
@@ -371,7 +372,13 @@ class DefaultThresholdsTest {
     connections(2, 2).passes();
     connections(3, 3).fails();
     connections(3, 3).passes(lostConnections().atMost(1));
-    Story.of(ARRIVALS, s -> s.iterations(10, 0, 5).opened("a", "sse", 100).opened("c", "sse", 900).lost("a", "sse", 6, "reset"))
+    Story.of(
+            ARRIVALS,
+            s ->
+                s.iterations(10, 0, 5)
+                    .opened("a", "sse", 100)
+                    .opened("c", "sse", 900)
+                    .lost("a", "sse", 6, "reset"))
         .offers(
             lostConnections().atMost(0.01),
             lostConnections().scenario("a").atMost(0.05),
@@ -475,7 +482,9 @@ class DefaultThresholdsTest {
       slowingDown(load, 10, 1_050).passes(ON_TIME);
       slowingDown(load, 10, 1_050)
           .offers(
-              p50().below(ofSeconds(1)).from(ofSeconds(1)), slowdown().scenario("a").atMost(2), "slowdown().scenario(\"a\").atMost(2)");
+              p50().below(ofSeconds(1)).from(ofSeconds(1)),
+              slowdown().scenario("a").atMost(2),
+              "slowdown().scenario(\"a\").atMost(2)");
     }
   }
 
@@ -532,7 +541,8 @@ class DefaultThresholdsTest {
 
   @Test
   void offersNoLineToARunThatFailsAnyway() {
-    RunReport report = payments(4, 6).with(errorRate().below(0.1), max().below(Duration.ofMillis(1))).report();
+    RunReport report =
+        payments(4, 6).with(errorRate().below(0.1), max().below(Duration.ofMillis(1))).report();
 
     assertThat(report.verdict()).isEqualTo(FAILED);
     assertThat(new ToldFaults(report).warnings())

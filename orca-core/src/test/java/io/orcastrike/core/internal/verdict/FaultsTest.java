@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.result.ThresholdResult;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Metric.p99;
@@ -12,6 +11,7 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.wording.ToldFault;
 import io.orcastrike.result.internal.wording.ToldFault.Part;
 import io.orcastrike.result.internal.wording.ToldFaults;
@@ -31,7 +31,9 @@ class FaultsTest {
                         .error("pay", 500, 15))
             .report();
 
-    assertThat(report.thresholds()).hasSize(2).noneMatch(each -> each.state() == ThresholdResult.State.PASSED);
+    assertThat(report.thresholds())
+        .hasSize(2)
+        .noneMatch(each -> each.state() == ThresholdResult.State.PASSED);
     assertThat(notices(report))
         .singleElement()
         .hasToString(

@@ -1,6 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
@@ -10,6 +9,7 @@ import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.result.internal.wording.Limits;
 import io.orcastrike.result.internal.wording.ThresholdWords;

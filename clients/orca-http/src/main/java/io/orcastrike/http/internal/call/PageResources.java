@@ -51,8 +51,7 @@ final class PageResources {
 
   private static final int MAX_NAMED = 5;
 
-  private static final String LINKS =
-      "link[rel~=(?i)(^|\\s)(stylesheet|modulepreload)(\\s|$)]";
+  private static final String LINKS = "link[rel~=(?i)(^|\\s)(stylesheet|modulepreload)(\\s|$)]";
 
   /** A URL, which may contain commas, and its size. */
   private static final Pattern CANDIDATE = Pattern.compile("([^\\s,](?:\\S*[^\\s,])?)(\\s[^,]*)?");

@@ -162,9 +162,9 @@ public final class TokenState {
   }
 
   /**
-   * Tells whether the target has to accept a token: it is certainly within its lifetime, and
-   * its replacement has not begun. A replacement that the target forced by rejecting it excuses
-   * none of the other calls that carried it.
+   * Tells whether the target has to accept a token: it is certainly within its lifetime, and its
+   * replacement has not begun. A replacement that the target forced by rejecting it excuses none of
+   * the other calls that carried it.
    */
   public synchronized boolean isGuaranteed(Token sent) {
     long now = nanos.getAsLong();

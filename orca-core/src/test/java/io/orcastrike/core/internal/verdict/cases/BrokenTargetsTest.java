@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict.cases;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
@@ -12,6 +11,7 @@ import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Threshold.Kind;

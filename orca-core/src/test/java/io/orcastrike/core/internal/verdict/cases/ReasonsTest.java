@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.verdict.cases;
 
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
-import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -130,9 +129,9 @@ class ReasonsTest extends Cases {
         .scenario(
             "watch",
             it -> {
- call(it, "connect", 1);
- ClientIteration.of(it).opened("websocket").closed();
-})
+              call(it, "connect", 1);
+              ClientIteration.of(it).opened("websocket").closed();
+            })
         .threshold(Metric.lostConnections().below(0.5));
 
     assertThat(reasons(assertPasses(drones, Part.DEFAULT_WARNING))).contains("chat", "alerts");

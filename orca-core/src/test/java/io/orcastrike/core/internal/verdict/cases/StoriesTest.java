@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class StoriesTest extends Cases {
   private static final Threshold P95 = p95().below(ofMillis(500));
-  private static final Threshold EACH = p95().eachRequest().below(ofMillis(500)).over(ofSeconds(10));
+  private static final Threshold EACH =
+      p95().eachRequest().below(ofMillis(500)).over(ofSeconds(10));
   private static final Threshold ERRORS = errorRate().below(0.01);
   private static final Threshold VISITS = errorRate().iterations().below(0.01);
   private static final Threshold HOME_MAY_FAIL = errorRate().step("home").atMost(1);
@@ -44,7 +45,8 @@ class StoriesTest extends Cases {
   private static final LoadProfile BRIEF = users(3).hold(ofSeconds(100));
   private static final LoadProfile OPEN = open(5, 100);
   private static final LoadProfile SOAK = open(1, 1_000);
-  private static final LoadProfile SPIKE = open(3, 40).spike(perSecond(30), ofSeconds(10)).hold(ofSeconds(50));
+  private static final LoadProfile SPIKE =
+      open(3, 40).spike(perSecond(30), ofSeconds(10)).hold(ofSeconds(50));
 
   private enum Answer {
     OK,
@@ -88,7 +90,8 @@ class StoriesTest extends Cases {
     }
 
     Story and(Threshold limit) {
-      return new Story(load, service, style, Stream.concat(limits.stream(), Stream.of(limit)).toList());
+      return new Story(
+          load, service, style, Stream.concat(limits.stream(), Stream.of(limit)).toList());
     }
 
     Story in(Style other) {
@@ -114,33 +117,76 @@ class StoriesTest extends Cases {
     Service mixed = it -> it.second > 195 && it.n % 3 == 0 ? Answer.ERROR : Answer.TIMEOUT;
     return Stream.of(
         fails("pay hangs", payHangs, Kind.ERROR_RATE),
-        fails("pay hangs, strict limit on it", payHangs.and(errorRate().step("pay").below(0.01)), Kind.ERROR_RATE),
-        fails("pay hangs, tolerant limit on it", payHangs.and(errorRate().step("pay").below(0.5)), Kind.ERROR_RATE),
-        fails("all hang", recommended(USERS, it -> Answer.TIMEOUT.when(it.second > 170)), Kind.ERROR_RATE),
-        fails("all hang, strict failedTime",
-            recommended(users(3).hold(ofSeconds(500)), it -> Answer.TIMEOUT.when(it.second > 480)).and(failedTime("load").below(0.05)),
+        fails(
+            "pay hangs, strict limit on it",
+            payHangs.and(errorRate().step("pay").below(0.01)),
             Kind.ERROR_RATE),
-        fails("pay hangs with a 503 among the timeouts",
-            recommended(USERS, it -> mixed.answer(it).when(it.isPay() && it.second >= 170)), Kind.ERROR_RATE),
-        fails("dies at the end of a soak", recommended(SOAK, it -> Answer.ERROR.when(it.second > 991)), Kind.ERROR_RATE),
-        fails("hangs at the end of a soak", recommended(SOAK, it -> Answer.TIMEOUT.when(it.second > 991)), Kind.ERROR_RATE),
+        fails(
+            "pay hangs, tolerant limit on it",
+            payHangs.and(errorRate().step("pay").below(0.5)),
+            Kind.ERROR_RATE),
+        fails(
+            "all hang",
+            recommended(USERS, it -> Answer.TIMEOUT.when(it.second > 170)),
+            Kind.ERROR_RATE),
+        fails(
+            "all hang, strict failedTime",
+            recommended(users(3).hold(ofSeconds(500)), it -> Answer.TIMEOUT.when(it.second > 480))
+                .and(failedTime("load").below(0.05)),
+            Kind.ERROR_RATE),
+        fails(
+            "pay hangs with a 503 among the timeouts",
+            recommended(USERS, it -> mixed.answer(it).when(it.isPay() && it.second >= 170)),
+            Kind.ERROR_RATE),
+        fails(
+            "dies at the end of a soak",
+            recommended(SOAK, it -> Answer.ERROR.when(it.second > 991)),
+            Kind.ERROR_RATE),
+        fails(
+            "hangs at the end of a soak",
+            recommended(SOAK, it -> Answer.TIMEOUT.when(it.second > 991)),
+            Kind.ERROR_RATE),
         fails("pay dies, half may fail", payDies.and(errorRate().below(0.5)), Kind.ERROR_RATE),
         fails("pay dies, home may fail", payDies.and(HOME_MAY_FAIL), Kind.ERROR_RATE),
-        fails("pay dies before its until", payDies.and(errorRate().below(0.5).until(ofSeconds(99))), Kind.ERROR_RATE),
+        fails(
+            "pay dies before its until",
+            payDies.and(errorRate().below(0.5).until(ofSeconds(99))),
+            Kind.ERROR_RATE),
         fails("timeouts for a minute", timeouts.and(ERRORS), Kind.FAILED_TIME),
-        fails("timeouts for a minute, from", timeouts.and(ERRORS.from(ofSeconds(10))), Kind.FAILED_TIME),
+        fails(
+            "timeouts for a minute, from",
+            timeouts.and(ERRORS.from(ofSeconds(10))),
+            Kind.FAILED_TIME),
         fails("a quarter of pay", quarter, Kind.ERROR_RATE),
-        fails("a quarter of pay, strict limit on home", quarter.and(errorRate().step("home").below(0.01)), Kind.ERROR_RATE),
-        fails("a quarter of pay, from on home", quarter.and(errorRate().step("home").below(0.01).from(ofSeconds(90))), Kind.ERROR_RATE),
-        fails("a quarter of pay, which is exempted", quarter.and(errorRate().eachRequest().except("pay").below(0.5)), Kind.ERROR_RATE),
+        fails(
+            "a quarter of pay, strict limit on home",
+            quarter.and(errorRate().step("home").below(0.01)),
+            Kind.ERROR_RATE),
+        fails(
+            "a quarter of pay, from on home",
+            quarter.and(errorRate().step("home").below(0.01).from(ofSeconds(90))),
+            Kind.ERROR_RATE),
+        fails(
+            "a quarter of pay, which is exempted",
+            quarter.and(errorRate().eachRequest().except("pay").below(0.5)),
+            Kind.ERROR_RATE),
         fails("wrong pages", wrong.and(ERRORS), Kind.CHECK_RATE),
         fails("wrong pages, from", wrong.and(ERRORS.from(ofSeconds(10))), Kind.CHECK_RATE),
         fails("wrong pages, a tenth may fail", wrong.and(errorRate().below(0.1)), Kind.CHECK_RATE),
         fails("wrong pages, home may fail", wrong.and(HOME_MAY_FAIL), Kind.CHECK_RATE),
         fails("pay slows", paySlows, Kind.SLOWDOWN),
-        fails("pay slows, limit on home", paySlows.and(p95().step("home").below(ofMillis(500))), Kind.SLOWDOWN),
-        fails("pay slows in a group, limit on home", paySlows.in(Style.GROUPED).and(p95().step("home").below(ofMillis(500))), Kind.SLOWDOWN),
-        fails("users collapse", new Story(USERS, it -> Answer.SLOW.when(it.second > 100), P95, ERRORS), Kind.SLOWDOWN));
+        fails(
+            "pay slows, limit on home",
+            paySlows.and(p95().step("home").below(ofMillis(500))),
+            Kind.SLOWDOWN),
+        fails(
+            "pay slows in a group, limit on home",
+            paySlows.in(Style.GROUPED).and(p95().step("home").below(ofMillis(500))),
+            Kind.SLOWDOWN),
+        fails(
+            "users collapse",
+            new Story(USERS, it -> Answer.SLOW.when(it.second > 100), P95, ERRORS),
+            Kind.SLOWDOWN));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -148,7 +194,8 @@ class StoriesTest extends Cases {
   void failsByDefault(Story story, Kind kind) throws Exception {
     write(story);
 
-    assertThat(failed(assertFails(1, kind))).allMatch(it -> it.origin() == ThresholdResult.Origin.DEFAULT);
+    assertThat(failed(assertFails(1, kind)))
+        .allMatch(it -> it.origin() == ThresholdResult.Origin.DEFAULT);
   }
 
   static Stream<Named<Story>> outagesThatThePlanLeavesOut() {
@@ -158,13 +205,30 @@ class StoriesTest extends Cases {
         .flatMap(
             bad ->
                 Stream.of(
-                    Named.of("spike with " + bad, new Story(SPIKE, it -> bad.when(it.between(40, 52)), quickAfter, after)),
-                    Named.of("stress with " + bad, new Story(BRIEF, it -> bad.when(it.second > 45), P95.until(ofSeconds(40)), ERRORS.until(ofSeconds(40)))),
-                    Named.of("failover with " + bad, new Story(BRIEF, it -> bad.when(it.between(22, 54)), quickAfter, ERRORS.until(ofSeconds(20)), after))));
+                    Named.of(
+                        "spike with " + bad,
+                        new Story(SPIKE, it -> bad.when(it.between(40, 52)), quickAfter, after)),
+                    Named.of(
+                        "stress with " + bad,
+                        new Story(
+                            BRIEF,
+                            it -> bad.when(it.second > 45),
+                            P95.until(ofSeconds(40)),
+                            ERRORS.until(ofSeconds(40)))),
+                    Named.of(
+                        "failover with " + bad,
+                        new Story(
+                            BRIEF,
+                            it -> bad.when(it.between(22, 54)),
+                            quickAfter,
+                            ERRORS.until(ofSeconds(20)),
+                            after))));
   }
 
   static Stream<Named<Story>> faultsThatThePlanAllows() {
-    Story limiter = new Story(BRIEF, it -> Answer.ERROR.when(it.n % 4 == 0), errorRate().below(0.3)).in(Style.CATCHES);
+    Story limiter =
+        new Story(BRIEF, it -> Answer.ERROR.when(it.n % 4 == 0), errorRate().below(0.3))
+            .in(Style.CATCHES);
     Story paySlows = new Story(OPEN, it -> Answer.SLOW.when(it.isPay() && it.second > 40));
     Story allSlow = new Story(OPEN, it -> Answer.SLOW.when(it.second > 40)).in(Style.GROUPED);
     Story sixthOfPay = new Story(OPEN, it -> Answer.ERROR.when(it.isPay() && it.n % 6 == 0));
@@ -172,25 +236,65 @@ class StoriesTest extends Cases {
     return Stream.of(
         Named.of("healthy", recommended(BRIEF, it -> Answer.OK)),
         Named.of("limiter", limiter),
-        Named.of("limiter with more limits", limiter.and(VISITS).and(failedTime("load").atMost(0.8))),
-        Named.of("limiter on pay", new Story(BRIEF, it -> Answer.ERROR.when(it.isPay() && it.n % 5 < 2), errorRate().below(0.3), VISITS).in(Style.CATCHES)),
+        Named.of(
+            "limiter with more limits", limiter.and(VISITS).and(failedTime("load").atMost(0.8))),
+        Named.of(
+            "limiter on pay",
+            new Story(
+                    BRIEF,
+                    it -> Answer.ERROR.when(it.isPay() && it.n % 5 < 2),
+                    errorRate().below(0.3),
+                    VISITS)
+                .in(Style.CATCHES)),
         Named.of("sheds 40%", new Story(OPEN, it -> Answer.ERROR.when(it.n % 5 < 2), half)),
-        Named.of("8% of errors", new Story(BRIEF, it -> Answer.ERROR.when(it.n % 12 == 0), errorRate().below(0.1))),
-        Named.of("an optional step is down", new Story(OPEN, it -> Answer.ERROR.when(!it.isPay()), HOME_MAY_FAIL).in(Style.CATCHES)),
-        Named.of("an optional step dies", new Story(OPEN, it -> Answer.ERROR.when(!it.isPay() && it.second > 50), HOME_MAY_FAIL).in(Style.CATCHES)),
+        Named.of(
+            "8% of errors",
+            new Story(BRIEF, it -> Answer.ERROR.when(it.n % 12 == 0), errorRate().below(0.1))),
+        Named.of(
+            "an optional step is down",
+            new Story(OPEN, it -> Answer.ERROR.when(!it.isPay()), HOME_MAY_FAIL).in(Style.CATCHES)),
+        Named.of(
+            "an optional step dies",
+            new Story(OPEN, it -> Answer.ERROR.when(!it.isPay() && it.second > 50), HOME_MAY_FAIL)
+                .in(Style.CATCHES)),
         Named.of("a fifth of pay may fail", sixthOfPay.and(errorRate().step("pay").atMost(0.2))),
-        Named.of("a fifth of a group may fail", sixthOfPay.in(Style.GROUPED).and(errorRate().step("visit").atMost(0.2))),
-        Named.of("failover of pay alone", new Story(BRIEF, it -> Answer.ERROR.when(it.isPay() && it.between(22, 54)), errorRate().step("pay").below(0.01).from(ofSeconds(65)))),
-        Named.of("sold out", new Story(OPEN, it -> Answer.SOLD_OUT.when(it.isPay() && it.second > 60), half)),
-        Named.of("sold out over gRPC", new Story(OPEN, it -> Answer.EXHAUSTED.when(it.isPay() && it.second > 60), half)),
-        Named.of("sheds the last four calls too", new Story(open(0.5, 100), it -> Answer.ERROR.when(it.isPay() && (it.n % 5 < 2 || it.n > 45)), half)),
+        Named.of(
+            "a fifth of a group may fail",
+            sixthOfPay.in(Style.GROUPED).and(errorRate().step("visit").atMost(0.2))),
+        Named.of(
+            "failover of pay alone",
+            new Story(
+                BRIEF,
+                it -> Answer.ERROR.when(it.isPay() && it.between(22, 54)),
+                errorRate().step("pay").below(0.01).from(ofSeconds(65)))),
+        Named.of(
+            "sold out",
+            new Story(OPEN, it -> Answer.SOLD_OUT.when(it.isPay() && it.second > 60), half)),
+        Named.of(
+            "sold out over gRPC",
+            new Story(OPEN, it -> Answer.EXHAUSTED.when(it.isPay() && it.second > 60), half)),
+        Named.of(
+            "sheds the last four calls too",
+            new Story(
+                open(0.5, 100),
+                it -> Answer.ERROR.when(it.isPay() && (it.n % 5 < 2 || it.n > 45)),
+                half)),
         Named.of("rare timeouts", recommended(OPEN, it -> Answer.TIMEOUT.when(it.n % 249 == 248))),
-        Named.of("rare timeouts of users", recommended(USERS, it -> Answer.TIMEOUT.when(it.n % 1_000 == 999))),
-        Named.of("a soak with a short outage", recommended(SOAK, it -> Answer.ERROR.when(it.between(500, 508)))),
+        Named.of(
+            "rare timeouts of users",
+            recommended(USERS, it -> Answer.TIMEOUT.when(it.n % 1_000 == 999))),
+        Named.of(
+            "a soak with a short outage",
+            recommended(SOAK, it -> Answer.ERROR.when(it.between(500, 508)))),
         Named.of("slower within the limit", paySlows.and(p95().below(ofSeconds(5)))),
-        Named.of("slower within its own limit", paySlows.and(p95().step("pay").below(ofSeconds(5)))),
-        Named.of("a group's requests are slower within their limit", allSlow.and(p95().below(ofSeconds(5)))),
-        Named.of("a group is slower within its limit", allSlow.and(p95().step("visit").below(ofSeconds(7)))));
+        Named.of(
+            "slower within its own limit", paySlows.and(p95().step("pay").below(ofSeconds(5)))),
+        Named.of(
+            "a group's requests are slower within their limit",
+            allSlow.and(p95().below(ofSeconds(5)))),
+        Named.of(
+            "a group is slower within its limit",
+            allSlow.and(p95().step("visit").below(ofSeconds(7)))));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -203,10 +307,22 @@ class StoriesTest extends Cases {
 
   static Stream<Named<Story>> faultsThatThePlanDoesNotMean() {
     return Stream.of(
-        Named.of("a safety stop", new Story(OPEN, it -> Answer.ERROR.when(it.isPay() && it.n % 4 == 0), errorRate().below(0.5).over(ofSeconds(10)).abort())),
-        Named.of("retries hide errors", new Story(OPEN, it -> Answer.ERROR.when(it.n % 10 == 0), VISITS).in(Style.CATCHES)),
-        Named.of("most of pay fails", new Story(OPEN, it -> Answer.ERROR.when(it.isPay() && it.n % 5 > 0), errorRate().below(0.5))),
-        Named.of("users collapse after from", new Story(USERS, it -> Answer.SLOW.when(it.second > 100), P95.from(ofSeconds(10)))));
+        Named.of(
+            "a safety stop",
+            new Story(
+                OPEN,
+                it -> Answer.ERROR.when(it.isPay() && it.n % 4 == 0),
+                errorRate().below(0.5).over(ofSeconds(10)).abort())),
+        Named.of(
+            "retries hide errors",
+            new Story(OPEN, it -> Answer.ERROR.when(it.n % 10 == 0), VISITS).in(Style.CATCHES)),
+        Named.of(
+            "most of pay fails",
+            new Story(
+                OPEN, it -> Answer.ERROR.when(it.isPay() && it.n % 5 > 0), errorRate().below(0.5))),
+        Named.of(
+            "users collapse after from",
+            new Story(USERS, it -> Answer.SLOW.when(it.second > 100), P95.from(ofSeconds(10)))));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -226,15 +342,20 @@ class StoriesTest extends Cases {
 
   @Test
   void showsTheFigureWithoutTheRequestsThatMayFail() throws Exception {
-    write(new Story(OPEN, it -> Answer.ERROR.when(!it.isPay() || it.n % 5 == 0), HOME_MAY_FAIL).in(Style.CATCHES));
+    write(
+        new Story(OPEN, it -> Answer.ERROR.when(!it.isPay() || it.n % 5 == 0), HOME_MAY_FAIL)
+            .in(Style.CATCHES));
 
     RunReport report = assertVerdict(1, Verdict.FAILED);
 
     assertThat(failed(report))
         .singleElement()
-        .returns("failed requests of scenario \"buy\" except \"home\"", ThresholdResult::description)
+        .returns(
+            "failed requests of scenario \"buy\" except \"home\"", ThresholdResult::description)
         .returns("20%", ThresholdResult::observedText);
-    assertThat(reasons(report)).contains("\"pay\" failed 100 of 500 times").doesNotContain("\"home\" failed");
+    assertThat(reasons(report))
+        .contains("\"pay\" failed 100 of 500 times")
+        .doesNotContain("\"home\" failed");
   }
 
   @Test
@@ -290,7 +411,8 @@ class StoriesTest extends Cases {
 
   private void visit(Iteration it, Story story, Map<String, AtomicLong> calls) throws Exception {
     for (String step : List.of("home", "pay")) {
-      Answer answer = story.service.answer(new Call(step, now(), calls.get(step).getAndIncrement()));
+      Answer answer =
+          story.service.answer(new Call(step, now(), calls.get(step).getAndIncrement()));
       try {
         switch (answer) {
           case TIMEOUT -> timeOut(it, step, 10_000);
