@@ -66,7 +66,7 @@ record Fault(Type type, String step, double from, double to, double amount) {
     return new Fault(type, step, from, to, amount);
   }
 
-  private static boolean canStrike(Type type, Design.Step step) {
+  static boolean canStrike(Type type, Design.Step step) {
     return switch (type) {
       case LOST_JOBS -> step.kind() == Design.Kind.POLL;
       case WRONG_ANSWERS ->

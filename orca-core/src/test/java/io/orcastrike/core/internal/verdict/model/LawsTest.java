@@ -1,20 +1,29 @@
 package io.orcastrike.core.internal.verdict.model;
 
 import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Metric.failedTime;
+import static io.orcastrike.api.Metric.p95;
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.RandomCases;
+import io.orcastrike.result.Fault.Hang;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Laws that must hold whatever the rules are, so they do not share the blind spots of Truth. */
 @Tag("slow")
@@ -30,6 +39,40 @@ class LawsTest {
     assertNeverPasses(
         FAILED.and(report -> report.thresholds().stream().anyMatch(LawsTest::failedOnOtherMetric)),
         (run, outage) -> run.reportWith(outage, strict));
+  }
+
+  /** Only runs that nothing but defaults failed can tell, since a limit excuses nothing else. */
+  @ParameterizedTest
+  @EnumSource(names = {"HANG", "WRONG_ANSWERS", "ERRORS", "SLOW"})
+  void aStrictLimitExcusesNoHangNoCheckAndNoOtherStep(Fault.Type type) {
+    int checked = 0;
+    for (long seed = 0; seed < SEEDS; seed++) {
+      ModelRun run = ModelRun.of(seed);
+      RandomGenerator random = new SplittableRandom(seed).split();
+      Fault fault = ofOneStep(type, random, run.design());
+      RunReport report = run.reportWith(fault);
+      if (!failedOnlyByDefault(report)) {
+        continue;
+      }
+      List<Threshold> limits = new ArrayList<>();
+      List<String> others =
+          run.design().steps().map(Design.Step::name).filter(not(fault.step()::equals)).toList();
+      if (!others.isEmpty()) {
+        limits.addAll(strictLimitsOnStep(Design.oneOf(random, others)));
+      }
+      if (failures(report).anyMatch(LawsTest::isHangOrCheck)) {
+        limits.addAll(strictLimitsOnStep(fault.step()));
+        limits.addAll(strictLimitsOnAll(run.design()));
+      }
+      for (Threshold limit : limits) {
+        RunReport variant = run.reportWith(fault, limit);
+        checked += failedOnlyByDefault(variant) ? 1 : 0;
+        assertThat(variant.verdict())
+            .as("with %s, and %s instead of the fault of %s", limit, fault, run)
+            .isNotEqualTo(Verdict.PASSED);
+      }
+    }
+    assertThat(checked).as("runs that kept the added limit").isPositive();
   }
 
   /**
@@ -86,6 +129,48 @@ class LawsTest {
     String step = Design.pick(random, "", Design.oneOf(random, steps));
     double from = design.end() * random.nextDouble(0.1, 0.7);
     return new Fault(type, step, from, from + design.end() * random.nextDouble(0.05, 0.5), 1);
+  }
+
+  /** Draws a fault that lasts to the end. A hang begins late, so that few requests fail. */
+  private static Fault ofOneStep(Fault.Type type, RandomGenerator random, Design design) {
+    List<Design.Step> steps = design.steps().filter(step -> Fault.canStrike(type, step)).toList();
+    String step = Design.oneOf(random, steps.isEmpty() ? design.steps().toList() : steps).name();
+    double from =
+        type == Fault.Type.HANG
+            ? design.end() - random.nextDouble(7, 15)
+            : design.end() * random.nextDouble(0.2, 0.5);
+    double amount = type == Fault.Type.SLOW ? 3 : random.nextDouble(0.3, 1);
+    return new Fault(type, step, from, Double.POSITIVE_INFINITY, amount);
+  }
+
+  private static List<Threshold> strictLimitsOnStep(String step) {
+    return List.of(
+        errorRate().step(step).below(0.045), p95().step(step).below(Duration.ofSeconds(1)));
+  }
+
+  private static List<Threshold> strictLimitsOnAll(Design design) {
+    return Stream.concat(
+            Stream.of(errorRate().below(0.045), errorRate().eachRequest().below(0.045)),
+            design.loads().stream()
+                .filter(Design.Load::hasUsers)
+                .map(load -> failedTime(load.name()).below(0.19)))
+        .toList();
+  }
+
+  private static Stream<ThresholdResult> failures(RunReport report) {
+    return report.thresholds().stream().filter(it -> it.state() == ThresholdResult.State.FAILED);
+  }
+
+  private static boolean failedOnlyByDefault(RunReport report) {
+    return FAILED.test(report)
+        && report.thresholds().stream()
+            .filter(result -> result.origin() == ThresholdResult.Origin.PLAN)
+            .allMatch(result -> result.state() == ThresholdResult.State.PASSED);
+  }
+
+  private static boolean isHangOrCheck(ThresholdResult result) {
+    return result.kind() == Threshold.Kind.CHECK_RATE
+        || result.faults().stream().anyMatch(Hang.class::isInstance);
   }
 
   private static boolean failedOnOtherMetric(ThresholdResult result) {
