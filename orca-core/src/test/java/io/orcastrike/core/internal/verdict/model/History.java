@@ -88,10 +88,6 @@ record History(List<Call> calls, List<Drop> drops, List<Pause> pauses) {
       return result.failed();
     }
 
-    boolean timedOut() {
-      return result == Result.TIMEOUT || result == Result.STUCK;
-    }
-
     /** Tells whether its answer was checked, and the check counts. */
     boolean isChecked() {
       return type == Type.REQUEST

@@ -8,6 +8,8 @@ import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.verdict.model.Design.Journey;
 import io.orcastrike.core.internal.verdict.model.Design.Load;
+import io.orcastrike.core.internal.verdict.model.History.Call;
+import io.orcastrike.core.internal.verdict.model.History.Trip;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -45,6 +47,10 @@ record Limit(
     boolean isMinimum() {
       return this == THROUGHPUT || this == COUNT;
     }
+
+    boolean isTime() {
+      return this == P95 || this == MEAN;
+    }
   }
 
   enum Scope {
@@ -52,6 +58,20 @@ record Limit(
     STEP,
     EACH_REQUEST,
     ITERATIONS
+  }
+
+  /** The time between two instants of a run. */
+  record Period(double from, double until) {
+    static final Period WHOLE = new Period(0, Double.POSITIVE_INFINITY);
+
+    boolean contains(Call call) {
+      return call.end() >= from && call.end() < until;
+    }
+
+    /** Returns how much of the time between two instants is measured load in this period. */
+    double overlap(Load load, double begin, double end) {
+      return load.overlap(Math.max(from, begin), Math.min(until, end));
+    }
   }
 
   /** Draws a threshold that the healthy target usually keeps, tightly or by far. */
@@ -117,6 +137,19 @@ record Limit(
     return from > 0 || until > 0;
   }
 
+  Period period() {
+    return new Period(from, until == 0 ? Double.POSITIVE_INFINITY : until);
+  }
+
+  boolean namesNoStep() {
+    return step.isEmpty();
+  }
+
+  /** Tells whether a limit on errors allows some, or an outage of its step. */
+  boolean allowsErrors() {
+    return bound > 0.05 || (hasPeriod() && !namesNoStep());
+  }
+
   private Limit with(double other) {
     return new Limit(figure, scope, load, scenario, step, from, until, window, other);
   }
@@ -127,6 +160,23 @@ record Limit(
         && (step.isEmpty()
             || journey.steps().stream()
                 .anyMatch(each -> step.equals(each.name()) || step.equals(each.group())));
+  }
+
+  /** Tells whether it applies to the requests of a step, in a scenario that has load in its period. */
+  boolean covers(Trip trip, Design.Step other) {
+    return (scenario.isEmpty() || scenario.equals(trip.journey().name()))
+        && trip.load().overlap(from, period().until()) > 0
+        && (namesNoStep() || step.equals(other.name()) || step.equals(other.group()));
+  }
+
+  /** Tells whether it can replace a default for a call. */
+  boolean covers(Call call) {
+    return covers(call.trip(), call.step())
+        && switch (call.type()) {
+          case REQUEST -> true;
+          case GROUP -> step.equals(call.name());
+          case UNTIMED, ITERATION -> scope == Scope.REQUESTS || scope == Scope.ITERATIONS;
+        };
   }
 
   Threshold threshold() {

@@ -9,20 +9,24 @@ import io.orcastrike.core.internal.verdict.model.History.Harm;
 import io.orcastrike.core.internal.verdict.model.History.Result;
 import io.orcastrike.core.internal.verdict.model.History.Type;
 import io.orcastrike.core.internal.verdict.model.Limit.Figure;
+import io.orcastrike.core.internal.verdict.model.Limit.Period;
 import io.orcastrike.core.internal.verdict.model.Limit.Scope;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Applies docs/reference/verdict.md to a history, with none of Orca's code. Each rule is read both
@@ -103,7 +107,7 @@ final class Truth {
     return switch (limit.figure()) {
       case INTERRUPTED -> cutOff(limit.scenario());
       case DROPPED -> OptionalDouble.of(dropped(limit.load()));
-      case FAILED_TIME -> OptionalDouble.of(failedTime(limit.load()));
+      case FAILED_TIME -> OptionalDouble.of(failedTime(limit.load(), Period.WHOLE));
       case THROUGHPUT -> OptionalDouble.of(throughput(limit));
       case COUNT -> OptionalDouble.of(count(limit));
       default -> parts(limit).stream().flatMapToDouble(part -> value(limit, part).stream()).max();
@@ -134,8 +138,7 @@ final class Truth {
     return calls(
         call ->
             isRecorded(call)
-                && call.end() >= limit.from()
-                && (limit.until() == 0 || call.end() < limit.until())
+                && limit.period().contains(call)
                 && (limit.scenario().isEmpty() || isOf(limit.scenario(), call))
                 && switch (limit.scope()) {
                   case REQUESTS -> call.isRequest();
@@ -249,44 +252,61 @@ final class Truth {
     return drops(load) / Math.max(1.0, drops(load) + started.size());
   }
 
-  private double failedTime(Load load) {
-    double lost =
-        only(of(load), call -> call.type() == Type.REQUEST && call.failed()).stream()
-                .mapToDouble(call -> load.overlap(call.begin(), call.end()))
-                .sum()
-            + history.pauses().stream()
-                .filter(pause -> pause.trip().load() == load && pause.isAfterFailure())
-                .mapToDouble(pause -> load.overlap(pause.from(), pause.to()))
-                .sum();
+  private double failedTime(Load load, Period period) {
+    double paused =
+        history.pauses().stream()
+            .filter(pause -> pause.trip().load() == load && pause.isAfterFailure())
+            .mapToDouble(pause -> period.overlap(load, pause.from(), pause.to()))
+            .sum();
+    return (secondsOf(failures(load), period) + paused) / userSeconds(load, period);
+  }
+
+  private List<Call> failures(Load load) {
+    return only(of(load), call -> call.isRequest() && call.failed());
+  }
+
+  private static double secondsOf(List<Call> calls, Period period) {
+    return calls.stream()
+        .mapToDouble(call -> period.overlap(call.trip().load(), call.begin(), call.end()))
+        .sum();
+  }
+
+  private static double userSeconds(Load load, Period period) {
     Users users = (Users) load.profile();
-    double userSeconds = 0;
-    double begin = load.start();
+    double sum = 0;
+    int second = load.start();
     double from = users.start();
     for (Stage stage : users.stages()) {
-      double length = stage.duration().toSeconds();
-      double measured = load.overlap(begin, begin + length);
-      userSeconds += measured * (stage.target() - (stage.target() - from) * measured / length / 2);
-      begin += length;
+      long length = stage.duration().toSeconds();
+      for (int i = 0; i < length; i++, second++) {
+        double active = from + (stage.target() - from) * (i + 0.5) / length;
+        sum += active * period.overlap(load, second, second + 1);
+      }
       from = stage.target();
     }
-    return lost / userSeconds;
+    return sum;
   }
 
   /** One reading of the rules. */
   private final class Reading {
     private final boolean isHarsh;
     private final double slack;
+
+    /** Orca sees whole seconds, and so may misplace an instant by this many. */
+    private final double blur;
+
     private final Map<String, Grade> broken = new TreeMap<>();
 
     Reading(boolean isHarsh) {
       this.isHarsh = isHarsh;
       this.slack = isHarsh ? 1 / MARGIN : MARGIN;
+      this.blur = isHarsh ? -2 : 2;
     }
 
     Ruling ruling() {
-      limits.forEach(limit -> rule(limit.toString(), breaks(limit), false));
+      limits.forEach(limit -> rule(limit.toString(), breaks(limit)));
       boolean breaksALimit = !broken.isEmpty();
-      rule("nothing measured", calls(call -> call.isRequest() && isCounted(call)).isEmpty(), false);
+      rule("nothing measured", calls(call -> call.isRequest() && isCounted(call)).isEmpty());
       for (Load load : design.loads()) {
         judge(load);
         load.journeys().forEach(journey -> judge(load, journey));
@@ -294,9 +314,13 @@ final class Truth {
       return new Ruling(broken, breaksALimit);
     }
 
-    private void rule(String name, boolean isBroken, boolean isOnlyWarning) {
-      if (isBroken) {
-        broken.put(name, isOnlyWarning ? Grade.WARNING : Grade.FAILED);
+    private void rule(String name, boolean isBroken) {
+      rule(name, isBroken ? Grade.FAILED : Grade.PASSED);
+    }
+
+    private void rule(String name, Grade grade) {
+      if (grade != Grade.PASSED) {
+        broken.merge(name, grade, BinaryOperator.maxBy(Comparator.naturalOrder()));
       }
     }
 
@@ -348,20 +372,31 @@ final class Truth {
 
     private void judge(Load load) {
       int min = minCases(of(load));
-      List<Call> failed = only(of(load), call -> call.isRequest() && call.failed());
-      if (load.hasUsers()) {
-        boolean isEnough = only(failed, call -> isHarsh || !call.isWarmUp()).size() >= min;
-        boolean isLimited = hasLimit(Figure.FAILED_TIME, load);
-        double share = isEnough ? failedTime(load) : 0;
-        rule(load.name() + " failedTime 50%", share > 0.5 * slack && !isLimited, false);
-        rule(
-            load.name() + " failedTime 20%",
-            share > 0.2 * slack,
-            isLimited || expectsErrors(load.journeys()));
-        rule(load.name() + " hung", hasHung(load) && !isLimited, false);
+      if (!load.hasUsers()) {
+        boolean isJudged = !hasLimit(Figure.DROPPED, load) && drops(load) >= min;
+        rule(load.name() + " dropped", isJudged && dropped(load) > 0.01 * slack);
+        return;
       }
-      if (!load.hasUsers() && !hasLimit(Figure.DROPPED, load) && drops(load) >= min) {
-        rule(load.name() + " dropped", dropped(load) > 0.01 * slack, false);
+      List<Call> failed = failures(load);
+      if (!hasLimit(Figure.FAILED_TIME, load)
+          && only(failed, call -> isHarsh || !call.isWarmUp()).size() >= min) {
+        List<Call> rest = only(failed, call -> !isCovered(call, Limit::allowsErrors));
+        for (Period period : judgedTimes(of(load), Limit::namesNoStep)) {
+          double limit = 0.2 * slack;
+          if (failedTime(load, period) > limit) {
+            boolean stillFails =
+                rest.size() == failed.size()
+                    || secondsOf(rest, period) > limit * userSeconds(load, period);
+            rule(load.name() + " failedTime", stillFails ? Grade.FAILED : mayWarn(of(load)));
+          }
+        }
+      }
+      if (hasHung(load)) {
+        // It is not clear which of the steps that the users wait for must be excused.
+        Stream<List<Call>> steps = byName(only(of(load), it -> it.type() == Type.REQUEST)).stream();
+        double since = lastSuccess(only(of(load), Call::isRequest));
+        Predicate<List<Call>> isJudged = calls -> !mayHang(calls, since);
+        rule(load.name() + " hung", isHarsh ? steps.anyMatch(isJudged) : steps.allMatch(isJudged));
       }
     }
 
@@ -371,7 +406,7 @@ final class Truth {
      */
     private boolean hasHung(Load load) {
       List<Call> requests = only(of(load), call -> call.type() == Type.REQUEST);
-      double last = only(requests, Call::succeeded).stream().mapToDouble(Call::end).max().orElse(0);
+      double last = lastSuccess(requests);
       List<Call> later = only(requests, call -> call.end() > last + (isHarsh ? 0 : 1));
       if (isHarsh) {
         long users = requests.stream().map(call -> call.trip().user()).distinct().count();
@@ -389,75 +424,147 @@ final class Truth {
           && only(requests, Call::succeeded).stream().allMatch(call -> call.took() < 0.5);
     }
 
-    /** Tells whether a request once succeeded, and then only timed out until the load ended. */
-    private boolean hasHung(Load load, String step) {
-      List<Call> calls =
-          calls(
-              call -> call.type() == Type.REQUEST && call.name().equals(step) && isRecorded(call));
-      double answered =
-          only(calls, call -> !call.timedOut()).stream().mapToDouble(Call::end).max().orElse(0);
-      // Orca sees whole seconds.
-      double blur = isHarsh ? -2 : 2;
-      List<Call> later = only(calls, call -> call.timedOut() && call.begin() > answered + blur);
+    /** Tells whether a request once succeeded, and then only failed until the load ended. */
+    private boolean failsForGood(Load load, List<Call> calls) {
+      double last = lastSuccess(calls);
+      List<Call> later = only(calls, call -> call.failed() && call.begin() > last + blur);
       if (later.size() < MIN_CASES || calls.stream().noneMatch(Call::succeeded)) {
         return false;
       }
+      double share =
+          (only(calls, Call::failed).size() - later.size()) / (double) (calls.size() - later.size());
       double from = later.stream().mapToDouble(Call::begin).min().orElseThrow();
       double to = Math.min(load.end(), later.getLast().end());
-      return to - from >= Math.max(5, load.end() - to) + 2 * blur;
+      return to - from >= Math.max(5, load.end() - to) + 2 * blur
+          && Math.pow(share, later.size()) < 0.001
+          && !mayHang(calls, from);
+    }
+
+    private boolean mayHang(List<Call> calls, double since) {
+      return allowsAll(calls.getFirst(), it -> it.step().equals(calls.getFirst().name()))
+          || judgedTimes(calls, any -> true).stream().allMatch(it -> it.until() < since + 5 + blur);
     }
 
     private void judge(Load load, Journey journey) {
       String name = journey.name();
-      List<Call> all = calls(call -> isOf(name, call));
+      List<Call> all = calls(call -> isOf(name, call) && isRecorded(call));
       int min = minCases(all);
       List<Call> counted = only(all, Truth::isCounted);
       List<Call> iterations = only(counted, call -> call.type() == Type.ITERATION);
-      boolean expectsErrors = expectsErrors(List.of(journey));
-      Predicate<Limit> onErrors =
-          limit -> limit.figure() == Figure.ERROR_RATE && covers(limit, List.of(journey));
-      boolean limitsErrors = expectsErrors || hasLimit(onErrors);
       rule(
           name + " never succeeded",
-          onlyFail(iterations, min) && !namesInErrorRate(name, ""),
-          false);
-      rule(name + " iterations failed", fail(iterations, 0.05, min), limitsErrors);
-      rule(
-          name + " requests failed", fail(only(counted, Call::isRequest), 0.05, min), limitsErrors);
-      for (List<Call> calls : byName(only(counted, call -> call.type() == Type.REQUEST))) {
-        String step = calls.getFirst().name();
-        rule(
-            step + " never succeeded",
-            onlyFail(calls, min) && !namesInErrorRate(name, step),
-            false);
-        boolean isLimited =
-            hasLimit(
-                onErrors.and(it -> it.scope() == Scope.EACH_REQUEST || it.step().equals(step)));
-        rule(step + " calls failed", fail(calls, 0.3, min), expectsErrors || isLimited);
-        boolean mayHang = namesInErrorRate(name, step) || hasLimit(Figure.FAILED_TIME, load);
-        rule(step + " hung", !mayHang && hasHung(load, step), false);
+          onlyFail(iterations, min)
+              && !allowsAll(iterations.getFirst(), it -> it.namesNoStep() && it.scenario().equals(name)));
+      for (Period period : judgedTimes(all, Limit::namesNoStep)) {
+        List<Call> calls = only(counted, period::contains);
+        rule(name + " errors", errorsOfScenario(calls, min));
+        for (List<Call> checks : byName(only(only(all, Call::isChecked), period::contains))) {
+          int wrong = only(checks, call -> call.harm() == Harm.WRONG).size();
+          rule(checks.getFirst().name() + " check", isOver(0.3, wrong, checks.size(), min));
+        }
       }
-      for (List<Call> checks : byName(only(all, Call::isChecked))) {
-        String check = checks.getFirst().name() + " check";
-        int wrong = only(checks, call -> call.harm() == Harm.WRONG).size();
-        rule(check + " never passed", wrong >= min && wrong == checks.size(), false);
-        rule(check + " failed", wrong >= min && wrong > 0.3 * slack * checks.size(), expectsErrors);
+      for (List<Call> calls : byName(only(all, call -> call.type() == Type.REQUEST))) {
+        judgeRequest(load, calls, min);
       }
       for (List<Call> calls : byName(only(all, Call::succeeded))) {
-        rule(calls.getFirst().name() + " slowed", hasSlowed(calls), limitsTime(List.of(journey)));
+        rule(calls.getFirst().name() + " slowed", slowdown(calls));
       }
       int cut =
           only(all, it -> it.type() == Type.ITERATION && it.result() == Result.CUT_OFF).size();
       if (cut >= min && !hasLimit(it -> it.figure() == Figure.INTERRUPTED && it.covers(journey))) {
         double ofArrivals = load.profile().bounds().grace().isPresent() ? 0.5 : 0.05;
         double limit = load.hasUsers() ? 0.75 : ofArrivals;
-        rule(name + " cut off", cutOff(name).orElse(0) > limit * slack, false);
+        rule(name + " cut off", cutOff(name).orElse(0) > limit * slack);
       }
     }
 
+    private Grade errorsOfScenario(List<Call> calls, int min) {
+      List<Call> iterations = only(calls, call -> call.type() == Type.ITERATION);
+      List<Call> requests = only(calls, Call::isRequest);
+      List<Call> rest =
+          only(requests, call -> !isCovered(call, it -> it.allowsErrors() || it.namesNoStep()));
+      int failed = only(rest, Call::failed).size();
+      boolean isWhole = rest.size() == requests.size();
+      boolean ofIterations = fail(iterations, 0.05, min);
+      boolean ofRequests = fail(requests, 0.05, min);
+      if ((ofIterations && (isWhole || isOver(0.05, failed, iterations.size(), min)))
+          || (ofRequests && isOver(0.05, failed, Math.max(iterations.size(), rest.size()), min))) {
+        return Grade.FAILED;
+      }
+      return ofIterations || ofRequests ? mayWarn(calls) : Grade.PASSED;
+    }
+
+    private void judgeRequest(Load load, List<Call> calls, int min) {
+      Call first = calls.getFirst();
+      String step = first.name();
+      List<Call> counted = only(calls, Truth::isCounted);
+      Predicate<Limit> namesIt = limit -> limit.step().equals(step);
+      rule(step + " never succeeded", onlyFail(counted, min) && !allowsAll(first, namesIt));
+      rule(step + " hung", failsForGood(load, calls));
+      boolean isReplaced =
+          isCovered(first, namesIt.or(it -> it.allowsErrors() || it.scope() == Scope.EACH_REQUEST));
+      for (Period period : judgedTimes(calls, any -> true)) {
+        List<Call> judged = only(counted, period::contains);
+        if (fail(judged, 0.3, min)) {
+          rule(step + " errors", isReplaced ? warning(judged) : Grade.FAILED);
+        }
+      }
+    }
+
+    /** Grades a replaced default: it warns if a request failed more often than the plan chose. */
+    private Grade warning(List<Call> calls) {
+      double chosen =
+          errorLimits(calls.getFirst())
+              .filter(Limit::allowsErrors)
+              .mapToDouble(limit -> Math.max(0.5, limit.bound()))
+              .max()
+              .orElse(0.05);
+      return chosen < 1 && fail(calls, chosen, 1) ? Grade.WARNING : Grade.PASSED;
+    }
+
+    /** Grades a replaced default on many requests, any of which may give the warning. */
+    private Grade mayWarn(List<Call> calls) {
+      boolean warns =
+          by(only(calls, call -> call.isRequest() && isCounted(call)), Call::name).stream()
+              .anyMatch(its -> warning(its) == Grade.WARNING);
+      return isHarsh && warns ? Grade.WARNING : Grade.PASSED;
+    }
+
     private boolean fail(List<Call> calls, double share, int min) {
-      int failed = only(calls, Call::failed).size();
-      return failed >= min && failed > share * slack * calls.size();
+      return isOver(share, only(calls, Call::failed).size(), calls.size(), min);
+    }
+
+    private boolean isOver(double share, int bad, int all, int min) {
+      return bad >= min && bad > share * slack * all;
+    }
+
+    /** The mean of the slowed calls lies between the fastest and the slowest of them. */
+    private Grade slowdown(List<Call> calls) {
+      if (!hasSlowed(calls)) {
+        return Grade.PASSED;
+      }
+      Call first = calls.getFirst();
+      DoubleSummaryStatistics times =
+          only(calls, call -> isHarsh || call.harm() == Harm.SLOW).stream()
+              .mapToDouble(Call::took)
+              .summaryStatistics();
+      double mean = isHarsh ? times.getMax() : times.getMin();
+      List<Limit> onTime =
+          limits.stream().filter(it -> it.figure().isTime() && it.covers(first)).toList();
+      // A poll spends time outside its requests, unless the first one finds the job done.
+      boolean isOnlyRequests =
+          first.type() == Type.GROUP && (!isHarsh || first.step().kind() == Design.Kind.GROUP);
+      if (isOnlyRequests
+          && hasLimit(it -> it.figure().isTime() && it.covers(first.trip(), first.step()))) {
+        return Grade.PASSED;
+      }
+      if (onTime.stream().anyMatch(limit -> !exceeds(limit, mean))) {
+        return Grade.PASSED;
+      }
+      if (onTime.stream().anyMatch(limit -> limit.hasPeriod() || limit.window() > 0)) {
+        return isHarsh ? Grade.WARNING : Grade.PASSED;
+      }
+      return Grade.FAILED;
     }
 
     /**
@@ -491,36 +598,27 @@ final class Truth {
     return hasLimit(limit -> limit.figure() == figure && limit.load() == load);
   }
 
-  private boolean expectsErrors(List<Journey> journeys) {
-    Predicate<Limit> onErrors =
-        limit ->
-            limit.figure() == Figure.FAILED_TIME
-                ? journeys.stream().anyMatch(limit.load().journeys()::contains)
-                : limit.figure() == Figure.ERROR_RATE && covers(limit, journeys);
-    return hasLimit(onErrors.and(limit -> limit.bound() > 0.05 || limit.hasPeriod()));
+  private Stream<Limit> errorLimits(Call call) {
+    return limits.stream().filter(it -> it.figure() == Figure.ERROR_RATE && it.covers(call));
   }
 
-  private boolean limitsTime(List<Journey> journeys) {
-    return hasLimit(
-        limit ->
-            (limit.figure() == Figure.P95 || limit.figure() == Figure.MEAN)
-                && covers(limit, journeys));
+  private boolean isCovered(Call call, Predicate<Limit> which) {
+    return errorLimits(call).anyMatch(which);
   }
 
-  private boolean covers(Limit limit, List<Journey> journeys) {
-    return design.loads().stream()
-        .filter(
-            load -> load.overlap(limit.from(), limit.until() == 0 ? load.end() : limit.until()) > 0)
-        .flatMap(load -> load.journeys().stream())
-        .anyMatch(journey -> journeys.contains(journey) && limit.covers(journey));
+  private boolean allowsAll(Call call, Predicate<Limit> which) {
+    return isCovered(call, which.and(limit -> limit.bound() == 1 && !limit.hasPeriod()));
   }
 
-  private boolean namesInErrorRate(String scenario, String step) {
-    return hasLimit(
-        limit ->
-            limit.figure() == Figure.ERROR_RATE
-                && limit.step().equals(step)
-                && (!step.isEmpty() || limit.scenario().equals(scenario)));
+  /** Returns the times in which the defaults on errors judge some calls. */
+  private List<Period> judgedTimes(List<Call> calls, Predicate<Limit> which) {
+    List<Period> periods =
+        calls.stream().flatMap(this::errorLimits).filter(which).map(Limit::period).distinct().toList();
+    return periods.isEmpty() || periods.contains(Period.WHOLE) ? List.of(Period.WHOLE) : periods;
+  }
+
+  private static double lastSuccess(List<Call> calls) {
+    return only(calls, Call::succeeded).stream().mapToDouble(Call::end).max().orElse(0);
   }
 
   private static boolean onlyFail(List<Call> calls, int min) {
