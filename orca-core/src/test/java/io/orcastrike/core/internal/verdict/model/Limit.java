@@ -174,7 +174,7 @@ record Limit(
     return covers(call.trip(), call.step())
         && switch (call.type()) {
           case REQUEST -> true;
-          case GROUP -> step.equals(call.name());
+          case GROUP -> step.equals(call.name()) || scope == Scope.ITERATIONS;
           case UNTIMED, ITERATION -> scope == Scope.REQUESTS || scope == Scope.ITERATIONS;
         };
   }

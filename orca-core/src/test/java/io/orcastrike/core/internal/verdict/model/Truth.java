@@ -267,6 +267,7 @@ final class Truth {
 
   private static double secondsOf(List<Call> calls, Period period) {
     return calls.stream()
+        .filter(call -> call.type() == Type.REQUEST)
         .mapToDouble(call -> period.overlap(call.trip().load(), call.begin(), call.end()))
         .sum();
   }
@@ -555,6 +556,7 @@ final class Truth {
       boolean isOnlyRequests =
           first.type() == Type.GROUP && (!isHarsh || first.step().kind() == Design.Kind.GROUP);
       if (isOnlyRequests
+          && onTime.isEmpty()
           && hasLimit(it -> it.figure().isTime() && it.covers(first.trip(), first.step()))) {
         return Grade.PASSED;
       }
