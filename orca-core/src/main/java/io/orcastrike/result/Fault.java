@@ -26,7 +26,7 @@ public sealed interface Fault {
   }
 
   /**
-   * A reason why a run did not pass, or a detail of one. Any other of a run's faults is only a
+   * A reason why a run did not pass, or a detail of one. Any other of a run's faults is at most a
    * warning.
    */
   @Experimental
@@ -116,7 +116,7 @@ public sealed interface Fault {
   record DefaultExceeded(ThresholdResult threshold) implements Fault {}
 
   /**
-   * Thresholds were left out, because only part of the plan ran.
+   * Thresholds were left out, because only part of the plan ran. That is not a warning.
    *
    * @param thresholds their expressions
    */
@@ -215,8 +215,8 @@ public sealed interface Fault {
   /**
    * Only some requests of a name were redirected, and the test did not expect it.
    *
-   * @param path where most of them ended; empty if there is no such path
-   * @param redirected how many ended there or, without a path, were redirected at all
+   * @param path where nearly all of them ended
+   * @param redirected how many ended there
    * @param succeeded how many succeeded, with or without a redirect
    */
   @Experimental
@@ -307,10 +307,6 @@ public sealed interface Fault {
       drones = List.copyOf(drones);
     }
   }
-
-  /** All pauses were multiplied by a factor, so the load differs from the plan's. */
-  @Experimental
-  record PausesScaled(double factor) implements Fault {}
 
   /**
    * A few users had most of a workload's errors.

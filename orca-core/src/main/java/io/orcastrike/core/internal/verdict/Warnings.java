@@ -9,10 +9,14 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.Holds;
+import io.orcastrike.api.internal.PathIds;
+import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
@@ -62,6 +66,9 @@ record Warnings(Measurements run) {
    * A smaller share of redirects, such as one for each user's first visit, barely moves a figure.
    */
   private static final double MIN_REDIRECTED = 0.01;
+
+  /** The share of a request's unexpected redirects that must end at one path. */
+  private static final double ONE_DESTINATION = 0.9;
 
   /**
    * Returns all warnings.
@@ -225,7 +232,7 @@ record Warnings(Measurements run) {
 
   /**
    * Returns a warning for each scenario of which arrivals were cut off, or of which users were cut
-   * off and no iteration succeeded.
+   * off and no iteration succeeded, unless the plan asked for that.
    */
   private List<Fault> interrupted() {
     return Causes.sorted(
@@ -234,7 +241,38 @@ record Warnings(Measurements run) {
                 each ->
                     run.plan().schedule(each.workload()).hasArrivals()
                         || run.measured().scenario(each.scenario()).iterations().succeeded() == 0)
+            .filter(each -> !isLimited(each) && !isDueToZeroGrace(each))
             .map(new Causes(run)::ofInterrupted));
+  }
+
+  private boolean isLimited(Unfinished cutOff) {
+    return run.plan().plan().thresholds().stream()
+        .map(Threshold::metric)
+        .filter(metric -> metric.kind() == Threshold.Kind.INTERRUPTED)
+        .anyMatch(metric -> Inspection.selector(metric).covers(cutOff.scenario()));
+  }
+
+  /**
+   * A grace period of zero cuts off whatever is running. It does not explain iterations that had
+   * run far longer than those that succeeded, such as those that poll for a lost job.
+   */
+  private boolean isDueToZeroGrace(Unfinished cutOff) {
+    Optional<Duration> grace = run.plan().schedule(cutOff.workload()).profile().bounds().grace();
+    if (cutOff.interrupted() == 0 || grace.filter(Duration::isZero).isEmpty()) {
+      return false;
+    }
+    Predicate<SeriesKey> succeeded =
+        key ->
+            key.isIteration()
+                && key.scenario().equals(cutOff.scenario())
+                && key.outcome() == IterationOutcome.SUCCEEDED;
+    long longest = 0;
+    for (SeriesStats each : run.whole().series(succeeded)) {
+      // Of the pauses, only the sum is known.
+      long paused = each.pausedMicros() / Math.max(1, each.count());
+      longest = Math.max(longest, each.times().max().orElse(0) + paused);
+    }
+    return !Grace.isOverdue(cutOff.interruptedMicros() / cutOff.interrupted(), longest);
   }
 
   /**
@@ -346,18 +384,18 @@ record Warnings(Measurements run) {
             each ->
                 unexpected(each)
                     >= Math.max(Measurements.MIN_CASES, MIN_REDIRECTED * each.succeeded()))
-        .max(Comparator.comparingLong(Warnings::unexpected))
-        .map(this::redirected);
+        .sorted(Comparator.comparingLong(Warnings::unexpected).reversed())
+        .flatMap(this::redirectedToOnePage)
+        .findFirst();
   }
 
-  private Fault redirected(RedirectResult result) {
+  /** Expired sessions all end at the login page, whereas a search leads to its various hits. */
+  private Stream<Fault> redirectedToOnePage(RedirectResult result) {
     Fault.Place place = run.place(result.scenario(), result.request());
-    for (Destination to : result.destinations()) {
-      if (2 * to.unexpected() > unexpected(result) && !to.path().equals(Stats.OTHER)) {
-        return new Fault.RequestsRedirected(place, to.path(), to.count(), result.succeeded());
-      }
-    }
-    return new Fault.RequestsRedirected(place, "", result.redirected(), result.succeeded());
+    return result.destinations().stream()
+        .filter(to -> to.unexpected() >= ONE_DESTINATION * unexpected(result))
+        .filter(to -> !to.path().equals(Stats.OTHER) && !to.path().contains(PathIds.PLACEHOLDER))
+        .map(to -> new Fault.RequestsRedirected(place, to.path(), to.count(), result.succeeded()));
   }
 
   private static long unexpected(RedirectResult result) {

@@ -104,7 +104,7 @@ public record FaultWording(int drones) {
           say("threshold %s did not pass", it.threshold().expression());
       case Fault.ThresholdsOmitted it ->
           say(
-              "only part of the plan ran, so Orca left out %s: %s",
+              "without %s for the rest of the plan: %s",
               plural(it.thresholds().size(), "threshold"), String.join(", ", it.thresholds()));
       case Fault.NothingMeasured it ->
           say("nothing was measured: no request began and ended after the warm-up");
@@ -145,14 +145,13 @@ public record FaultWording(int drones) {
       case Fault.Hang it when !it.isOfWorkload() ->
           say("every call of %s timed out after %s", place(it.place()), clock(it.since()));
       case Fault.Hang it ->
-          say("%s hung: no request of %s succeeded after %s",
-                  place(it.place()), workload(it.workload()), clock(it.since()));
+          say(
+              "%s hung: no request of %s succeeded after %s",
+              place(it.place()), workload(it.workload()), clock(it.since()));
       case Fault.RequestsRedirected it ->
           say(
-                  "%s successful calls of %s %s",
-                  of(it.redirected(), it.succeeded()),
-                  place(it.place()),
-                  it.path().isEmpty() ? "were redirected" : "ended at " + it.path())
+                  "%s successful calls of %s ended at %s",
+                  of(it.redirected(), it.succeeded()), place(it.place()), it.path())
               .advising(
                   "add require(HttpCheck.notRedirected()) to %s or, if its redirects are intended, acceptStatus(302)"
                       .formatted(place(it.place())));
@@ -193,10 +192,6 @@ public record FaultWording(int drones) {
                       + " other drones had rows left",
                   workload(it.workload()), list(it.drones(), ", ", MAX_NAMED))
               .advising("add rows to the feeder");
-      case Fault.PausesScaled it ->
-          say(
-              "all pauses were multiplied by %s, so the load differs from the plan's",
-              Formats.exact(it.factor()));
       case Fault.FewUsersFailed it ->
           say(
                   "%,d of the %,d users of %s had %,d of its %,d errors (user %s)",
@@ -309,9 +304,7 @@ public record FaultWording(int drones) {
             of(fault.interrupted(), fault.total()),
             journey == Journey.USER || journey == Journey.LOOP ? "iterations" : "arrivals",
             scenario(fault.scenario()),
-            journey == Journey.LOOP
-                ? " in the middle of a lap"
-                : ", so any later steps were not tested")
+            journey == Journey.LOOP ? " in the middle of a lap" : " before they finished")
         .advising(advice);
   }
 

@@ -20,7 +20,6 @@ import static io.orcastrike.api.Rate.perSecond;
 import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static io.orcastrike.result.Verdict.FAILED;
 import static io.orcastrike.result.Verdict.PASSED;
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,6 +62,7 @@ class DefaultThresholdsTest {
   private static final ArrivalRate ARRIVALS = arrivalRate(perSecond(10)).hold(ofSeconds(60));
   private static final LoadProfile USERS = users(10).hold(ofSeconds(60));
   private static final Threshold ON_ERRORS = errorRate().below(0.99);
+  private static final Threshold SAFETY_STOP = ON_ERRORS.abort();
   private static final Threshold ON_TIME = p50().below(ofSeconds(50));
   private static final Threshold ON_OTHER_ERRORS = errorRate().scenario("c").atMost(1);
   private static final Threshold ON_OTHER_TIME = p95().scenario("c").below(ofSeconds(50));
@@ -120,15 +120,18 @@ class DefaultThresholdsTest {
     }
 
     /**
-     * Checks a row that the plan's own threshold turns into a warning, and the line that it offers.
+     * Checks a row that a limit replaces without allowing the fault, and the line that it offers.
      */
     void offers(Threshold own, Threshold offered, String source) {
-      fails();
-      fails(ON_OTHER_ERRORS, ON_OTHER_TIME);
-      fails(own.equals(ON_TIME) ? ON_ERRORS : ON_TIME);
+      failsBesideOtherLimits();
       assertThat(warns(own)).endsWith(" add .threshold(" + source + ")");
       assertThat(with(offered, own).state()).isEqualTo(State.FAILED);
       assertThat(with(offered, own).verdict()).isEqualTo(FAILED);
+    }
+
+    void failsBesideOtherLimits() {
+      fails();
+      fails(ON_OTHER_ERRORS, ON_OTHER_TIME);
     }
   }
 
@@ -215,7 +218,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void failsARequestThatNeverSucceededUnlessAThresholdNamesIt() {
+  void failsARequestThatNeverSucceededUnlessThePlanAllowsThatByName() {
     payments(0, 2).passes();
     payments(0, 2).passes(ON_ERRORS);
     payments(0, 3).fails();
@@ -224,16 +227,16 @@ class DefaultThresholdsTest {
             "overall, failed requests of \"pay\" in \"a\" was 100%, but it must succeed once; it"
                 + " failed from 00:59 (20 arrivals a second) to the end: \"pay\" failed 3 of 3"
                 + " times: broken");
-    payments(1, 99).warns(ON_ERRORS);
+    payments(1, 99).passes(ON_ERRORS);
     payments(0, 3).fails(errorRate().scenario("a").atMost(1));
     payments(0, 3).fails(errorRate().eachRequest().atMost(1));
     payments(0, 3).fails(errorRate().step("page").atMost(1), ON_OTHER_ERRORS);
-    payments(0, 3).warns(errorRate().step("pay").atMost(1));
-    payments(0, 3).warns(errorRate().scenario("a").step("pay").atMost(1));
+    payments(0, 3).passes(errorRate().step("pay").atMost(1));
+    payments(0, 3).passes(errorRate().scenario("a").step("pay").atMost(1));
   }
 
   @Test
-  void failsAScenarioThatNeverSucceededUnlessAThresholdNamesIt() {
+  void failsAScenarioThatNeverSucceededUnlessThePlanAllowsThatByName() {
     journeys(1, 2).passes();
     journeys(0, 1).fails();
     journeys(0, 2).fails();
@@ -242,9 +245,10 @@ class DefaultThresholdsTest {
         .isEqualTo(
             "overall, failed iterations of \"a\" was 100%, but it must succeed once; it failed from"
                 + " 00:59 (20 arrivals a second) to the end: scenario \"a\" failed 3 of 3 times");
-    journeys(1, 99).warns(ON_ERRORS);
-    journeys(0, 3).warns(errorRate().scenario("a").below(0.01));
-    journeys(0, 3).warns(errorRate().scenario("a").iterations().atMost(1));
+    journeys(1, 99).passes(ON_ERRORS);
+    journeys(0, 3).fails(errorRate().scenario("a").below(0.01));
+    journeys(0, 3).passes(errorRate().scenario("a").atMost(1));
+    journeys(0, 3).passes(errorRate().scenario("a").iterations().atMost(1));
   }
 
   @Test
@@ -269,17 +273,12 @@ class DefaultThresholdsTest {
             run ->
                 run.second(pay(1, 5))
                     .second(s -> s.requests("pay", 0, 3, 5).requests("page", 999, 0, 5)))
-        .warns(ON_ERRORS);
+        .passes(ON_ERRORS);
   }
 
   @Test
   void failsACheckThatNeverPassedUnlessAThresholdNamesIt() {
     checks(0, 2).passes();
-    checks(1, 99).warns(ON_ERRORS);
-    assertThat(checks(0, 3).fails(ON_ERRORS))
-        .isEqualTo(
-            "overall, pass rate of \"ok\" was 0%, but it must succeed once; it failed from 00:59"
-                + " (20 arrivals a second) to the end: check \"ok\" of \"a\" failed 3 of 3 times");
     checks(0, 3).fails();
     checks(0, 3).fails(errorRate().atMost(1));
     checks(0, 3).passes(checkRate("ok").atLeast(0));
@@ -291,7 +290,7 @@ class DefaultThresholdsTest {
     assertThat(arrivalsCutOff(ARRIVALS, 6, 100).fails())
         .isEqualTo(
             "cut-off share of scenario \"a\" was 6%, limit 5% by default: 6 of 100 arrivals of"
-                + " scenario \"a\" were cut off, so any later steps were not tested; raise"
+                + " scenario \"a\" were cut off before they finished; raise"
                 + " grace(...) to let the iterations finish");
     arrivalsCutOff(ARRIVALS, 2, 4).passes();
     arrivalsCutOff(ARRIVALS, 3, 4).fails();
@@ -332,18 +331,6 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void failsUsersWhoLostOverHalfOfTheirTimeUnlessThePlanLimitsThat() {
-    timeLost(3, 300).warns(ON_ERRORS);
-    assertThat(timeLost(3, 306).fails(ON_ERRORS))
-        .isEqualTo(
-            "overall, time that \"load\" lost to errors was 51%, limit 50% by default; it failed"
-                + " from 00:59 (10 arrivals a second and 10 users) to the end: scenario \"a\""
-                + " failed 3 of 1,003 times: broken");
-    timeLost(2, 306).passes();
-    timeLost(3, 306).warns(failedTime("load").atMost(0.6));
-  }
-
-  @Test
   void limitsTheFailedRequestsOfAScenario() {
     requests(95, 5).passes();
     requests(8, 2).passes();
@@ -353,14 +340,15 @@ class DefaultThresholdsTest {
             "overall, the share of failed requests of scenario \"a\" was 6%, limit 5% by default;"
                 + " it failed from 00:59 (20 arrivals a second) to the end: 6 of 100 requests of"
                 + " scenario \"a\" failed");
-    assertThat(requests(94, 6).warns(ON_ERRORS))
+    assertThat(requests(94, 6).warns(SAFETY_STOP))
         .isEqualTo(
             "6 of 100 requests of scenario \"a\" failed; the share of failed requests of scenario"
                 + " \"a\" was 6%, limit 5% by default; to fail such a run, add"
                 + " .threshold(errorRate().scenario(\"a\").atMost(0.05))");
+    requests(94, 6).passes(ON_ERRORS);
     requests(94, 6)
         .offers(
-            ON_ERRORS,
+            SAFETY_STOP,
             errorRate().scenario("a").atMost(0.05),
             "errorRate().scenario(\"a\").atMost(0.05)");
   }
@@ -370,9 +358,10 @@ class DefaultThresholdsTest {
     journeys(95, 5).passes();
     journeys(1, 2).passes();
     journeys(1, 3).fails();
+    journeys(94, 6).passes(ON_ERRORS);
     journeys(94, 6)
         .offers(
-            ON_ERRORS,
+            SAFETY_STOP,
             errorRate().scenario("a").iterations().atMost(0.05),
             "errorRate().scenario(\"a\").iterations().atMost(0.05)");
   }
@@ -382,10 +371,16 @@ class DefaultThresholdsTest {
     connections(5, 100).passes();
     connections(2, 2).passes();
     connections(3, 3).fails();
-    connections(3, 3).warns(lostConnections().atMost(1));
-    connections(6, 100)
+    connections(3, 3).passes(lostConnections().atMost(1));
+    Story.of(
+            ARRIVALS,
+            s ->
+                s.iterations(10, 0, 5)
+                    .opened("a", "sse", 100)
+                    .opened("c", "sse", 900)
+                    .lost("a", "sse", 6, "reset"))
         .offers(
-            ON_ERRORS,
+            lostConnections().atMost(0.01),
             lostConnections().scenario("a").atMost(0.05),
             "lostConnections().scenario(\"a\").atMost(0.05)");
   }
@@ -395,9 +390,10 @@ class DefaultThresholdsTest {
     payments(70, 30).passes();
     payments(1, 2).passes();
     payments(1, 3).fails();
+    payments(69, 31).passes(ON_ERRORS);
     payments(69, 31)
         .offers(
-            ON_ERRORS,
+            errorRate().eachRequest().below(0.99).abort(),
             errorRate().scenario("a").step("pay").atMost(0.3),
             "errorRate().scenario(\"a\").step(\"pay\").atMost(0.3)");
   }
@@ -407,29 +403,48 @@ class DefaultThresholdsTest {
     checks(70, 30).passes();
     checks(1, 2).passes();
     checks(69, 31).passes(checkRate("ok").atLeast(0.5));
-    checks(69, 31)
-        .offers(ON_ERRORS, checkRate("ok").atLeast(0.7), "checkRate(\"ok\").atLeast(0.7)");
+    checks(69, 31).failsBesideOtherLimits();
   }
 
   @Test
-  void softensTheDefaultsOnOtherMetricsOnlyIfThePlanExpectsErrors() {
+  void keepsTheDefaultsOnOtherFiguresBesideAStrictLimitOnErrors() {
     for (Story story :
         List.of(connections(10, 20), timeLost(3, 126), payments(5, 5), checks(5, 5))) {
       story.fails(errorRate().below(0.01));
       story.fails(errorRate().atMost(0.05), errorRate().iterations().below(0.01));
       story.fails(errorRate().below(0.5).abort());
-      story.warns(errorRate().below(0.06));
-      story.warns(errorRate().below(0.01).until(ofSeconds(30)));
-      story.warns(errorRate().below(0.01).from(ofSeconds(30)));
+      story.fails(errorRate().below(0.01).from(ofSeconds(59)));
     }
   }
 
   @Test
-  void softensACheckOnlyIfEachScenarioInWhichItOftenFailedExpectsErrors() {
-    UnaryOperator<Slices> outage = s -> s.iterations(100, 0, 5).check("c", "ok", 50, 150);
+  void allowsErrorsButNeitherWrongDataNorLostConnections() {
+    Threshold tolerant = errorRate().below(0.06);
+    timeLost(3, 306).passes(tolerant);
+    payments(5, 5).passes(tolerant);
+    payments(4, 6).warns(tolerant);
+    checks(5, 5).fails(tolerant);
+    connections(10, 20).fails(tolerant);
+  }
 
-    Story.of(ARRIVALS, s -> outage.apply(s).check("a", "ok", 0, 100)).fails(ON_OTHER_ERRORS);
-    Story.of(ARRIVALS, s -> outage.apply(s).check("a", "ok", 99, 1)).warns(ON_OTHER_ERRORS);
+  @Test
+  void judgesErrorsAndChecksOnlyWhileThePlanJudgesErrors() {
+    Threshold earlier = errorRate().below(0.01).until(ofSeconds(30));
+    for (Story story : List.of(timeLost(3, 126), payments(5, 5), checks(5, 5))) {
+      story.passes(earlier);
+      story.fails(earlier, errorRate().below(0.01));
+      story.fails(errorRate().scenario("c").below(0.01).until(ofSeconds(30)));
+    }
+    connections(10, 20).fails(earlier);
+  }
+
+  @Test
+  void judgesACheckInTheTimesOfEachScenarioInWhichItFailed() {
+    UnaryOperator<Slices> outage = s -> s.iterations(100, 0, 5).check("c", "ok", 50, 150);
+    Threshold earlier = errorRate().scenario("c").below(0.01).until(ofSeconds(30));
+
+    Story.of(ARRIVALS, s -> outage.apply(s).check("a", "ok", 0, 100)).fails(earlier);
+    Story.of(ARRIVALS, s -> outage.apply(s).check("a", "ok", 99, 1)).passes(earlier);
   }
 
   @Test
@@ -453,8 +468,8 @@ class DefaultThresholdsTest {
   void limitsFailedTime() {
     timeLost(3, 120).passes();
     timeLost(2, 126).passes();
-    timeLost(3, 126)
-        .offers(ON_ERRORS, failedTime("load").atMost(0.2), "failedTime(\"load\").atMost(0.2)");
+    timeLost(3, 126).failsBesideOtherLimits();
+    timeLost(3, 306).passes(failedTime("load").atMost(0.6));
   }
 
   @Test
@@ -463,9 +478,13 @@ class DefaultThresholdsTest {
       slowingDown(load, 10, 990).passes();
       slowingDown(load, 1_500, 2_900).passes();
       slowingDown(load, 1_500, 3_100).fails();
+      slowingDown(load, 10, 1_050).fails(ON_ERRORS);
+      slowingDown(load, 10, 1_050).passes(ON_TIME);
       slowingDown(load, 10, 1_050)
           .offers(
-              ON_TIME, slowdown().scenario("a").atMost(2), "slowdown().scenario(\"a\").atMost(2)");
+              p50().below(ofSeconds(1)).from(ofSeconds(1)),
+              slowdown().scenario("a").atMost(2),
+              "slowdown().scenario(\"a\").atMost(2)");
     }
   }
 
@@ -477,7 +496,7 @@ class DefaultThresholdsTest {
 
   @Test
   void explainsWhyALimitOnTimeMissedASlowdown() {
-    assertThat(slowingDown(USERS, 10, 3_000).warns(ON_TIME))
+    assertThat(slowingDown(USERS, 10, 3_000).warns(p50().below(ofSeconds(1)).from(ofSeconds(1))))
         .matches(
             "\"pay\" became slower from 00:30 on: its mean time rose from 10 ms to 3 s; slowdown"
                 + " factor of scenario \"a\" \\(times under 500 ms count as 500 ms\\) was"
@@ -486,15 +505,16 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void isSoftenedByAnyThresholdThatCoversARequestOfTheScenario() {
+  void isReplacedOnlyByALimitThatCoversTheRequest() {
     for (Metric.ErrorRate own :
         List.of(
             errorRate().scenario("a"),
-            errorRate().step("page"),
+            errorRate().step("pay"),
             errorRate().eachRequest(),
             errorRate().iterations())) {
-      payments(5, 5).warns(own.atMost(1));
+      payments(5, 5).passes(own.atMost(1));
     }
+    payments(5, 5).fails(errorRate().step("page").atMost(1));
     for (Metric.Latency own :
         List.of(
             mean(),
@@ -502,37 +522,10 @@ class DefaultThresholdsTest {
             p99().step("pay"),
             p95().eachRequest(),
             p95().iterations())) {
-      slowingDown(USERS, 10, 3_000).warns(own.below(ofSeconds(5)));
+      slowingDown(USERS, 10, 3_000).passes(own.below(ofSeconds(5)));
     }
-    slowingDown(USERS, 10, 3_000).warns(slowdown().below(7));
+    slowingDown(USERS, 10, 3_000).passes(slowdown().below(7));
     slowingDown(USERS, 10, 3_000).fails(throughput().above(perSecond(1)), count().above(1));
-  }
-
-  @Test
-  void doesNotDependOnHowManyErrorsThePlanExpects() {
-    for (Story story :
-        List.of(
-            payments(0, 3),
-            payments(5, 5),
-            journeys(94, 6),
-            requests(94, 6),
-            checks(0, 3),
-            drops(3, 10),
-            timeLost(3, 126),
-            timeLost(3, 306),
-            slowingDown(USERS, 10, 3_000),
-            stall(18_400, 3))) {
-      List<String> reasons =
-          story.with(errorRate().atMost(0.051), p50().below(ofMillis(6))).notices();
-      assertThat(reasons).isNotEmpty();
-      for (double bound : new double[] {0.06, 0.3, 0.99, 1}) {
-        assertThat(
-                story
-                    .with(errorRate().atMost(bound), p50().below(ofMillis((long) (bound * 50_000))))
-                    .notices())
-            .isEqualTo(reasons);
-      }
-    }
   }
 
   @Test
@@ -548,19 +541,20 @@ class DefaultThresholdsTest {
 
   @Test
   void offersNoLineToARunThatFailsAnyway() {
-    RunReport report = payments(5, 5).with(ON_ERRORS, max().below(Duration.ofMillis(1))).report();
+    RunReport report =
+        payments(4, 6).with(errorRate().below(0.1), max().below(Duration.ofMillis(1))).report();
 
     assertThat(report.verdict()).isEqualTo(FAILED);
     assertThat(new ToldFaults(report).warnings())
         .singleElement()
         .returns(Part.DEFAULT_WARNING, ToldFault::part)
         .asString()
-        .endsWith("failed requests of \"pay\" in \"a\" was 50%, limit 30% by default");
+        .endsWith("failed requests of \"pay\" in \"a\" was 60%, limit 30% by default");
   }
 
   @Test
   void escapesANameInTheLineThatItOffers() {
-    assertThat(request("a\"b\\c$0\n", 5, 5).warns(ON_ERRORS))
+    assertThat(request("a\"b\\c$0\n", 4, 6).warns(errorRate().below(0.1)))
         .endsWith(".step(\"a\\\"b\\\\c$0\\n\").atMost(0.3))");
   }
 

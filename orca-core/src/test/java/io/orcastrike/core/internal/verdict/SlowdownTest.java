@@ -6,7 +6,6 @@ import static io.orcastrike.api.Metric.count;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Metric.slowdown;
 import static io.orcastrike.api.Rate.perSecond;
-import static io.orcastrike.core.internal.verdict.ScriptedRun.notices;
 import static io.orcastrike.result.Verdict.FAILED;
 import static io.orcastrike.result.Verdict.PASSED;
 import static java.time.Duration.ofMillis;
@@ -20,7 +19,6 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -63,11 +61,11 @@ class SlowdownTest {
   }
 
   @Test
-  void warnsOfSlowCallsThatAreTooFewForAPercentileButFailItsWindows() {
+  void failsSlowCallsThatAreTooFewForAPercentile() {
     Threshold p95 = p95().below(ofMillis(500));
-    RunReport report = slowingDown(USERS, p95).report();
-    assertThat(report.verdict()).isEqualTo(PASSED);
-    assertThat(notices(report)).singleElement().asString().contains("add .threshold(slowdown()");
+    ScriptedRun run = slowingDown(USERS, p95);
+    assertThat(run.state()).isEqualTo(State.PASSED);
+    assertThat(run.result("slowdown").state()).isEqualTo(State.FAILED);
     assertThat(slowingDown(USERS, p95.over(ofSeconds(10))).verdict()).isEqualTo(FAILED);
   }
 

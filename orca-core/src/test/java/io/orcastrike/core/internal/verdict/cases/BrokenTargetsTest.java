@@ -11,6 +11,7 @@ import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Threshold.Kind;
@@ -54,7 +55,7 @@ class BrokenTargetsTest extends Cases {
             })
         .threshold(QUICK);
 
-    assertFails(drones, Kind.FAILED_TIME);
+    assertThat(reasons(assertFails(drones, Kind.ERROR_RATE))).contains("\"query\" hung");
   }
 
   @Case

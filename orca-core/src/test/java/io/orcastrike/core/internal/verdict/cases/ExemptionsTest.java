@@ -84,7 +84,7 @@ class ExemptionsTest extends Cases {
   void letsTheOtherStepsSlowDownWithinTheirLimit(int drones) throws Exception {
     times(() -> now() < 15 ? 10 : 2_000, () -> 6_000);
 
-    assertPasses(drones, Part.DEFAULT_WARNING);
+    assertPasses(drones);
   }
 
   @Case
@@ -92,7 +92,7 @@ class ExemptionsTest extends Cases {
     times(() -> 10, () -> now() < 15 ? 10 : 2_000);
     plan.threshold(p95().step("chat").below(ofSeconds(10)));
 
-    assertThat(assertPasses(drones, Part.DEFAULT_WARNING).warnings()).hasSize(1);
+    assertPasses(drones);
   }
 
   @Case

@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.verdict.cases;
 
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
-import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -125,7 +124,15 @@ class ReasonsTest extends Cases {
 
   @Case
   void warnsOfBothScenariosThatFailAlike(int drones) throws Exception {
-    loseSockets().threshold(errorRate().below(0.1));
+    loseSockets()
+        .load("viewers", open(20, 10))
+        .scenario(
+            "watch",
+            it -> {
+              call(it, "connect", 1);
+              ClientIteration.of(it).opened("websocket").closed();
+            })
+        .threshold(Metric.lostConnections().below(0.5));
 
     assertThat(reasons(assertPasses(drones, Part.DEFAULT_WARNING))).contains("chat", "alerts");
   }

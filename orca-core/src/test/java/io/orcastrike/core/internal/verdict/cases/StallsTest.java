@@ -120,8 +120,15 @@ class StallsTest extends Cases {
   }
 
   @Case
-  void onlyWarnsOfExpectedTimeoutsIfRequestsSucceedAgain(int drones) throws Exception {
+  void expectsAStallInATimeThatThePlanLeavesOut(int drones) throws Exception {
     loseThirtySeconds().threshold(FEW_ERRORS.from(ofSeconds(60)));
+
+    assertPasses(drones);
+  }
+
+  @Case
+  void warnsOfAStallInATimeThatALimitOnTimeStillJudges(int drones) throws Exception {
+    loseThirtySeconds().threshold(FEW_ERRORS.from(ofSeconds(60))).threshold(QUICK);
 
     assertThat(assertVerdict(drones, Verdict.PASSED).faults(Fault.Stall.class)).hasSize(1);
   }
@@ -139,12 +146,12 @@ class StallsTest extends Cases {
   }
 
   @Case
-  void leavesAHangToThePlansOwnLimitOnLostTime(int drones) throws Exception {
+  void failsAHangWhateverTimeThePlanLetsUsersLose(int drones) throws Exception {
     plan.load("shoppers", users(6).hold(ofSeconds(30)))
         .scenario("buy", it -> pay(it, now() > 20))
         .threshold(Metric.failedTime("shoppers").below(0.5));
 
-    assertThat(assertVerdict(drones, Verdict.PASSED).faults(Fault.Stall.class)).hasSize(1);
+    assertThat(reasons(assertVerdict(drones, Verdict.FAILED))).contains("\"pay\" hung");
   }
 
   private void pay(Iteration it, boolean timesOut) throws Exception {

@@ -41,7 +41,8 @@ class WaitsTest extends Cases {
   void doesNotCountTheRestOfARefusedIterationAsLostTime(int drones) throws Exception {
     plan.load("shoppers", users(6).hold(ofSeconds(20)))
         .scenario("buy", it -> call(it, "pay", now() < 8 ? 100 : 1, now() >= 8))
-        .threshold(Metric.errorRate().below(0.7));
+        .threshold(Metric.errorRate().step("pay").atMost(1))
+        .threshold(Metric.failedTime("shoppers").atMost(0.2));
 
     assertVerdict(drones, Verdict.PASSED);
   }
