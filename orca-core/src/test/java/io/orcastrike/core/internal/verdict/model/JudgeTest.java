@@ -4,6 +4,8 @@ import static io.orcastrike.core.ReportFaults.notices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.RandomCases;
+import io.orcastrike.result.Fault.Hang;
+import io.orcastrike.result.ThresholdResult;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -41,11 +43,19 @@ class JudgeTest {
         .anyMatch(each -> each.text().matches(".* group. failed [\\d,]+ of [\\d,]+ times"));
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {845, 1188})
+  @Test
   @Tag("slow")
-  void noticesAStallWhoseRequestsEndOneByOne(long seed) {
-    Judge.Finding finding = Judge.of(seed);
+  void failsAHangAlthoughThePlanAllowsTheFailedTime() {
+    assertThat(ModelRun.of(1188).report().thresholds())
+        .filteredOn(result -> result.state() == ThresholdResult.State.FAILED)
+        .flatMap(ThresholdResult::faults)
+        .hasAtLeastOneElementOfType(Hang.class);
+  }
+
+  @Test
+  @Tag("slow")
+  void noticesAStallWhoseRequestsEndOneByOne() {
+    Judge.Finding finding = Judge.of(845);
 
     assertThat(finding.problem()).as("%s", finding.description()).isEmpty();
     assertThat(finding.isWarned()).as("%s", finding.description()).isTrue();

@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.verdict.model.Design.Load;
 import io.orcastrike.core.internal.verdict.model.History.Call;
 import io.orcastrike.core.internal.verdict.model.History.Harm;
 import io.orcastrike.core.internal.verdict.model.History.Result;
+import io.orcastrike.core.internal.verdict.model.History.Trip;
 import io.orcastrike.core.internal.verdict.model.History.Type;
 import io.orcastrike.core.internal.verdict.model.Limit.Figure;
 import io.orcastrike.core.internal.verdict.model.Limit.Period;
@@ -216,7 +217,8 @@ final class Truth {
                           && load.overlap(Math.max(from, call.begin()), next.end()) >= limit);
           if (waiting.size() >= MIN_CASES
               && before.size() >= CLEAR_CASES
-              && before.stream().allMatch(call -> call.took() < limit / 10)) {
+              && before.stream().allMatch(call -> call.took() < limit / 10)
+              && !isLeftOut(waiting.getFirst().trip(), from + 2, next.end() - 2)) {
             return true;
           }
         }
@@ -224,6 +226,17 @@ final class Truth {
       lastEnd = next.result() == Result.CUT_OFF ? lastEnd : next.end();
     }
     return false;
+  }
+
+  /** Tells whether a scenario has limits on errors or time, and all of them leave out a time. */
+  private boolean isLeftOut(Trip trip, double from, double to) {
+    List<Limit> own =
+        limits.stream()
+            .filter(it -> it.figure() == Figure.ERROR_RATE || it.figure().isTime())
+            .filter(it -> it.covers(trip.journey()))
+            .toList();
+    return !own.isEmpty()
+        && own.stream().allMatch(it -> it.period().overlap(trip.load(), from, to) == 0);
   }
 
   /** Returns the share of a scenario's arrivals, or of its users' time, that was cut off. */
