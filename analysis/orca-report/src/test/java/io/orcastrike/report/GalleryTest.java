@@ -1075,7 +1075,7 @@ class GalleryTest {
 
     assertAnswer(name, report);
     assertThat(TextSummary.of(report.build()).text())
-        .contains("time that", "failed iterations", "pass rate of \"log");
+        .contains("pass rate of \"log");
   }
 
   @Test

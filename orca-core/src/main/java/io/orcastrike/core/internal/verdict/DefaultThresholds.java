@@ -8,7 +8,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.Workload;
-import io.orcastrike.core.internal.verdict.HungRequests.Outage;
+import io.orcastrike.core.internal.verdict.HungRequests.LastingFailure;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
@@ -231,10 +231,10 @@ final class DefaultThresholds {
       Measurements run,
       long missing,
       FailurePeriods periods,
-      List<Outage> outages,
+      List<LastingFailure> lasting,
       List<ThresholdResult> planned) {
-    List<Outage> judged = outages.stream().filter(each -> isJudged(each, run)).toList();
-    List<Breach> distinct = ofOutages(judged.stream().filter(Outage::timedOut), run, periods);
+    List<LastingFailure> judged = lasting.stream().filter(each -> isJudged(each, run)).toList();
+    List<Breach> distinct = ofLasting(judged.stream().filter(LastingFailure::timedOut), run, periods);
     List<ThresholdResult> others = results(planned, distinct);
     List<Breach> all = new ArrayList<>();
     rules.forEach(
@@ -248,11 +248,11 @@ final class DefaultThresholds {
       }
     }
     List<ThresholdResult> decisive = results(planned, distinct);
-    Stream<Outage> unreported =
+    Stream<LastingFailure> unreported =
         judged.stream()
             .filter(each -> !each.timedOut())
             .filter(each -> decisive.stream().noneMatch(it -> blames(it, each.hang())));
-    distinct.addAll(ofOutages(unreported, run, periods));
+    distinct.addAll(ofLasting(unreported, run, periods));
     return distinct;
   }
 
@@ -300,38 +300,38 @@ final class DefaultThresholds {
         : other.faults().containsAll(result.faults());
   }
 
-  /** Tells whether a threshold failed on the errors of an outage, or on a hang of its workload. */
-  private static boolean blames(ThresholdResult result, Fault.Hang outage) {
-    Predicate<Fault> isOfOutage =
+  /** Tells whether a threshold failed on the errors of a request, or on a hang of its workload. */
+  private static boolean blames(ThresholdResult result, Fault.Hang failure) {
+    Predicate<Fault> isItsFault =
         fault ->
-            (fault instanceof Fault.StepFailed errors && errors.place().equals(outage.place()))
-                || (fault instanceof Fault.Hang hang && hang.workload().equals(outage.workload()));
+            (fault instanceof Fault.StepFailed errors && errors.place().equals(failure.place()))
+                || (fault instanceof Fault.Hang hang && hang.workload().equals(failure.workload()));
     return result.state() == State.FAILED
-        && (result.faults().stream().anyMatch(isOfOutage)
-            || result.requests().stream().anyMatch(each -> blames(each, outage)));
+        && (result.faults().stream().anyMatch(isItsFault)
+            || result.requests().stream().anyMatch(each -> blames(each, failure)));
   }
 
-  /** An outage is excused if the plan had stopped judging the request's errors by then. */
-  private boolean isJudged(Outage outage, Measurements run) {
-    Fault.Place place = outage.hang().place();
+  /** A lasting failure is excused if the plan had stopped judging the request's errors by then. */
+  private boolean isJudged(LastingFailure failure, Measurements run) {
+    Fault.Place place = failure.hang().place();
     return !mayAlwaysFail(place.scenario(), place.step())
         && new ErrorLimits(run, run.measured().scenario(place.scenario()))
             .times(place.step()).stream()
-                .anyMatch(time -> time.reaches(outage.firstStart() + StallDetector.MIN_SECONDS));
+                .anyMatch(time -> time.reaches(failure.firstStart() + StallDetector.MIN_SECONDS));
   }
 
-  /** Returns the defaults that some outages break: for each workload, only that of the first. */
-  private static List<Breach> ofOutages(
-      Stream<Outage> outages, Measurements run, FailurePeriods periods) {
+  /** Returns the defaults that some lasting failures break: for each workload, only that of the first. */
+  private static List<Breach> ofLasting(
+      Stream<LastingFailure> lasting, Measurements run, FailurePeriods periods) {
     Map<String, Breach> first = new TreeMap<>();
-    outages.forEach(
-        it -> first.computeIfAbsent(it.hang().workload(), any -> ofOutage(it, run, periods)));
+    lasting.forEach(
+        it -> first.computeIfAbsent(it.hang().workload(), any -> ofLasting(it, run, periods)));
     return new ArrayList<>(first.values());
   }
 
-  /** Returns the default that an outage breaks: from then on, the request must succeed once. */
-  private static Breach ofOutage(Outage outage, Measurements run, FailurePeriods periods) {
-    Fault.Hang hang = outage.hang();
+  /** Returns the default that a lasting failure breaks: from then on, the request must succeed once. */
+  private static Breach ofLasting(LastingFailure failure, Measurements run, FailurePeriods periods) {
+    Fault.Hang hang = failure.hang();
     String step = hang.place().step();
     Metric.ErrorRate errors = Metric.errorRate().scenario(hang.place().scenario());
     Threshold threshold = (step.isEmpty() ? errors : errors.step(step)).below(1).from(hang.since());
@@ -342,7 +342,7 @@ final class DefaultThresholds {
         ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
             .observed(1)
             .period(periods.of(new Stretch((int) hang.since().toSeconds(), end), false))
-            .faults(outage.timedOut() ? List.of(hang) : new Causes(run).of(threshold, reader, 1))
+            .faults(failure.timedOut() ? List.of(hang) : new Causes(run).of(threshold, reader, 1))
             .build();
     return new Breach(threshold, result, false);
   }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * <p>Immutable.
  */
 final class ErrorLimits {
-  /** A request that failed more often had an outage, which a lower limit on all does not mean. */
-  private static final double OUTAGE = 0.5;
+  /** A request that failed more often than this needs a warning, unless a limit allows as much. */
+  private static final double MAX_QUIET_SHARE = 0.5;
 
   private final Stats scenario;
   private final List<Limit> limits;
@@ -41,19 +41,20 @@ final class ErrorLimits {
       return threshold.bound() > MAX_ERRORS && !threshold.aborts();
     }
 
-    boolean allowsOutage() {
+    /** The step may fail at other times, and the limit itself judges it within its time. */
+    boolean isOnStepForATime() {
       return namesStep() && Selection.hasPeriod(threshold);
     }
 
     boolean allowsErrors() {
-      return isTolerant() || allowsOutage();
+      return isTolerant() || isOnStepForATime();
     }
 
     double acceptedShare() {
-      if (allowsOutage()) {
+      if (isOnStepForATime()) {
         return 1;
       }
-      return isTolerant() ? Math.max(OUTAGE, threshold.bound()) : MAX_ERRORS;
+      return isTolerant() ? Math.max(MAX_QUIET_SHARE, threshold.bound()) : MAX_ERRORS;
     }
   }
 
@@ -94,9 +95,14 @@ final class ErrorLimits {
                     || each.of().step().filter(request::equals).isPresent());
   }
 
-  /** Leaves out the requests that may fail. */
-  Rest withoutAllowed() {
-    return without(Limit::allowsErrors);
+  /** Returns the times in which the limits that name a step judge it, unless those are the whole run. */
+  Stream<JudgedTime> timesOfSteps() {
+    return limits.stream().filter(Limit::isOnStepForATime).map(it -> JudgedTime.of(it.threshold));
+  }
+
+  /** Leaves out the requests that may fail in a time. */
+  Rest withoutAllowed(JudgedTime time) {
+    return without(it -> it.isTolerant() || (it.isOnStepForATime() && !JudgedTime.of(it.threshold).equals(time)));
   }
 
   /** Leaves out the requests that may fail, or have a limit on the errors of the whole scenario. */
@@ -104,16 +110,21 @@ final class ErrorLimits {
     return without(each -> each.allowsErrors() || !each.namesStep());
   }
 
-  /** Returns the names of the requests that failed more often than any of their limits means. */
+  /** Tells whether a limit speaks of failed iterations, or allows the errors that end them. */
+  boolean speakOfIterations() {
+    return limits.stream().anyMatch(it -> it.allowsErrors() || it.of().scope() == Selector.Scope.ITERATIONS);
+  }
+
+  /** Returns the names of the requests that {@link #isSurprise} selects. */
   Set<String> surprises() {
-    return requests()
-        .filter(request -> request.failed() >= Measurements.MIN_CASES)
-        .filter(
-            request ->
-                covering(request.name()).mapToDouble(Limit::acceptedShare).max().stream()
-                    .anyMatch(share -> request.failed() > share * calls(request)))
-        .map(Stats::name)
-        .collect(toSet());
+    return requests().filter(this::isSurprise).map(Stats::name).collect(toSet());
+  }
+
+  /** Tells whether a request has a limit, and failed more often than any of its limits allows. */
+  boolean isSurprise(Stats request) {
+    return request.failed() >= Measurements.MIN_CASES
+        && covering(request.name()).mapToDouble(Limit::acceptedShare).max().stream()
+            .anyMatch(share -> request.failed() > share * calls(request));
   }
 
   /** A failure between two requests has no successes to be compared with but the iterations. */

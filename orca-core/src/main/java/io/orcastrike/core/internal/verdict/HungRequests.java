@@ -40,8 +40,8 @@ final class HungRequests {
   /** A service that sheds load fails several calls in a row now and then, by chance. */
   private static final double MAX_CHANCE = 0.001;
 
-  private static final Comparator<Outage> EARLIEST_FIRST =
-      Comparator.comparing((Outage each) -> each.hang.since())
+  private static final Comparator<LastingFailure> EARLIEST_FIRST =
+      Comparator.comparing((LastingFailure each) -> each.hang.since())
           .thenComparing(each -> each.hang.place().scenario())
           .thenComparing(each -> each.hang.place().step());
 
@@ -58,9 +58,9 @@ final class HungRequests {
    * Requests that failed until the load ended.
    *
    * @param firstStart the second in which the first of them began
-   * @param timedOut whether they all timed out; only then is {@code hang} true to its name
+   * @param timedOut whether they all timed out. If not, {@code hang} gives only the place and the time, and the result shows their errors instead.
    */
-  record Outage(Fault.Hang hang, long firstStart, boolean timedOut) {}
+  record LastingFailure(Fault.Hang hang, long firstStart, boolean timedOut) {}
 
   /**
    * The failures of a name since it last succeeded or was refused. Times are seconds of the run.
@@ -143,8 +143,8 @@ final class HungRequests {
   }
 
   /** Returns the requests that failed until the end, the earliest first. */
-  Stream<Outage> outages(Measurements run) {
-    Stream.Builder<Outage> outages = Stream.builder();
+  Stream<LastingFailure> lasting(Measurements run) {
+    Stream.Builder<LastingFailure> lasting = Stream.builder();
     silences.forEach(
         (name, silence) -> {
           if (silence.lastedUntil(run.periods().end(run.plan().schedule(name.workload)))
@@ -152,10 +152,10 @@ final class HungRequests {
             Fault.Place place = run.place(name.scenario, name.step);
             Fault.Hang hang =
                 new Fault.Hang(name.workload, place, Duration.ofSeconds(silence.since), false);
-            outages.add(new Outage(hang, silence.firstStart, silence.timedOut));
+            lasting.add(new LastingFailure(hang, silence.firstStart, silence.timedOut));
           }
         });
-    return outages.build().sorted(EARLIEST_FIRST);
+    return lasting.build().sorted(EARLIEST_FIRST);
   }
 
   /** Returns how likely the last failures in a row are, at the error rate of the earlier calls. */

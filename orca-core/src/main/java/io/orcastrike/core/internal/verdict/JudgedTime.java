@@ -15,12 +15,10 @@ record JudgedTime(Duration from, Optional<Duration> until) {
     return new JudgedTime(threshold.from(), threshold.until());
   }
 
-  /**
-   * Returns the times of some thresholds; just the whole run if one judges it, or there is none.
-   */
+  /** Returns the times of some thresholds; the whole run if there is none. */
   static Set<JudgedTime> of(Stream<Threshold> thresholds) {
     Set<JudgedTime> times = new LinkedHashSet<>(thresholds.map(JudgedTime::of).toList());
-    return times.isEmpty() || times.contains(WHOLE_RUN) ? Set.of(WHOLE_RUN) : times;
+    return times.isEmpty() ? Set.of(WHOLE_RUN) : times;
   }
 
   /** Returns a threshold that judges only this time. */

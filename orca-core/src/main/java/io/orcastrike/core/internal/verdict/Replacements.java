@@ -36,7 +36,7 @@ record Replacements(Measurements run, Threshold ofDefault) {
   Effect effect() {
     return switch (ofDefault.metric().kind()) {
       case ERROR_RATE -> of().step().map(this::ofRequest).orElseGet(this::ofScenario);
-      case FAILED_TIME -> decidesIf(isJudged(failingScenarios()) && !holds(remainingTime()));
+      case FAILED_TIME -> decidesIf(isTimeOfFailures() && !holds(remainingTime()));
       case CHECK_RATE -> decidesIf(isJudged(scenariosOfCheck()));
       case LOST_CONNECTIONS -> ofConnections();
       default -> throw new IllegalArgumentException("not a share of errors: " + ofDefault);
@@ -48,16 +48,18 @@ record Replacements(Measurements run, Threshold ofDefault) {
     if (!limits.times(name).contains(JudgedTime.of(ofDefault))) {
       return Effect.NONE;
     }
-    return limits.replaceDefaultOf(name)
-        ? warnsIf(limits.surprises().contains(name))
-        : Effect.DECIDES;
+    Stats request = run.select(new Selector(of().scenario(), Selector.Scope.EACH_REQUEST, of().step()));
+    return limits.replaceDefaultOf(name) ? warnsIf(limits.isSurprise(request)) : Effect.DECIDES;
   }
 
   private Effect ofScenario() {
-    if (!limits().times().contains(JudgedTime.of(ofDefault))) {
+    ErrorLimits limits = limits();
+    if (!limits.times().contains(JudgedTime.of(ofDefault))) {
       return Effect.NONE;
     }
-    return holds(remainingErrors()) ? warnsIf(!limits().surprises().isEmpty()) : Effect.DECIDES;
+    // A few failed requests can end many long iterations.
+    boolean isOverlooked = of().scope() == Selector.Scope.ITERATIONS && !limits.speakOfIterations();
+    return holds(remainingErrors()) ? warnsIf(isOverlooked || !limits.surprises().isEmpty()) : Effect.DECIDES;
   }
 
   private Effect ofConnections() {
@@ -83,6 +85,14 @@ record Replacements(Measurements run, Threshold ofDefault) {
     return times.isEmpty()
         ? !Selection.hasPeriod(ofDefault)
         : times.stream().anyMatch(each -> each.contains(JudgedTime.of(ofDefault)));
+  }
+
+  /** A limit on the share of a step's errors does not see the time that a few timeouts take. */
+  private boolean isTimeOfFailures() {
+    return isJudged(failingScenarios())
+        || failingScenarios()
+            .flatMap(it -> new ErrorLimits(run, it).timesOfSteps())
+            .anyMatch(JudgedTime.of(ofDefault)::equals);
   }
 
   private Stream<Stats> scenariosOfCheck() {
@@ -113,19 +123,28 @@ record Replacements(Measurements run, Threshold ofDefault) {
   }
 
   /**
-   * The drones do not tell the pauses after one request's failures from those after another's, so
-   * none of them count. A user who left counts as away for the whole load.
+   * The drones report only the sum of the time that users lost outside the failed requests. The
+   * pauses in it are shared among the failures, and a user who left counts as away for the whole load.
    */
   private Remainder remainingTime() {
     List<Rest> rests =
-        failingScenarios().map(it -> new ErrorLimits(run, it).withoutAllowed()).toList();
-    Schedule users = run.plan().schedule(subject());
-    double away = run.usersLeft(users).map(it -> (double) it.left() / it.total()).orElse(0.0);
-    double seconds = rests.stream().mapToDouble(Rest::failedSeconds).sum();
+        failingScenarios().map(it -> new ErrorLimits(run, it).withoutAllowed(JudgedTime.of(ofDefault))).toList();
+    long failed = rests.stream().mapToLong(Rest::failed).sum();
+    Stats all = run.measured().workload(subject());
+    Sample lost = new ShareReader.FailedTime(subject()).whole(run).orElseThrow();
+    double outside = Math.max(0, lost.amount - all.failureTimesMicros().sum() / 1e6);
+    double away =
+        run.usersLeft(run.plan().schedule(subject()))
+            .map(it -> Math.min(outside, lost.total * it.left() / it.total()))
+            .orElse(0.0);
+    double seconds =
+        rests.stream().mapToDouble(Rest::failedSeconds).sum()
+            + away
+            + (outside - away) * failed / Math.max(1, all.failed());
     return new Remainder(
         rests.stream().flatMap(each -> each.without().stream()).distinct().toList(),
-        away > 0 ? Measurements.MIN_CASES : rests.stream().mapToLong(Rest::failed).sum(),
-        away + (seconds == 0 ? 0 : seconds / run.periods().userSeconds(users)));
+        away > 0 ? Measurements.MIN_CASES : failed,
+        seconds == 0 ? 0 : seconds / lost.total);
   }
 
   /** Returns the default's result without the errors that the plan accepts. */

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.core.internal.verdict.HungRequests.Outage;
+import io.orcastrike.core.internal.verdict.HungRequests.LastingFailure;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.ThresholdResult;
 import java.time.Duration;
@@ -78,9 +78,9 @@ public final class RunEvaluator {
   public Evaluation evaluate(Measurements run, RunEnd end, List<String> mergedNames) {
     ValidityCheck check = new ValidityCheck(run, maxLag);
     // Without the load, a silence may be the drones' own.
-    List<Outage> outages = check.faults().isEmpty() ? outages(run) : List.of();
+    List<LastingFailure> lasting = check.faults().isEmpty() ? lasting(run) : List.of();
     RunThresholds.Judged judged =
-        thresholds.atEnd(run, end, outages, stalls.faults(run, List.of()));
+        thresholds.atEnd(run, end, lasting, stalls.faults(run, List.of()));
     VerdictRules rules = new VerdictRules(check, end, judged.results());
     List<Fault> faults = new ArrayList<>(rules.faults());
     faults.addAll(end.reported());
@@ -103,22 +103,22 @@ public final class RunEvaluator {
     return new Evaluation(rules.verdict(), rules.validity(faults), faults, judged.results());
   }
 
-  /** A stall is expected in a time that all limits on errors and on time leave out. */
+  /** A stall is expected in a time that the limits on errors leave out, and none on time judges. */
   private static boolean isJudged(Fault.Stall stall, Measurements run) {
-    Stream<Threshold> limits =
-        Stream.of(Threshold.Kind.ERROR_RATE, Threshold.Kind.LATENCY)
-            .flatMap(kind -> run.limits(kind, stall.place().scenario()));
-    return JudgedTime.of(limits).stream()
+    String scenario = stall.place().scenario();
+    return Stream.concat(
+            JudgedTime.of(run.limits(Threshold.Kind.ERROR_RATE, scenario)).stream(),
+            run.limits(Threshold.Kind.LATENCY, scenario).map(JudgedTime::of))
         .anyMatch(time -> time.overlaps(stall.since(), stall.since().plus(stall.length())));
   }
 
   /**
    * Returns the workloads that hung as a whole, and then the requests that failed until the end.
    */
-  private List<Outage> outages(Measurements run) {
+  private List<LastingFailure> lasting(Measurements run) {
     return Stream.concat(
-            stalls.hangs(run).stream().map(it -> new Outage(it, it.since().toSeconds(), true)),
-            hungRequests.outages(run))
+            stalls.hangs(run).stream().map(it -> new LastingFailure(it, it.since().toSeconds(), true)),
+            hungRequests.lasting(run))
         .toList();
   }
 }

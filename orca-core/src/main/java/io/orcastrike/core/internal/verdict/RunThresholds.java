@@ -7,7 +7,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
-import io.orcastrike.core.internal.verdict.HungRequests.Outage;
+import io.orcastrike.core.internal.verdict.HungRequests.LastingFailure;
 import io.orcastrike.core.internal.verdict.ThresholdEvaluators.Planned;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
@@ -70,7 +70,7 @@ final class RunThresholds {
   }
 
   /** Judges a run that has ended. */
-  Judged atEnd(Measurements run, RunEnd end, List<Outage> outages, List<Fault.Stall> stalls) {
+  Judged atEnd(Measurements run, RunEnd end, List<LastingFailure> lasting, List<Fault.Stall> stalls) {
     List<ThresholdResult> verified = verify(run, end.verified());
     boolean endedWell =
         end.complete()
@@ -80,7 +80,7 @@ final class RunThresholds {
         run,
         end.missing(),
         new FailurePeriods(run.periods(), endedWell, stalls),
-        outages,
+        lasting,
         verified);
   }
 
@@ -93,7 +93,7 @@ final class RunThresholds {
       Measurements run,
       long missing,
       FailurePeriods periods,
-      List<Outage> outages,
+      List<LastingFailure> lasting,
       List<ThresholdResult> verified) {
     PlanPart part = run.plan().part();
     List<ThresholdResult> results = new ArrayList<>();
@@ -118,7 +118,7 @@ final class RunThresholds {
       }
     }
     List<Fault> warnings = new ArrayList<>();
-    for (Breach each : defaults.breaches(run, missing, periods, outages, List.copyOf(results))) {
+    for (Breach each : defaults.breaches(run, missing, periods, lasting, List.copyOf(results))) {
       if (each.isWarning()) {
         warnings.add(new Fault.DefaultExceeded(each.result()));
       } else {

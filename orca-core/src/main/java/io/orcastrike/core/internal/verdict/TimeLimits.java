@@ -27,8 +27,7 @@ record TimeLimits(Measurements run, Step step, Slowdown slowdown) {
   /** Tells whether the plan accepts the slowed calls, so that they need no warning. */
   boolean accept() {
     return covering().anyMatch(this::accepts)
-        || limits().anyMatch(this::isOnPhase)
-        || isSumOfLimitedRequests();
+        || (step.kind() == SeriesKey.Kind.GROUP && isSumOfLimitedRequests());
   }
 
   private boolean accepts(Threshold limit) {
@@ -38,13 +37,10 @@ record TimeLimits(Measurements run, Step step, Slowdown slowdown) {
         || !JudgedTime.of(limit).overlaps(began, began);
   }
 
-  /** A limit on the first event of an answer says which part of its time matters. */
-  private boolean isOnPhase(Threshold limit) {
-    String phases = SeriesKey.nameOfPhase(step.name(), "");
-    return selector(limit).step().filter(name -> name.startsWith(phases)).isPresent();
-  }
-
-  /** A group is slow when its requests are, and they are judged by themselves. A poll is not. */
+  /**
+   * Tells whether a group spends most of its time in requests that have a limit, and so are judged
+   * by themselves. A poll also waits between its requests.
+   */
   private boolean isSumOfLimitedRequests() {
     List<Stats> groups =
         StatsData.nodes(scenario())
@@ -55,11 +51,15 @@ record TimeLimits(Measurements run, Step step, Slowdown slowdown) {
             .filter(limit -> selector(limit).scope() != Selector.Scope.ITERATIONS)
             .map(limit -> Selection.names(limit.metric(), scenario()))
             .reduce(name -> false, Predicate::or);
+    double limited =
+        groups.stream()
+            .flatMap(group -> group.requests().stream())
+            .filter(request -> isLimited.test(request.name()))
+            .mapToDouble(request -> request.timesMicros().sum())
+            .sum();
     return covering().noneMatch(limit -> selector(limit).step().isPresent())
         && groups.stream().noneMatch(StatsData::outlastsItsSteps)
-        && groups.stream()
-            .flatMap(group -> group.requests().stream())
-            .anyMatch(request -> isLimited.test(request.name()));
+        && 2 * limited > groups.stream().mapToDouble(group -> group.timesMicros().sum()).sum();
   }
 
   private Stream<Threshold> covering() {

@@ -275,7 +275,7 @@ class HealthyTargetsTest extends Cases {
             })
         .threshold(errorRate().below(0.03));
 
-    assertPasses(drones);
+    assertPasses(drones, Part.DEFAULT_WARNING);
   }
 
   @Case

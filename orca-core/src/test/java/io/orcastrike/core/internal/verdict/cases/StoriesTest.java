@@ -157,6 +157,8 @@ class StoriesTest extends Cases {
             "timeouts for a minute, from",
             timeouts.and(ERRORS.from(ofSeconds(10))),
             Kind.FAILED_TIME),
+        fails("timeouts for a minute, from on the step", timeouts.and(errorRate().step("home").below(0.01).from(ofSeconds(10))), Kind.FAILED_TIME),
+        fails("wrong pages later, from and a strict limit", new Story(OPEN, it -> Answer.WRONG.when(it.second > 60 && it.n % 2 == 0), ERRORS.from(ofSeconds(60)), ERRORS), Kind.CHECK_RATE),
         fails("a quarter of pay", quarter, Kind.ERROR_RATE),
         fails(
             "a quarter of pay, strict limit on home",
@@ -286,6 +288,7 @@ class StoriesTest extends Cases {
         Named.of(
             "a soak with a short outage",
             recommended(SOAK, it -> Answer.ERROR.when(it.between(500, 508)))),
+        Named.of("slower within its own limit, in a group", paySlows.in(Style.GROUPED).and(p95().step("pay").below(ofSeconds(5)))),
         Named.of("slower within the limit", paySlows.and(p95().below(ofSeconds(5)))),
         Named.of(
             "slower within its own limit", paySlows.and(p95().step("pay").below(ofSeconds(5)))),
@@ -392,6 +395,31 @@ class StoriesTest extends Cases {
         .threshold(P95);
 
     assertFails(1, Kind.SLOWDOWN);
+  }
+
+  @Test
+  void failsAGroupThatSlowsDownBesideALimitOnOneOfItsRequests() throws Exception {
+    plan.load("load", OPEN)
+        .scenario(
+            "buy",
+            it ->
+                it.step(
+                    "visit",
+                    () -> {
+                      for (String page : List.of("home", "search", "item", "cart", "pay")) {
+                        call(it, page, now() > 40 ? 450 : 50);
+                      }
+                    }))
+        .threshold(p95().step("home").below(ofMillis(500)));
+
+    assertFails(1, Kind.SLOWDOWN);
+  }
+
+  @Test
+  void warnsOfAStallThatOnlyALimitOnTimeLeavesOut() throws Exception {
+    write(new Story(USERS, it -> Answer.TIMEOUT.when(it.between(100, 130)), P95.until(ofSeconds(90))));
+
+    assertPasses(1, Part.SERVICE_WARNING);
   }
 
   private void write(Story story) {

@@ -228,14 +228,14 @@ final class Truth {
     return false;
   }
 
-  /** Tells whether a scenario has limits on errors or time, and all of them leave out a time. */
+  /** Tells whether a scenario has limits on errors, and they and those on time leave out a time. */
   private boolean isLeftOut(Trip trip, double from, double to) {
     List<Limit> own =
         limits.stream()
             .filter(it -> it.figure() == Figure.ERROR_RATE || it.figure().isTime())
             .filter(it -> it.covers(trip.journey()))
             .toList();
-    return !own.isEmpty()
+    return own.stream().anyMatch(it -> it.figure() == Figure.ERROR_RATE)
         && own.stream().allMatch(it -> it.period().overlap(trip.load(), from, to) == 0);
   }
 
@@ -395,11 +395,15 @@ final class Truth {
       if (!hasLimit(Figure.FAILED_TIME, load)
           && only(failed, call -> isHarsh || !call.isWarmUp()).size() >= min) {
         List<Call> rest = only(failed, call -> !isCovered(call, Limit::allowsErrors));
-        for (Period period : judgedTimes(of(load), Limit::namesNoStep)) {
+        List<Period> periods = new ArrayList<>(judgedTimes(of(load), Limit::namesNoStep));
+        periods.addAll(isHarsh ? judgedTimes(of(load), Limit::hasPeriod).stream().filter(it -> !it.equals(Period.WHOLE)).toList() : List.of());
+        // Orca estimates which of the pauses followed the failures that the plan allows.
+        boolean isUnclear = failed.stream().anyMatch(call -> !isCovered(call, it -> it.bound() > 0.05));
+        for (Period period : periods) {
           double limit = 0.2 * slack;
           if (failedTime(load, period) > limit) {
             boolean stillFails =
-                rest.size() == failed.size()
+                rest.size() == failed.size() || (isHarsh && isUnclear)
                     || secondsOf(rest, period) > limit * userSeconds(load, period);
             rule(load.name() + " failedTime", stillFails ? Grade.FAILED : mayWarn(of(load)));
           }
@@ -505,6 +509,9 @@ final class Truth {
           || (ofRequests && isOver(0.05, failed, Math.max(iterations.size(), rest.size()), min))) {
         return Grade.FAILED;
       }
+      if (ofIterations && isHarsh) {
+        return Grade.WARNING;
+      }
       return ofIterations || ofRequests ? mayWarn(calls) : Grade.PASSED;
     }
 
@@ -570,7 +577,7 @@ final class Truth {
           first.type() == Type.GROUP && (!isHarsh || first.step().kind() == Design.Kind.GROUP);
       if (isOnlyRequests
           && onTime.isEmpty()
-          && hasLimit(it -> it.figure().isTime() && it.covers(first.trip(), first.step()))) {
+          && hasLimit(it -> it.figure().isTime() && it.covers(first.trip(), first.step()) && (!isHarsh || it.namesNoStep()))) {
         return Grade.PASSED;
       }
       if (onTime.stream().anyMatch(limit -> !exceeds(limit, mean))) {
@@ -629,7 +636,7 @@ final class Truth {
   private List<Period> judgedTimes(List<Call> calls, Predicate<Limit> which) {
     List<Period> periods =
         calls.stream().flatMap(this::errorLimits).filter(which).map(Limit::period).distinct().toList();
-    return periods.isEmpty() || periods.contains(Period.WHOLE) ? List.of(Period.WHOLE) : periods;
+    return periods.isEmpty() ? List.of(Period.WHOLE) : periods;
   }
 
   private static double lastSuccess(List<Call> calls) {
