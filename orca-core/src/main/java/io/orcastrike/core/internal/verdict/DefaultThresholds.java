@@ -304,20 +304,25 @@ final class DefaultThresholds {
   private static boolean blames(ThresholdResult result, Fault.Hang failure) {
     Predicate<Fault> isItsFault =
         fault ->
-            (fault instanceof Fault.StepFailed errors && errors.place().equals(failure.place()))
+            (fault instanceof Fault.StepFailed errors && isWithin(errors.place(), failure.place()))
+ || (fault instanceof Fault.IterationsFailed unnamed && isWithin(unnamed.place(), failure.place()))
                 || (fault instanceof Fault.Hang hang && hang.workload().equals(failure.workload()));
     return result.state() == State.FAILED
         && (result.faults().stream().anyMatch(isItsFault)
             || result.requests().stream().anyMatch(each -> blames(each, failure)));
   }
 
+  private static boolean isWithin(Fault.Place part, Fault.Place whole) {
+    return whole.step().isEmpty() ? part.scenario().equals(whole.scenario()) : part.equals(whole);
+  }
+
   /** A lasting failure is excused if the plan had stopped judging the request's errors by then. */
   private boolean isJudged(LastingFailure failure, Measurements run) {
     Fault.Place place = failure.hang().place();
+    ErrorLimits limits = new ErrorLimits(run, run.measured().scenario(place.scenario()));
+    Set<JudgedTime> judged = place.step().isEmpty() ? limits.times() : limits.times(place.step());
     return !mayAlwaysFail(place.scenario(), place.step())
-        && new ErrorLimits(run, run.measured().scenario(place.scenario()))
-            .times(place.step()).stream()
-                .anyMatch(time -> time.reaches(failure.firstStart() + StallDetector.MIN_SECONDS));
+        && judged.stream().anyMatch(time -> time.reaches(failure.firstStart() + StallDetector.MIN_SECONDS));
   }
 
   /** Returns the defaults that some lasting failures break: for each workload, only that of the first. */

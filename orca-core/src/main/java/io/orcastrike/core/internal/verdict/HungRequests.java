@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import java.util.function.Predicate;
+import java.util.List;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -24,18 +26,20 @@ final class HungRequests {
   /** The status with which a proxy reports that it gave up before the test did. */
   private static final String GATEWAY_TIMEOUT = "504";
 
-  /** The statuses of gRPC that google.rpc.Code maps to a 4xx, apart from a cancellation. */
+  /** The statuses of gRPC that google.rpc.Code maps to a 4xx, apart from 429 and 499. */
   private static final Set<String> GRPC_REFUSALS =
       Set.of(
           "INVALID_ARGUMENT",
           "NOT_FOUND",
           "ALREADY_EXISTS",
           "PERMISSION_DENIED",
-          "RESOURCE_EXHAUSTED",
           "FAILED_PRECONDITION",
           "ABORTED",
           "OUT_OF_RANGE",
           "UNAUTHENTICATED");
+
+  /** A rate limiter in front of a service answers whether the service works or not. */
+  private static final Set<String> RATE_LIMITED = Set.of("429", "RESOURCE_EXHAUSTED");
 
   /** A service that sheds load fails several calls in a row now and then, by chance. */
   private static final double MAX_CHANCE = 0.001;
@@ -48,9 +52,14 @@ final class HungRequests {
   /** Has an entry for each name that has succeeded. */
   private final Map<Name, Silence> silences = new HashMap<>();
 
+  /** The requests of one name or, if the step is empty, all those of a scenario. */
   private record Name(String workload, String scenario, String step) {
-    Name(SeriesKey key) {
-      this(key.workload(), key.scenario(), key.step());
+    static Stream<Name> of(SeriesKey key) {
+      return Stream.of(key.step(), "").distinct().map(step -> new Name(key.workload(), key.scenario(), step));
+    }
+
+    Name ofScenario() {
+      return new Name(workload, scenario, "");
     }
   }
 
@@ -82,9 +91,9 @@ final class HungRequests {
      */
     void add(SeriesStats failed, Second second) {
       long tooOldMicros = (second.end() - since) * 1_000_000L + 500_000;
-      failures += failed.count() - failed.times().countFrom(tooOldMicros);
+      failures += Math.max(0, errors(failed) - failed.times().countFrom(tooOldMicros));
       timedOut &=
-          failed.timeouts() + failed.statuses().getOrDefault(GATEWAY_TIMEOUT, 0L) >= failed.count();
+          failed.timeouts() + failed.statuses().getOrDefault(GATEWAY_TIMEOUT, 0L) >= errors(failed);
       firstStart = Math.clamp(second.start(failed.times().max().orElse(0)), since, firstStart);
       lastEnd = second.end();
     }
@@ -105,57 +114,69 @@ final class HungRequests {
   void add(GeneratorLag lag) {
     Second second = lag.second();
     for (SeriesCount series : second.counts().counts()) {
-      if (isNamedRequest(series.key(), IterationOutcome.SUCCEEDED)) {
-        silences.put(new Name(series.key()), new Silence(second.end()));
+      if (isRequest(series.key(), IterationOutcome.SUCCEEDED)) {
+        Name.of(series.key()).forEach(name -> silences.put(name, new Silence(second.end())));
       }
     }
-    for (SeriesStats failed :
-        second.counts().series(key -> isNamedRequest(key, IterationOutcome.FAILED))) {
-      Name name = new Name(failed.key());
-      Silence silence = silences.get(name);
-      if (silence == null || silence.since == second.end()) {
-        continue;
-      }
-      if (refusals(failed) > 0) {
-        silences.put(name, new Silence(second.end()));
-      } else if (!lag.explainsSilenceSince(silence.since)) {
-        silence.add(failed, second);
-      }
+    for (SeriesStats failed : second.counts().series(key -> isRequest(key, IterationOutcome.FAILED))) {
+      Name.of(failed.key()).forEach(name -> add(name, failed, lag));
     }
   }
 
-  private static boolean isNamedRequest(SeriesKey key, IterationOutcome outcome) {
-    return key.kind() == SeriesKey.Kind.REQUEST
-        && !key.step().isEmpty()
-        && key.outcome() == outcome;
+  private void add(Name name, SeriesStats failed, GeneratorLag lag) {
+    Silence silence = silences.get(name);
+    if (silence == null || silence.since == lag.second().end()) {
+      return;
+    }
+    // A service that mostly refuses requests is working: a sale may sell out.
+    if (count(failed, HungRequests::isRefusal) > errors(failed)) {
+      silences.put(name, new Silence(lag.second().end()));
+    } else if (errors(failed) > 0 && !lag.explainsSilenceSince(silence.since)) {
+      silence.add(failed, lag.second());
+    }
   }
 
-  /** A service that refuses a request is working: a sale may sell out. */
-  private static long refusals(SeriesStats failed) {
+  private static boolean isRequest(SeriesKey key, IterationOutcome outcome) {
+    return key.kind() == SeriesKey.Kind.REQUEST && key.outcome() == outcome;
+  }
+
+  /** Returns the failures that were no refusals of any kind. */
+  private static long errors(SeriesStats failed) {
+    return failed.count() - count(failed, RATE_LIMITED::contains) - count(failed, HungRequests::isRefusal);
+  }
+
+  private static long count(SeriesStats failed, Predicate<String> statuses) {
     return failed.statuses().entrySet().stream()
-        .filter(each -> isRefusal(each.getKey()))
+        .filter(each -> statuses.test(each.getKey()))
         .mapToLong(Map.Entry::getValue)
         .sum();
   }
 
   private static boolean isRefusal(String status) {
-    return (status.length() == 3 && status.startsWith("4")) || GRPC_REFUSALS.contains(status);
+    return (status.length() == 3 && status.startsWith("4") && !RATE_LIMITED.contains(status)) || GRPC_REFUSALS.contains(status);
   }
 
-  /** Returns the requests that failed until the end, the earliest first. */
+  /**
+   * Returns the requests that failed until the end, the earliest first. A scenario stands for its
+   * requests if each of them is too rare to show that.
+   */
   Stream<LastingFailure> lasting(Measurements run) {
-    Stream.Builder<LastingFailure> lasting = Stream.builder();
-    silences.forEach(
-        (name, silence) -> {
-          if (silence.lastedUntil(run.periods().end(run.plan().schedule(name.workload)))
-              && chance(name, silence.failures, run) < MAX_CHANCE) {
-            Fault.Place place = run.place(name.scenario, name.step);
-            Fault.Hang hang =
-                new Fault.Hang(name.workload, place, Duration.ofSeconds(silence.since), false);
-            lasting.add(new LastingFailure(hang, silence.firstStart, silence.timedOut));
-          }
-        });
-    return lasting.build().sorted(EARLIEST_FIRST);
+    Map<Name, Silence> lasting = new HashMap<>(silences);
+    lasting.entrySet().removeIf(each -> !isLasting(each.getKey(), each.getValue(), run));
+    List<Name> named = lasting.keySet().stream().filter(name -> !name.step.isEmpty()).toList();
+    named.forEach(name -> lasting.remove(name.ofScenario()));
+    return lasting.entrySet().stream().map(each -> failure(each.getKey(), each.getValue(), run)).sorted(EARLIEST_FIRST);
+  }
+
+  private static boolean isLasting(Name name, Silence silence, Measurements run) {
+    return silence.lastedUntil(run.periods().end(run.plan().schedule(name.workload)))
+        && chance(name, silence.failures, run) < MAX_CHANCE;
+  }
+
+  private static LastingFailure failure(Name name, Silence silence, Measurements run) {
+    Fault.Place place = run.place(name.scenario, name.step);
+    Fault.Hang hang = new Fault.Hang(name.workload, place, Duration.ofSeconds(silence.since), false);
+    return new LastingFailure(hang, silence.firstStart, silence.timedOut);
   }
 
   /** Returns how likely the last failures in a row are, at the error rate of the earlier calls. */
@@ -164,10 +185,10 @@ final class HungRequests {
     long failures = 0;
     for (SeriesStats each :
         run.whole()
-            .series(key -> key.kind() == SeriesKey.Kind.REQUEST && new Name(key).equals(name))) {
+            .series(key -> key.kind() == SeriesKey.Kind.REQUEST && Name.of(key).anyMatch(name::equals))) {
       calls += each.count();
       if (each.key().outcome() == IterationOutcome.FAILED) {
-        failures += each.count() - refusals(each);
+        failures += errors(each);
       }
     }
     return Math.pow((double) (failures - last) / (calls - last), (double) last);

@@ -109,7 +109,7 @@ public record ThresholdWords(ThresholdResult result) {
         && span().isEmpty()
         && result.kind() != Threshold.Kind.TARGET
         && result.kind() != Threshold.Kind.SLOWDOWN
-        && result.faults().stream().noneMatch(Fault.Hang.class::isInstance);
+        && !mustSucceedOnce();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.result.Progress;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.checkRate;
@@ -224,7 +225,7 @@ class DefaultThresholdsTest {
     payments(0, 3).fails();
     assertThat(payments(0, 3).fails(ON_ERRORS))
         .isEqualTo(
-            "overall, failed requests of \"pay\" in \"a\" was 100%, but it must succeed once; it"
+            "failed requests of \"pay\" in \"a\" was 100%, but it must succeed once; it"
                 + " failed from 00:59 (20 arrivals a second) to the end: \"pay\" failed 3 of 3"
                 + " times: broken");
     payments(1, 99).passes(ON_ERRORS);
@@ -243,7 +244,7 @@ class DefaultThresholdsTest {
     journeys(0, 3).fails();
     assertThat(journeys(0, 3).fails(ON_ERRORS, ON_OTHER_ERRORS))
         .isEqualTo(
-            "overall, failed iterations of \"a\" was 100%, but it must succeed once; it failed from"
+            "failed iterations of \"a\" was 100%, but it must succeed once; it failed from"
                 + " 00:59 (20 arrivals a second) to the end: scenario \"a\" failed 3 of 3 times");
     journeys(1, 99).passes(ON_ERRORS);
     journeys(0, 3).fails(errorRate().scenario("a").below(0.01));
@@ -436,6 +437,18 @@ class DefaultThresholdsTest {
       story.fails(errorRate().scenario("c").below(0.01).until(ofSeconds(30)));
     }
     connections(10, 20).fails(earlier);
+  }
+
+  @Test
+  void showsNoFailedDefaultBeforeThePlanJudgesErrors() {
+    ScriptedRun run =
+        new Story(ARRIVALS, it -> it.seconds(10, s -> s.iterations(1, 9, 5).requests("pay", 1, 9, 5)))
+            .with(errorRate().below(0.01).from(ofSeconds(30)));
+
+    Progress progress =
+        run.results().progress("run", ofSeconds(11), ofSeconds(60), Progress.State.RUNNING, false, drone -> true, List.of());
+
+    assertThat(progress.thresholds()).noneMatch(each -> each.state() == State.FAILED);
   }
 
   @Test

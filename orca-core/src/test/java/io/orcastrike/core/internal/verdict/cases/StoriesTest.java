@@ -53,6 +53,7 @@ class StoriesTest extends Cases {
     ERROR,
     SOLD_OUT,
     EXHAUSTED,
+    LIMITED,
     TIMEOUT,
     SLOW,
     WRONG;
@@ -159,6 +160,7 @@ class StoriesTest extends Cases {
             Kind.FAILED_TIME),
         fails("timeouts for a minute, from on the step", timeouts.and(errorRate().step("home").below(0.01).from(ofSeconds(10))), Kind.FAILED_TIME),
         fails("wrong pages later, from and a strict limit", new Story(OPEN, it -> Answer.WRONG.when(it.second > 60 && it.n % 2 == 0), ERRORS.from(ofSeconds(60)), ERRORS), Kind.CHECK_RATE),
+        fails("dies behind a rate limiter", new Story(OPEN, it -> it.n % 5 == 0 ? Answer.LIMITED : Answer.ERROR.when(it.second > 93), errorRate().below(0.5)), Kind.ERROR_RATE),
         fails("a quarter of pay", quarter, Kind.ERROR_RATE),
         fails(
             "a quarter of pay, strict limit on home",
@@ -289,6 +291,7 @@ class StoriesTest extends Cases {
             "a soak with a short outage",
             recommended(SOAK, it -> Answer.ERROR.when(it.between(500, 508)))),
         Named.of("slower within its own limit, in a group", paySlows.in(Style.GROUPED).and(p95().step("pay").below(ofSeconds(5)))),
+        Named.of("sold out, with a few errors", new Story(OPEN, it -> (it.n % 40 == 0 ? Answer.ERROR : Answer.SOLD_OUT).when(it.isPay() && it.second > 60), half)),
         Named.of("slower within the limit", paySlows.and(p95().below(ofSeconds(5)))),
         Named.of(
             "slower within its own limit", paySlows.and(p95().step("pay").below(ofSeconds(5)))),
@@ -422,6 +425,15 @@ class StoriesTest extends Cases {
     assertPasses(1, Part.SERVICE_WARNING);
   }
 
+  @Test
+  void failsAServiceThatDiesAlthoughEachOfItsPagesIsRare() throws Exception {
+    plan.load("load", OPEN)
+        .scenario("browse", it -> call(it, "page " + (char) ('a' + it.number() % 20), 100, now() > 93))
+        .threshold(errorRate().below(0.5));
+
+    assertFails(1, Kind.ERROR_RATE);
+  }
+
   private void write(Story story) {
     Map<String, AtomicLong> calls = Map.of("home", new AtomicLong(), "pay", new AtomicLong());
     plan.load("load", story.load)
@@ -446,6 +458,7 @@ class StoriesTest extends Cases {
           case TIMEOUT -> timeOut(it, step, 10_000);
           case SOLD_OUT -> respond(it, step, "409");
           case EXHAUSTED -> respond(it, step, "RESOURCE_EXHAUSTED");
+          case LIMITED -> respond(it, step, "429");
           case ERROR -> respond(it, step, "503");
           case OK, WRONG, SLOW -> call(it, step, answer == Answer.SLOW ? 3_000 : 100);
         }

@@ -481,7 +481,10 @@ final class Truth {
           rule(checks.getFirst().name() + " check", isOver(0.3, wrong, checks.size(), min));
         }
       }
-      for (List<Call> calls : byName(only(all, call -> call.type() == Type.REQUEST))) {
+      List<Call> requests = only(all, call -> call.type() == Type.REQUEST);
+      // Whether a rare request or its whole scenario failed for good is not always clear.
+      rule(name + " failed for good", isHarsh && !requests.isEmpty() && failsForGood(load, requests));
+      for (List<Call> calls : byName(requests)) {
         judgeRequest(load, calls, min);
       }
       for (List<Call> calls : byName(only(all, Call::succeeded))) {
