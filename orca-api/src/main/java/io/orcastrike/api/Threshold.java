@@ -205,7 +205,8 @@ public final class Threshold {
    * }</pre>
    *
    * <p>If all limits on {@link Metric#errorRate} have a period, the default thresholds on the share
-   * of errors, checks and failed time judge only those periods. A limit on one step does that only for the errors of that step.
+   * of errors, checks and failed time judge only those periods. A limit on one step does that only
+   * for the errors of that step.
    *
    * @param time whole seconds since the start of the run
    */

@@ -1074,8 +1074,7 @@ class GalleryTest {
     RunReportDataBuilder report = report();
 
     assertAnswer(name, report);
-    assertThat(TextSummary.of(report.build()).text())
-        .contains("pass rate of \"log");
+    assertThat(TextSummary.of(report.build()).text()).contains("pass rate of \"log");
   }
 
   @Test

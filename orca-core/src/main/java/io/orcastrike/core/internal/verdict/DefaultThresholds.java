@@ -234,7 +234,8 @@ final class DefaultThresholds {
       List<LastingFailure> lasting,
       List<ThresholdResult> planned) {
     List<LastingFailure> judged = lasting.stream().filter(each -> isJudged(each, run)).toList();
-    List<Breach> distinct = ofLasting(judged.stream().filter(LastingFailure::timedOut), run, periods);
+    List<Breach> distinct =
+        ofLasting(judged.stream().filter(LastingFailure::timedOut), run, periods);
     List<ThresholdResult> others = results(planned, distinct);
     List<Breach> all = new ArrayList<>();
     rules.forEach(
@@ -305,7 +306,8 @@ final class DefaultThresholds {
     Predicate<Fault> isItsFault =
         fault ->
             (fault instanceof Fault.StepFailed errors && isWithin(errors.place(), failure.place()))
- || (fault instanceof Fault.IterationsFailed unnamed && isWithin(unnamed.place(), failure.place()))
+                || (fault instanceof Fault.IterationsFailed unnamed
+                    && isWithin(unnamed.place(), failure.place()))
                 || (fault instanceof Fault.Hang hang && hang.workload().equals(failure.workload()));
     return result.state() == State.FAILED
         && (result.faults().stream().anyMatch(isItsFault)
@@ -322,10 +324,14 @@ final class DefaultThresholds {
     ErrorLimits limits = new ErrorLimits(run, run.measured().scenario(place.scenario()));
     Set<JudgedTime> judged = place.step().isEmpty() ? limits.times() : limits.times(place.step());
     return !mayAlwaysFail(place.scenario(), place.step())
-        && judged.stream().anyMatch(time -> time.reaches(failure.firstStart() + StallDetector.MIN_SECONDS));
+        && judged.stream()
+            .anyMatch(time -> time.reaches(failure.firstStart() + StallDetector.MIN_SECONDS));
   }
 
-  /** Returns the defaults that some lasting failures break: for each workload, only that of the first. */
+  /**
+   * Returns the defaults that some lasting failures break: for each workload, only that of the
+   * first.
+   */
   private static List<Breach> ofLasting(
       Stream<LastingFailure> lasting, Measurements run, FailurePeriods periods) {
     Map<String, Breach> first = new TreeMap<>();
@@ -334,8 +340,11 @@ final class DefaultThresholds {
     return new ArrayList<>(first.values());
   }
 
-  /** Returns the default that a lasting failure breaks: from then on, the request must succeed once. */
-  private static Breach ofLasting(LastingFailure failure, Measurements run, FailurePeriods periods) {
+  /**
+   * Returns the default that a lasting failure breaks: from then on, the request must succeed once.
+   */
+  private static Breach ofLasting(
+      LastingFailure failure, Measurements run, FailurePeriods periods) {
     Fault.Hang hang = failure.hang();
     String step = hang.place().step();
     Metric.ErrorRate errors = Metric.errorRate().scenario(hang.place().scenario());

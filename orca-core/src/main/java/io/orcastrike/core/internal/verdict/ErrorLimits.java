@@ -95,14 +95,20 @@ final class ErrorLimits {
                     || each.of().step().filter(request::equals).isPresent());
   }
 
-  /** Returns the times in which the limits that name a step judge it, unless those are the whole run. */
+  /**
+   * Returns the times in which the limits that name a step judge it, unless those are the whole
+   * run.
+   */
   Stream<JudgedTime> timesOfSteps() {
     return limits.stream().filter(Limit::isOnStepForATime).map(it -> JudgedTime.of(it.threshold));
   }
 
   /** Leaves out the requests that may fail in a time. */
   Rest withoutAllowed(JudgedTime time) {
-    return without(it -> it.isTolerant() || (it.isOnStepForATime() && !JudgedTime.of(it.threshold).equals(time)));
+    return without(
+        it ->
+            it.isTolerant()
+                || (it.isOnStepForATime() && !JudgedTime.of(it.threshold).equals(time)));
   }
 
   /** Leaves out the requests that may fail, or have a limit on the errors of the whole scenario. */
@@ -112,7 +118,8 @@ final class ErrorLimits {
 
   /** Tells whether a limit speaks of failed iterations, or allows the errors that end them. */
   boolean speakOfIterations() {
-    return limits.stream().anyMatch(it -> it.allowsErrors() || it.of().scope() == Selector.Scope.ITERATIONS);
+    return limits.stream()
+        .anyMatch(it -> it.allowsErrors() || it.of().scope() == Selector.Scope.ITERATIONS);
   }
 
   /** Returns the names of the requests that {@link #isSurprise} selects. */

@@ -1,7 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import java.util.function.Predicate;
-import java.util.List;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -11,8 +9,10 @@ import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +55,9 @@ final class HungRequests {
   /** The requests of one name or, if the step is empty, all those of a scenario. */
   private record Name(String workload, String scenario, String step) {
     static Stream<Name> of(SeriesKey key) {
-      return Stream.of(key.step(), "").distinct().map(step -> new Name(key.workload(), key.scenario(), step));
+      return Stream.of(key.step(), "")
+          .distinct()
+          .map(step -> new Name(key.workload(), key.scenario(), step));
     }
 
     Name ofScenario() {
@@ -67,7 +69,8 @@ final class HungRequests {
    * Requests that failed until the load ended.
    *
    * @param firstStart the second in which the first of them began
-   * @param timedOut whether they all timed out. If not, {@code hang} gives only the place and the time, and the result shows their errors instead.
+   * @param timedOut whether they all timed out. If not, {@code hang} gives only the place and the
+   *     time, and the result shows their errors instead.
    */
   record LastingFailure(Fault.Hang hang, long firstStart, boolean timedOut) {}
 
@@ -118,7 +121,8 @@ final class HungRequests {
         Name.of(series.key()).forEach(name -> silences.put(name, new Silence(second.end())));
       }
     }
-    for (SeriesStats failed : second.counts().series(key -> isRequest(key, IterationOutcome.FAILED))) {
+    for (SeriesStats failed :
+        second.counts().series(key -> isRequest(key, IterationOutcome.FAILED))) {
       Name.of(failed.key()).forEach(name -> add(name, failed, lag));
     }
   }
@@ -142,7 +146,9 @@ final class HungRequests {
 
   /** Returns the failures that were no refusals of any kind. */
   private static long errors(SeriesStats failed) {
-    return failed.count() - count(failed, RATE_LIMITED::contains) - count(failed, HungRequests::isRefusal);
+    return failed.count()
+        - count(failed, RATE_LIMITED::contains)
+        - count(failed, HungRequests::isRefusal);
   }
 
   private static long count(SeriesStats failed, Predicate<String> statuses) {
@@ -153,7 +159,8 @@ final class HungRequests {
   }
 
   private static boolean isRefusal(String status) {
-    return (status.length() == 3 && status.startsWith("4") && !RATE_LIMITED.contains(status)) || GRPC_REFUSALS.contains(status);
+    return (status.length() == 3 && status.startsWith("4") && !RATE_LIMITED.contains(status))
+        || GRPC_REFUSALS.contains(status);
   }
 
   /**
@@ -165,7 +172,9 @@ final class HungRequests {
     lasting.entrySet().removeIf(each -> !isLasting(each.getKey(), each.getValue(), run));
     List<Name> named = lasting.keySet().stream().filter(name -> !name.step.isEmpty()).toList();
     named.forEach(name -> lasting.remove(name.ofScenario()));
-    return lasting.entrySet().stream().map(each -> failure(each.getKey(), each.getValue(), run)).sorted(EARLIEST_FIRST);
+    return lasting.entrySet().stream()
+        .map(each -> failure(each.getKey(), each.getValue(), run))
+        .sorted(EARLIEST_FIRST);
   }
 
   private static boolean isLasting(Name name, Silence silence, Measurements run) {
@@ -175,7 +184,8 @@ final class HungRequests {
 
   private static LastingFailure failure(Name name, Silence silence, Measurements run) {
     Fault.Place place = run.place(name.scenario, name.step);
-    Fault.Hang hang = new Fault.Hang(name.workload, place, Duration.ofSeconds(silence.since), false);
+    Fault.Hang hang =
+        new Fault.Hang(name.workload, place, Duration.ofSeconds(silence.since), false);
     return new LastingFailure(hang, silence.firstStart, silence.timedOut);
   }
 
@@ -185,7 +195,9 @@ final class HungRequests {
     long failures = 0;
     for (SeriesStats each :
         run.whole()
-            .series(key -> key.kind() == SeriesKey.Kind.REQUEST && Name.of(key).anyMatch(name::equals))) {
+            .series(
+                key ->
+                    key.kind() == SeriesKey.Kind.REQUEST && Name.of(key).anyMatch(name::equals))) {
       calls += each.count();
       if (each.key().outcome() == IterationOutcome.FAILED) {
         failures += errors(each);

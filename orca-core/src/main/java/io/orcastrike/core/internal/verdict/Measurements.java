@@ -79,14 +79,21 @@ public record Measurements(
     return figures.select(of);
   }
 
-  /** Returns the plan's limits of one kind that judge a scenario while it has load, or whose time is yet to come. */
+  /**
+   * Returns the plan's limits of one kind that judge a scenario while it has load, or whose time is
+   * yet to come.
+   */
   Stream<Threshold> limits(Threshold.Kind kind, String scenario) {
     List<Schedule> workloads =
         Selection.workloads(plan(), new Selector(Optional.of(scenario), Optional.empty()));
     return plan().plan().thresholds().stream()
         .filter(each -> each.metric().kind() == kind)
         .filter(each -> Inspection.selector(each.metric()).covers(scenario))
-        .filter(each -> !Selection.hasPeriod(each) || periods.seconds(workloads, each) > 0 || each.from().toSeconds() >= periods.end());
+        .filter(
+            each ->
+                !Selection.hasPeriod(each)
+                    || periods.seconds(workloads, each) > 0
+                    || each.from().toSeconds() >= periods.end());
   }
 
   /** Returns the iterations of a workload after its warm-up. */

@@ -4,7 +4,6 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
-import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Effect;
 import io.orcastrike.core.internal.verdict.ErrorLimits.Rest;
 import io.orcastrike.result.CheckResult;
@@ -48,7 +47,8 @@ record Replacements(Measurements run, Threshold ofDefault) {
     if (!limits.times(name).contains(JudgedTime.of(ofDefault))) {
       return Effect.NONE;
     }
-    Stats request = run.select(new Selector(of().scenario(), Selector.Scope.EACH_REQUEST, of().step()));
+    Stats request =
+        run.select(new Selector(of().scenario(), Selector.Scope.EACH_REQUEST, of().step()));
     return limits.replaceDefaultOf(name) ? warnsIf(limits.isSurprise(request)) : Effect.DECIDES;
   }
 
@@ -59,7 +59,9 @@ record Replacements(Measurements run, Threshold ofDefault) {
     }
     // A few failed requests can end many long iterations.
     boolean isOverlooked = of().scope() == Selector.Scope.ITERATIONS && !limits.speakOfIterations();
-    return holds(remainingErrors()) ? warnsIf(isOverlooked || !limits.surprises().isEmpty()) : Effect.DECIDES;
+    return holds(remainingErrors())
+        ? warnsIf(isOverlooked || !limits.surprises().isEmpty())
+        : Effect.DECIDES;
   }
 
   private Effect ofConnections() {
@@ -124,11 +126,14 @@ record Replacements(Measurements run, Threshold ofDefault) {
 
   /**
    * The drones report only the sum of the time that users lost outside the failed requests. The
-   * pauses in it are shared among the failures, and a user who left counts as away for the whole load.
+   * pauses in it are shared among the failures, and a user who left counts as away for the whole
+   * load.
    */
   private Remainder remainingTime() {
     List<Rest> rests =
-        failingScenarios().map(it -> new ErrorLimits(run, it).withoutAllowed(JudgedTime.of(ofDefault))).toList();
+        failingScenarios()
+            .map(it -> new ErrorLimits(run, it).withoutAllowed(JudgedTime.of(ofDefault)))
+            .toList();
     long failed = rests.stream().mapToLong(Rest::failed).sum();
     Stats all = run.measured().workload(subject());
     Sample lost = new ShareReader.FailedTime(subject()).whole(run).orElseThrow();

@@ -117,7 +117,8 @@ public final class RunEvaluator {
    */
   private List<LastingFailure> lasting(Measurements run) {
     return Stream.concat(
-            stalls.hangs(run).stream().map(it -> new LastingFailure(it, it.since().toSeconds(), true)),
+            stalls.hangs(run).stream()
+                .map(it -> new LastingFailure(it, it.since().toSeconds(), true)),
             hungRequests.lasting(run))
         .toList();
   }

@@ -70,7 +70,8 @@ final class RunThresholds {
   }
 
   /** Judges a run that has ended. */
-  Judged atEnd(Measurements run, RunEnd end, List<LastingFailure> lasting, List<Fault.Stall> stalls) {
+  Judged atEnd(
+      Measurements run, RunEnd end, List<LastingFailure> lasting, List<Fault.Stall> stalls) {
     List<ThresholdResult> verified = verify(run, end.verified());
     boolean endedWell =
         end.complete()

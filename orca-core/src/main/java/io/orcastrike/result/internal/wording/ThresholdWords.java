@@ -3,7 +3,6 @@ package io.orcastrike.result.internal.wording;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;

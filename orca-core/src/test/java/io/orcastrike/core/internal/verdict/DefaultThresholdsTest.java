@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.result.Progress;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.checkRate;
@@ -36,6 +35,7 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
@@ -442,11 +442,20 @@ class DefaultThresholdsTest {
   @Test
   void showsNoFailedDefaultBeforeThePlanJudgesErrors() {
     ScriptedRun run =
-        new Story(ARRIVALS, it -> it.seconds(10, s -> s.iterations(1, 9, 5).requests("pay", 1, 9, 5)))
+        new Story(
+                ARRIVALS, it -> it.seconds(10, s -> s.iterations(1, 9, 5).requests("pay", 1, 9, 5)))
             .with(errorRate().below(0.01).from(ofSeconds(30)));
 
     Progress progress =
-        run.results().progress("run", ofSeconds(11), ofSeconds(60), Progress.State.RUNNING, false, drone -> true, List.of());
+        run.results()
+            .progress(
+                "run",
+                ofSeconds(11),
+                ofSeconds(60),
+                Progress.State.RUNNING,
+                false,
+                drone -> true,
+                List.of());
 
     assertThat(progress.thresholds()).noneMatch(each -> each.state() == State.FAILED);
   }

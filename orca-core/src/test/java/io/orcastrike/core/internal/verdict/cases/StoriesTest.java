@@ -158,9 +158,25 @@ class StoriesTest extends Cases {
             "timeouts for a minute, from",
             timeouts.and(ERRORS.from(ofSeconds(10))),
             Kind.FAILED_TIME),
-        fails("timeouts for a minute, from on the step", timeouts.and(errorRate().step("home").below(0.01).from(ofSeconds(10))), Kind.FAILED_TIME),
-        fails("wrong pages later, from and a strict limit", new Story(OPEN, it -> Answer.WRONG.when(it.second > 60 && it.n % 2 == 0), ERRORS.from(ofSeconds(60)), ERRORS), Kind.CHECK_RATE),
-        fails("dies behind a rate limiter", new Story(OPEN, it -> it.n % 5 == 0 ? Answer.LIMITED : Answer.ERROR.when(it.second > 93), errorRate().below(0.5)), Kind.ERROR_RATE),
+        fails(
+            "timeouts for a minute, from on the step",
+            timeouts.and(errorRate().step("home").below(0.01).from(ofSeconds(10))),
+            Kind.FAILED_TIME),
+        fails(
+            "wrong pages later, from and a strict limit",
+            new Story(
+                OPEN,
+                it -> Answer.WRONG.when(it.second > 60 && it.n % 2 == 0),
+                ERRORS.from(ofSeconds(60)),
+                ERRORS),
+            Kind.CHECK_RATE),
+        fails(
+            "dies behind a rate limiter",
+            new Story(
+                OPEN,
+                it -> it.n % 5 == 0 ? Answer.LIMITED : Answer.ERROR.when(it.second > 93),
+                errorRate().below(0.5)),
+            Kind.ERROR_RATE),
         fails("a quarter of pay", quarter, Kind.ERROR_RATE),
         fails(
             "a quarter of pay, strict limit on home",
@@ -290,8 +306,17 @@ class StoriesTest extends Cases {
         Named.of(
             "a soak with a short outage",
             recommended(SOAK, it -> Answer.ERROR.when(it.between(500, 508)))),
-        Named.of("slower within its own limit, in a group", paySlows.in(Style.GROUPED).and(p95().step("pay").below(ofSeconds(5)))),
-        Named.of("sold out, with a few errors", new Story(OPEN, it -> (it.n % 40 == 0 ? Answer.ERROR : Answer.SOLD_OUT).when(it.isPay() && it.second > 60), half)),
+        Named.of(
+            "slower within its own limit, in a group",
+            paySlows.in(Style.GROUPED).and(p95().step("pay").below(ofSeconds(5)))),
+        Named.of(
+            "sold out, with a few errors",
+            new Story(
+                OPEN,
+                it ->
+                    (it.n % 40 == 0 ? Answer.ERROR : Answer.SOLD_OUT)
+                        .when(it.isPay() && it.second > 60),
+                half)),
         Named.of("slower within the limit", paySlows.and(p95().below(ofSeconds(5)))),
         Named.of(
             "slower within its own limit", paySlows.and(p95().step("pay").below(ofSeconds(5)))),
@@ -420,7 +445,9 @@ class StoriesTest extends Cases {
 
   @Test
   void warnsOfAStallThatOnlyALimitOnTimeLeavesOut() throws Exception {
-    write(new Story(USERS, it -> Answer.TIMEOUT.when(it.between(100, 130)), P95.until(ofSeconds(90))));
+    write(
+        new Story(
+            USERS, it -> Answer.TIMEOUT.when(it.between(100, 130)), P95.until(ofSeconds(90))));
 
     assertPasses(1, Part.SERVICE_WARNING);
   }
@@ -428,7 +455,8 @@ class StoriesTest extends Cases {
   @Test
   void failsAServiceThatDiesAlthoughEachOfItsPagesIsRare() throws Exception {
     plan.load("load", OPEN)
-        .scenario("browse", it -> call(it, "page " + (char) ('a' + it.number() % 20), 100, now() > 93))
+        .scenario(
+            "browse", it -> call(it, "page " + (char) ('a' + it.number() % 20), 100, now() > 93))
         .threshold(errorRate().below(0.5));
 
     assertFails(1, Kind.ERROR_RATE);

@@ -162,7 +162,9 @@ record Limit(
                 .anyMatch(each -> step.equals(each.name()) || step.equals(each.group())));
   }
 
-  /** Tells whether it applies to the requests of a step, in a scenario that has load in its period. */
+  /**
+   * Tells whether it applies to the requests of a step, in a scenario that has load in its period.
+   */
   boolean covers(Trip trip, Design.Step other) {
     return (scenario.isEmpty() || scenario.equals(trip.journey().name()))
         && trip.load().overlap(from, period().until()) > 0

@@ -396,14 +396,21 @@ final class Truth {
           && only(failed, call -> isHarsh || !call.isWarmUp()).size() >= min) {
         List<Call> rest = only(failed, call -> !isCovered(call, Limit::allowsErrors));
         List<Period> periods = new ArrayList<>(judgedTimes(of(load), Limit::namesNoStep));
-        periods.addAll(isHarsh ? judgedTimes(of(load), Limit::hasPeriod).stream().filter(it -> !it.equals(Period.WHOLE)).toList() : List.of());
+        periods.addAll(
+            isHarsh
+                ? judgedTimes(of(load), Limit::hasPeriod).stream()
+                    .filter(it -> !it.equals(Period.WHOLE))
+                    .toList()
+                : List.of());
         // Orca estimates which of the pauses followed the failures that the plan allows.
-        boolean isUnclear = failed.stream().anyMatch(call -> !isCovered(call, it -> it.bound() > 0.05));
+        boolean isUnclear =
+            failed.stream().anyMatch(call -> !isCovered(call, it -> it.bound() > 0.05));
         for (Period period : periods) {
           double limit = 0.2 * slack;
           if (failedTime(load, period) > limit) {
             boolean stillFails =
-                rest.size() == failed.size() || (isHarsh && isUnclear)
+                rest.size() == failed.size()
+                    || (isHarsh && isUnclear)
                     || secondsOf(rest, period) > limit * userSeconds(load, period);
             rule(load.name() + " failedTime", stillFails ? Grade.FAILED : mayWarn(of(load)));
           }
@@ -450,7 +457,8 @@ final class Truth {
         return false;
       }
       double share =
-          (only(calls, Call::failed).size() - later.size()) / (double) (calls.size() - later.size());
+          (only(calls, Call::failed).size() - later.size())
+              / (double) (calls.size() - later.size());
       double from = later.stream().mapToDouble(Call::begin).min().orElseThrow();
       double to = Math.min(load.end(), later.getLast().end());
       return to - from >= Math.max(5, load.end() - to) + 2 * blur
@@ -472,7 +480,8 @@ final class Truth {
       rule(
           name + " never succeeded",
           onlyFail(iterations, min)
-              && !allowsAll(iterations.getFirst(), it -> it.namesNoStep() && it.scenario().equals(name)));
+              && !allowsAll(
+                  iterations.getFirst(), it -> it.namesNoStep() && it.scenario().equals(name)));
       for (Period period : judgedTimes(all, Limit::namesNoStep)) {
         List<Call> calls = only(counted, period::contains);
         rule(name + " errors", errorsOfScenario(calls, min));
@@ -483,7 +492,9 @@ final class Truth {
       }
       List<Call> requests = only(all, call -> call.type() == Type.REQUEST);
       // Whether a rare request or its whole scenario failed for good is not always clear.
-      rule(name + " failed for good", isHarsh && !requests.isEmpty() && failsForGood(load, requests));
+      rule(
+          name + " failed for good",
+          isHarsh && !requests.isEmpty() && failsForGood(load, requests));
       for (List<Call> calls : byName(requests)) {
         judgeRequest(load, calls, min);
       }
@@ -580,7 +591,11 @@ final class Truth {
           first.type() == Type.GROUP && (!isHarsh || first.step().kind() == Design.Kind.GROUP);
       if (isOnlyRequests
           && onTime.isEmpty()
-          && hasLimit(it -> it.figure().isTime() && it.covers(first.trip(), first.step()) && (!isHarsh || it.namesNoStep()))) {
+          && hasLimit(
+              it ->
+                  it.figure().isTime()
+                      && it.covers(first.trip(), first.step())
+                      && (!isHarsh || it.namesNoStep()))) {
         return Grade.PASSED;
       }
       if (onTime.stream().anyMatch(limit -> !exceeds(limit, mean))) {
@@ -638,7 +653,12 @@ final class Truth {
   /** Returns the times in which the defaults on errors judge some calls. */
   private List<Period> judgedTimes(List<Call> calls, Predicate<Limit> which) {
     List<Period> periods =
-        calls.stream().flatMap(this::errorLimits).filter(which).map(Limit::period).distinct().toList();
+        calls.stream()
+            .flatMap(this::errorLimits)
+            .filter(which)
+            .map(Limit::period)
+            .distinct()
+            .toList();
     return periods.isEmpty() ? List.of(Period.WHOLE) : periods;
   }
 
