@@ -154,7 +154,7 @@ class LedgerRunTest {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(report))
         .extracting(ToldFault::part)
-        .containsExactly(Part.LIMIT, Part.LIMIT, Part.LIMIT, Part.DEFAULT_WARNING);
+        .containsExactly(Part.LIMIT, Part.LIMIT, Part.LIMIT);
     assertThat(report.reasons().getFirst())
         .containsPattern("^the number of lost writes of \"orders\" was 6[,:] ")
         .contains(": 6 acknowledged writes are missing, all written between 00:0");
@@ -246,9 +246,7 @@ class LedgerRunTest {
     assertThat(notices(report))
         .map(ToldFault::toString)
         .containsExactly(
-            "lost writes of \"orders\" has no data: no write was acknowledged",
-            "scenario \"buy\" failed 60 of 60 times: IOException: refused; the share of failures"
-                + " between requests of \"buy\" was 50%, limit 5% by default");
+            "lost writes of \"orders\" has no data: no write was acknowledged");
   }
 
   @Test
