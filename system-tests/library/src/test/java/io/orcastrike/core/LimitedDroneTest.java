@@ -20,7 +20,10 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,24 +33,34 @@ import org.junit.jupiter.api.Timeout;
 class LimitedDroneTest {
   private static final DroneLimits LIMITS =
       DroneLimits.NONE.targets(List.of("*.test.example")).maxRate(60);
+  private static final Function<String, Optional<String>> SECRETS =
+      name -> Optional.of("hidden.example");
 
   private final Clock clock = new FreezeProofClock();
   private final InProcessTransport transport = new InProcessTransport();
   private final Swarm swarm =
       Swarm.on(transport).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
   private final AtomicInteger prepared = new AtomicInteger();
-  private volatile String target = "https://shop.test.example";
+  private final AtomicInteger setUps = new AtomicInteger();
+  private volatile Function<Parameters, List<String>> targets =
+      parameters -> List.of("https://shop.test.example");
   private final ClassPathLoader loader = new ClassPathLoader(Tiny::new);
   private final SwarmDrone drone;
 
   private final class Tiny implements LoadTest {
     @Override
     public Plan plan(Parameters parameters) {
-      return Plan.named("tiny")
-          .target(target)
-          .load("load", arrivalRate(perSecond(30)).hold(Duration.ofSeconds(1)))
+      Plan.Builder plan = Plan.named("tiny");
+      targets.apply(parameters).forEach(plan::target);
+      return plan.load("load", arrivalRate(perSecond(30)).hold(Duration.ofSeconds(1)))
           .scenario("scenario", it -> {})
           .build();
+    }
+
+    @Override
+    public Map<String, String> setUp(Parameters parameters) {
+      setUps.incrementAndGet();
+      return Map.of();
     }
 
     @Override
@@ -63,7 +76,7 @@ class LimitedDroneTest {
   }
 
   LimitedDroneTest() throws Exception {
-    drone = Orca.drone(loader, swarm).clock(clock).name("d1").limits(LIMITS).start();
+    drone = Orca.drone(loader, swarm).clock(clock).name("d1").secrets(SECRETS).limits(LIMITS).start();
   }
 
   @AfterEach
@@ -97,14 +110,32 @@ class LimitedDroneTest {
   }
 
   @Test
-  void refusesBeforePreparingAndReportsReason() throws Exception {
-    target = "https://shop.example";
+  void refusesBeforeSetUpAndReportsReason() throws Exception {
+    targets = parameters -> List.of("https://shop.example");
     RunReport report = builder(2).on(swarm.size(1)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
         .containsExactly(
             "0 of 1 drones joined; d1 refused: the drone allows only *.test.example, but the plan"
                 + " targets shop.example:443; add the target to the drone to allow it");
+    assertThat(setUps).hasValue(0);
+    assertThat(prepared).hasValue(0);
+  }
+
+  @Test
+  void refusesPlanWithoutTargetsBeforeSetUp() throws Exception {
+    targets = parameters -> List.of();
+    RunReport report = builder(2).on(swarm.size(1)).start().await();
+    assertThat(report.reasons()).singleElement().asString().contains("declares no targets");
+    assertThat(setUps).hasValue(0);
+  }
+
+  @Test
+  void checksSecretTargetOnlyInLoadedPlan() throws Exception {
+    targets = parameters -> List.of("https://" + parameters.secret("host").reveal());
+    RunReport report = builder(2).secrets(SECRETS).on(swarm.size(1)).start().await();
+    assertThat(report.reasons()).singleElement().asString().contains("the plan targets ***:443");
+    assertThat(setUps).hasValue(1);
     assertThat(prepared).hasValue(0);
   }
 }

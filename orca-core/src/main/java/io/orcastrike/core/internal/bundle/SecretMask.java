@@ -12,6 +12,7 @@ import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -205,5 +206,13 @@ public final class SecretMask implements UnaryOperator<String> {
   /** Tells whether a text holds a secret. */
   public boolean finds(String text) {
     return !maskSecrets(text).equals(text);
+  }
+
+  /** As {@link #finds}, for a host name that has been converted to lower case. */
+  public boolean findsInHost(String host) {
+    return finds(host)
+        || requested.get().stream()
+            .map(secret -> secret.reveal().strip().toLowerCase(Locale.ROOT))
+            .anyMatch(secret -> !secret.isEmpty() && host.contains(secret));
   }
 }

@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Iterations;
-import io.orcastrike.api.Plan;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.DroneLimits;
@@ -25,15 +24,13 @@ public final class LimitRules {
 
   /** Returns all limits that the plan, with its overrides, would violate. */
   static List<String> violations(DroneLimits limits, RunPlan plan) {
-    List<String> violations = new ArrayList<>();
-    checkTargets(limits, plan.plan(), violations);
-    violations.addAll(violations(limits, Demand.of(plan)));
-    return violations;
+    return violations(limits, Demand.of(plan));
   }
 
-  /** Returns the limits on rate, users and duration that a run would violate. */
+  /** Returns the limits that a run would violate. */
   static List<String> violations(DroneLimits limits, Demand demand) {
     List<String> violations = new ArrayList<>();
+    checkTargets(limits, demand, violations);
     checkRate(limits, demand, violations);
     checkUsers(limits, demand, violations);
     Duration duration = Duration.ofNanos(demand.durationNanos());
@@ -48,17 +45,17 @@ public final class LimitRules {
     return violations;
   }
 
-  private static void checkTargets(DroneLimits limits, Plan plan, List<String> violations) {
+  private static void checkTargets(DroneLimits limits, Demand demand, List<String> violations) {
     if (limits.targets().isEmpty()) {
       return;
     }
-    if (plan.targets().isEmpty()) {
+    if (demand.lacksTargets()) {
       violations.add(
-          "plan \"%s\" declares no targets, but the drone restricts them; add .target(\"https://…\") to the plan"
-              .formatted(plan.name()));
+          "the plan declares no targets, but the drone restricts them; add .target(\"https://…\")"
+              + " to the plan");
     }
     List<Target> others =
-        plan.targets().stream().filter(target -> !limits.permits(target)).toList();
+        demand.targets().stream().map(Target::of).filter(target -> !limits.permits(target)).toList();
     if (!others.isEmpty()) {
       String named =
           others.stream().limit(MAX_NAMED).map(Target::toString).collect(Collectors.joining(", "));

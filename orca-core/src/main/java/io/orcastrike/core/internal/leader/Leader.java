@@ -4,7 +4,6 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.leader.Termination.Stage;
-import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.Channels;
@@ -310,10 +309,7 @@ public final class Leader {
         .attachments(isLocal ? Map.of() : attachments(invitation)) // local drones have them
         .owner(Optional.ofNullable(test.settings().tags().get("owner")).map(test.mask()))
         .canonical(test.plan().canonical())
-        .demand(
-            Optional.of(test.plan())
-                .filter(plan -> !SetUpRows.areNeeded(plan.plan()))
-                .map(Demand::of))
+        .demand(Optional.of(Demand.offered(test.plan(), test.mask()::findsInHost)))
         .everyone(everyone)
         .losses(test.settings().losses())
         .timing(timing.withStartLead(test.plan().startLead()))

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param attachments what drones fetch, by SHA-256; the arrays must not be changed
  * @param owner the value of the run's tag {@code owner}, if it has one
  * @param canonical the plan, line by line
- * @param demand empty if it may depend on rows from {@code setUp}
+ * @param demand what offers state; empty: nothing
  * @param everyone how many drones exist, so that the run is given up once too many have refused; 0:
  *     unknown
  * @param losses what is done about lost drones

@@ -124,7 +124,7 @@ class LimitRulesTest {
     Plan.Builder plan = plan(HUNDRED);
     assertThat(broken(limits, plan, 1))
         .containsExactly(
-            "plan \"plan\" declares no targets, but the drone restricts them; add"
+            "the plan declares no targets, but the drone restricts them; add"
                 + " .target(\"https://…\") to the plan");
     plan.target("https://a.test.example").target("http://localhost");
     assertThat(broken(limits, plan, 1)).isEmpty();
