@@ -9,7 +9,8 @@ import io.orcastrike.api.Experimental;
  *
  * @param scenario where they happened
  * @param step where they happened; empty: outside of a step
- * @param type the class of the exception, or of its root cause if it has one
+ * @param type the class of the exception, or of its root cause if it has one; {@code
+ *     UsageException} if the test lacks a method, field or class
  * @param status of the response, such as 503; 0: none is known
  * @param place the line in the author's own code, such as {@code ShopTest.java:42}; empty: unknown
  */

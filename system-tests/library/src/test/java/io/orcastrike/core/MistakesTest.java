@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -82,6 +83,27 @@ class MistakesTest {
     assertThat(report.iterationTotals().failed()).isEqualTo(12);
     assertThat(report.errors().getFirst().samples().getFirst()).contains("step \"order\"");
     assertThat(failureOf(body).orElseThrow().getStackTrace()).isEmpty();
+  }
+
+  @Test
+  void endsRunIfStepLacksMethodEvenIfErrorIsCaught() throws Exception {
+    Scenario body =
+        it -> {
+          Script.step(it);
+          Error missing = new NoSuchMethodError("'void Kit.refund()'");
+          try {
+            if (it.number() == 3) {
+              it.step("refund", () -> CompletableFuture.failedFuture(missing).get());
+            }
+          } catch (ExecutionException e) {
+            Script.step(it);
+          }
+        };
+    RunReport report = endless(body).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
+    assertThat(report.reasons().getFirst())
+        .contains("NoSuchMethodError: 'void Kit.refund()'; probably a conflict of versions");
   }
 
   @Test

@@ -101,8 +101,21 @@ public final class TestCodeRunner {
     String line = AuthorCode.calledIn(thrown).place(List.of(thrown));
     String place = line.isEmpty() ? "" : " (" + line + ")";
     Throwable reason = reason(thrown);
-    String text = Tokens.mask(reason.getClass().getSimpleName() + message(reason), mask, List.of());
+    String text = Tokens.mask(named(reason) + explanation(reason), mask, List.of());
     return TextClipper.clip(text, MAX_LENGTH) + place;
+  }
+
+  private static String named(Throwable thrown) {
+    return thrown.getClass().getSimpleName() + message(thrown);
+  }
+
+  /** Names the likely conflict, or the cause, such as why a class could not be initialized. */
+  private static String explanation(Throwable thrown) {
+    if (thrown instanceof IncompatibleClassChangeError) {
+      return MissingCode.ADVICE;
+    }
+    Throwable cause = thrown instanceof LinkageError ? thrown.getCause() : null;
+    return cause == null ? "" : ", caused by " + named(cause);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.api.internal.UserLeftException;
 import io.orcastrike.core.internal.bundle.AuthorCode;
+import io.orcastrike.core.internal.bundle.MissingCode;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
@@ -69,17 +70,26 @@ public final class ErrorReader {
     return new ErrorReader(author, mask, userTokens);
   }
 
-  /** Returns the key by which an error is grouped. */
+  /** Returns the key by which an error is grouped. {@link MissingCode} counts as a mistake. */
   public ErrorKey key(String scenario, String step, Throwable error) {
     List<Throwable> causes = causes(error);
-    String type = causes.getLast().getClass().getName();
-    return new ErrorKey(scenario, step, type, status(causes), author.place(causes));
+    Class<?> type =
+        MissingCode.in(causes).isPresent() ? UsageException.class : causes.getLast().getClass();
+    return new ErrorKey(scenario, step, type.getName(), status(causes), author.place(causes));
   }
 
   /** Returns the message of an error, with what its causes add to it. */
   public String message(Throwable error) {
+    List<Throwable> causes = causes(error);
+    return clipped(
+        MissingCode.in(causes)
+            .map(missing -> joined(causes(missing)) + MissingCode.ADVICE)
+            .orElseGet(() -> joined(causes)));
+  }
+
+  private static String joined(List<Throwable> causes) {
     StringBuilder text = new StringBuilder();
-    for (Throwable each : causes(error)) {
+    for (Throwable each : causes) {
       String message = messageOf(each);
       if (text.isEmpty()) {
         text.append(isRepeated(message, each) ? "" : named(each, message));
@@ -87,7 +97,7 @@ public final class ErrorReader {
         text.append(", caused by ").append(named(each, message));
       }
     }
-    return clipped(text.toString());
+    return text.toString();
   }
 
   /** Returns the beginning of the response that an error was thrown for; empty: none is known. */
