@@ -39,7 +39,8 @@ class HowToLimitsTest {
       drone.awaitText("waiting for runs");
       assertThat(drone.err()).contains(page.lineFrom("may send load to"));
 
-      swarm.leads(SwarmTarget.JAR);
+      SwarmTarget.writeJar(folder.resolve(SOURCE), "shop.jar");
+      swarm.leads("shop.jar");
       swarm.leadRefused(1, "d1 refused: this drone may not run");
       swarm.leads(SOURCE, "--param", "url=https://shop.acme.com");
       swarm.leadRefused(1, page.lineFrom("d1 refused"));

@@ -67,17 +67,23 @@ final class SwarmTarget implements AutoCloseable {
 
   /** Writes the test, compiled once for all the processes. */
   static void writeTest(Path folder) throws IOException {
-    Path source = Files.writeString(folder.resolve("Calls.java"), TEST);
+    writeJar(Files.writeString(folder.resolve("Calls.java"), TEST), JAR);
+  }
+
+  /** Compiles a source file with one class into a jar beside it. */
+  static void writeJar(Path source, String name) throws IOException {
+    Path folder = source.getParent();
+    String classFile = source.getFileName().toString().replace(".java", ".class");
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     String classPath = System.getProperty("java.class.path");
     String[] options = {"-cp", classPath, "-d", folder.toString(), source.toString()};
     if (compiler.run(null, null, null, options) != 0) {
       throw new IOException("the test does not compile");
     }
-    try (OutputStream file = Files.newOutputStream(folder.resolve(JAR));
+    try (OutputStream file = Files.newOutputStream(folder.resolve(name));
         JarOutputStream jar = new JarOutputStream(file)) {
-      jar.putNextEntry(new JarEntry("Calls.class"));
-      Files.copy(folder.resolve("Calls.class"), jar);
+      jar.putNextEntry(new JarEntry(classFile));
+      Files.copy(folder.resolve(classFile), jar);
     }
   }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationTargetException;
+import java.rmi.ServerError;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
@@ -101,13 +102,8 @@ class MissingCodeTest {
   }
 
   @Test
-  void toleratesErrorOfRmiServer() throws Exception {
-    Object error =
-        Class.forName("java.rmi.ServerError") // this module does not read java.rmi
-            .getConstructor(String.class, Error.class)
-            .newInstance("Error occurred in server thread", new NoSuchMethodError("refund"));
-
-    assertThat(isMistake((Throwable) error)).isFalse();
+  void toleratesErrorOfRmiServer() {
+    assertThat(isMistake(new ServerError("in server", new NoSuchMethodError("refund")))).isFalse();
   }
 
   @Test
