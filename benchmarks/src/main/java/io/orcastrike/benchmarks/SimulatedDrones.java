@@ -1,6 +1,7 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.load.PlanLine;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.CountAggregator;
@@ -39,7 +40,7 @@ final class SimulatedDrones {
   private final Channels channels;
   private final Codec codec = new Codec();
   private final Clock clock = Clock.system();
-  private final List<String> canonical;
+  private final List<PlanLine> canonical;
   private final int seconds;
   private final RecordedSeconds recorded;
   private final List<Drone> drones = new ArrayList<>();

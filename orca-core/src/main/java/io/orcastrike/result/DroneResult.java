@@ -24,6 +24,9 @@ public interface DroneResult {
   /** Returns the id of the drone process, new for each start. */
   String process();
 
+  /** Returns its version of Orca; empty if that is unknown, as in an IDE. */
+  Optional<String> orcaVersion();
+
   /** Returns how it ended. */
   State state();
 

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param since when the drone entered this state, by the caller's clock; empty if it is {@link
  *     State#INCOMPATIBLE}
  * @param draining whether it takes no further run, because it is being shut down
+ * @param refusal why it is {@link State#INCOMPATIBLE}, with its version and the caller's
  */
 @Experimental
 public record DroneInfo(
@@ -23,7 +24,8 @@ public record DroneInfo(
     State state,
     Optional<String> run,
     Optional<Instant> since,
-    boolean draining) {
+    boolean draining,
+    Optional<String> refusal) {
 
   /** What a drone is doing. */
   @Experimental
@@ -40,7 +42,7 @@ public record DroneInfo(
     RUNNING,
     /** Handing over results, or waiting for the test's code to end, here or on the leader. */
     FINISHING,
-    /** Unknown, because the drone uses another version of Orca's protocol. */
+    /** Unknown, because the drone cannot serve the caller's version of Orca. */
     INCOMPATIBLE
   }
 }

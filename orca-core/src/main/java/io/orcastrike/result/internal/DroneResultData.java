@@ -19,6 +19,7 @@ public record DroneResultData(
     int number,
     String name,
     String process,
+    Optional<String> orcaVersion,
     State state,
     IterationTotals iterationTotals,
     long requests,

@@ -360,12 +360,17 @@ class SharedSwarmTest {
       Thread.ofVirtual().start(listed);
       Header call = codec.decode(old.next(Duration.ofMinutes(1)).orElseThrow()).header();
       Header header = new Header(call.version(), call.run(), call.leader(), "old", 1, 0);
-      Message refusal = new Message.Refuse("old\u001b", "another version", RefusalKind.OTHER);
+      Message refusal = new Message.Refuse("old\u001b", "another version", RefusalKind.OTHER, "0.0.1");
       transport.publish(channels.leader(call.run()), codec.encode(new Envelope(header, refusal)));
 
       assertThat(listed.get().drones())
-          .extracting(DroneInfo::name, DroneInfo::state)
-          .containsExactly(tuple("old?", State.INCOMPATIBLE));
+          .extracting(DroneInfo::name, DroneInfo::state, DroneInfo::version, DroneInfo::refusal)
+          .containsExactly(
+              tuple(
+                  "old?",
+                  State.INCOMPATIBLE,
+                  Optional.of("0.0.1"),
+                  Optional.of("another version")));
     }
   }
 

@@ -21,6 +21,7 @@ import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -159,6 +160,36 @@ class SwarmRunTest {
               "protocol version 999 and this drone uses ", "protocol version " + Header.VERSION);
     }
     assertThat(drones.getFirst().isBusy()).isFalse();
+  }
+
+  @Test
+  void leadsDroneOfALaterReleaseWithMoreFields() throws Exception {
+    Transport later =
+        new Transport() {
+          @Override
+          public void publish(String channel, byte[] message) throws IOException {
+            String changed =
+                new String(message, StandardCharsets.UTF_8)
+                    .replaceAll("\"version\":\"[^\"]*\"", "\"version\":\"99.0.0\"")
+                    .replaceAll("\"type\":\"[a-z-]+\"", "$0,\"addedLater\":{\"zone\":[1]}");
+            transport.publish(channel, changed.getBytes(StandardCharsets.UTF_8));
+          }
+
+          @Override
+          public Subscription subscribe(String... channels) throws IOException {
+            return transport.subscribe(channels);
+          }
+
+          @Override
+          public void close() {}
+        };
+    Swarm itsSwarm = Swarm.on(later).namespace("tests").timeScale(0.1);
+    drones.add(Orca.drone(loader, itsSwarm).clock(clock).name("a").start());
+
+    RunReport report = lead(1).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.drones().getFirst().orcaVersion()).contains("99.0.0");
   }
 
   @Test

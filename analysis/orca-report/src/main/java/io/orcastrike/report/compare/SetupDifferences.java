@@ -69,10 +69,30 @@ final class SetupDifferences {
     add(found, "probes", String.join(", ", probes(before)), String.join(", ", probes(after)));
     add(found, "drones", first.drones().size() + "", second.drones().size() + "");
     add(found, "Orca", first.orcaVersion(), second.orcaVersion());
+    addDroneVersions(found, before, after);
     add(found, "Java", first.javaVersion(), second.javaVersion());
     addEach(found, "", before.setup(), after.setup());
     addEach(found, "tag ", first.tags(), second.tags());
     return found;
+  }
+
+  /** Leaves out versions that are unknown, or that only repeat those of the leaders. */
+  private static void addDroneVersions(List<Difference> to, RunReport before, RunReport after) {
+    String was = droneVersions(before);
+    String is = droneVersions(after);
+    boolean likeLeaders =
+        was.equals(before.info().orcaVersion()) && is.equals(after.info().orcaVersion());
+    if (!was.isEmpty() && !is.isEmpty() && !likeLeaders) {
+      add(to, "Orca on drones", was, is);
+    }
+  }
+
+  private static String droneVersions(RunReport run) {
+    return run.drones().stream()
+        .flatMap(drone -> drone.orcaVersion().stream())
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns a sentence on how the test itself has changed, if it has. */

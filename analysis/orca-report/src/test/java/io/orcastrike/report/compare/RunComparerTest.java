@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -400,6 +401,27 @@ class RunComparerTest {
     assertThat(compare(before, after).setUp())
         .containsExactly(new Difference("TLS", "BoringSSL", "BoringSSL; JDK"));
     assertThat(TextSummary.of(after).text()).contains("  TLS: BoringSSL; JDK");
+  }
+
+  @Test
+  void listsAChangeOfTheDronesVersions() {
+    RunReport same = withDroneVersions("0.1.0", "0.1.0");
+    RunReport mixed = withDroneVersions("0.2.0", "0.1.0");
+
+    assertThat(compare(same, mixed).setUp())
+        .containsExactly(new Difference("Orca on drones", "0.1.0", "0.1.0, 0.2.0"));
+    assertThat(compare(mixed, mixed).setUp()).isEmpty();
+    assertThat(compare(new SimulatedRun(1).report(), mixed).setUp()).as("unknown").isEmpty();
+  }
+
+  private static RunReport withDroneVersions(String... versions) {
+    RunReport report = new SimulatedRun(1).report();
+    DroneResultDataBuilder drone = DroneResultData.toBuilder(report.drones().getFirst());
+    List<DroneResult> drones =
+        Stream.of(versions)
+            .<DroneResult>map(version -> drone.orcaVersion(Optional.of(version)).build())
+            .toList();
+    return RunReportData.toBuilder(report).drones(drones).build();
   }
 
   private static RunReport withTls(RunReport report, String... providers) {

@@ -380,6 +380,7 @@ final class RandomReports {
         .number(random.nextInt(1_000))
         .name(text())
         .process(text())
+        .orcaVersion(Optional.of(text()))
         .state(DroneResult.State.values()[random.nextInt(2)])
         .iterationTotals(totals())
         .requests(whole())

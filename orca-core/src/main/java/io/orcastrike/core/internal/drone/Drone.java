@@ -52,8 +52,6 @@ public final class Drone implements Runnable, AutoCloseable {
   private final DroneStateMachine machine;
   private final DropLog dropped =
       new DropLog(reason -> LOG.warn("drone {} dropped a message: {}", name(), reason));
-  private final DropLog mismatches =
-      new DropLog(reason -> LOG.warn("drone {} cannot join a run: {}", name(), reason));
   private @Nullable Preparation preparing;
   private @Nullable DroneTestContext prepared;
   private @Nullable DroneRun run;
@@ -222,7 +220,11 @@ public final class Drone implements Runnable, AutoCloseable {
   private void receive(byte[] bytes, boolean isToAll) {
     try {
       Envelope envelope = codec.decode(bytes);
-      if (envelope.message() instanceof Message.RollCall == isToAll) {
+      if (envelope.message() instanceof Message.RollCall call) {
+        if (isToAll && !refuseVersion(envelope.header(), call.version())) {
+          handle(envelope);
+        }
+      } else if (!isToAll) {
         handle(envelope);
       }
     } catch (CodecException e) {
@@ -248,10 +250,17 @@ public final class Drone implements Runnable, AutoCloseable {
     }
   }
 
-  private void refuseVersion(Header leader, String version) {
-    String reason = machine.mismatch(leader, version);
-    mismatches.add(reason);
-    perform(machine.refuseVersion(leader, reason, now()));
+  /** Refuses a leader if the drone cannot serve its version, and tells whether it did. */
+  private boolean refuseVersion(Header leader, String version) {
+    Optional<String> reason = machine.mismatch(leader, version);
+    if (reason.isEmpty()) {
+      return false;
+    }
+    if (!leader.isQuery() && !machine.isSpent(leader.run())) {
+      LOG.warn("drone {} cannot join run {}: {}", name(), leader.run(), reason.get());
+    }
+    perform(machine.refuseVersion(leader, reason.get(), now()));
+    return true;
   }
 
   private void tick() throws InterruptedException {

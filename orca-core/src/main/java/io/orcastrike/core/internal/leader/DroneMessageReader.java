@@ -54,7 +54,10 @@ public final class DroneMessageReader {
     switch (message) {
       case Message.Join join -> {
         return new Message.Join(
-            TextClipper.clip(join.name(), MAX_NAME_LENGTH), join.planDigest(), join.asked());
+            TextClipper.clip(join.name(), MAX_NAME_LENGTH),
+            join.version(),
+            join.planDigest(),
+            join.asked());
       }
       case Message.Status unused -> {} // bounded by its constructor
       case Message.Reserve unused -> {}

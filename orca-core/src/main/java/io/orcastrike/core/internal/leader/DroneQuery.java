@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -78,7 +79,7 @@ public final class DroneQuery {
       if (drones.size() < MAX_DRONES || drones.containsKey(sender)) {
         switch (answer.message()) {
           case Message.Status status -> drones.put(sender, info(status));
-          case Message.Refuse refusal -> drones.put(sender, incompatible(refusal.name()));
+          case Message.Refuse refusal -> drones.put(sender, incompatible(refusal));
           case Message.Runs known -> add(known);
           default -> {} // no answer to a roll call
         }
@@ -109,18 +110,20 @@ public final class DroneQuery {
         status.state(),
         given(status.run()),
         Optional.of(since),
-        status.draining());
+        status.draining(),
+        Optional.empty());
   }
 
-  /** Only a drone with another version of the protocol refuses a run that it does not know. */
-  private static DroneInfo incompatible(String name) {
+  /** Only a drone that cannot serve this version refuses a run that it does not know. */
+  private static DroneInfo incompatible(Message.Refuse refusal) {
     return new DroneInfo(
-        Message.Status.printable(name),
-        Optional.empty(),
+        Message.Status.printable(refusal.name()),
+        given(Message.Status.printable(Objects.requireNonNullElse(refusal.droneVersion(), ""))),
         DroneInfo.State.INCOMPATIBLE,
         Optional.empty(),
         Optional.empty(),
-        false);
+        false,
+        Optional.of(Message.Status.printable(refusal.reason())));
   }
 
   private static Optional<String> given(String text) {

@@ -258,6 +258,7 @@ final class ReportAssembler {
         results
             .drone(number)
             .process(member.process())
+            .orcaVersion(Optional.of(member.version()).filter(version -> !version.isEmpty()))
             .state(intact ? DroneResult.State.COMPLETE : DroneResult.State.INCOMPLETE)
             .iterationTotals(totals);
     if (last != null) {

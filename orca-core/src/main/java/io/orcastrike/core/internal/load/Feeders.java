@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The rows of a workload's feeders. A number's row follows from its ordinal among the iterations
@@ -103,26 +104,26 @@ final class Feeders {
     return isByUser(feeder) ? user : mix.ordinal(number, feeder);
   }
 
-  /** Returns a feeder's row count and content hash, for the plan's digest. */
-  String digest(Feeder<?> feeder) {
+  /** Returns the hash of a feeder's rows, for the plan's digest. */
+  int hash(Feeder<?> feeder) {
     Rows of = rows.get(feeder);
-    if (of == null) {
-      return "";
+    if (of == null || Inspection.source(feeder) instanceof Inspection.Source.FromSetUp) {
+      return 0; // the digest of rows from setUp is checked when they arrive
     }
-    if (Inspection.source(feeder) instanceof Inspection.Source.FromSetUp) {
-      return of.all.size() + " rows from setUp"; // their digest is checked when they arrive
-    }
-    int content =
-        of.all instanceof FileRows file
-            ? file.hashOfFile()
-            : of.all.stream().map(Feeders::content).toList().hashCode();
-    return of.all.size() + " rows " + Integer.toHexString(content);
+    return of.all instanceof FileRows file
+        ? file.hashOfFile()
+        : of.all.stream().map(Feeders::content).toList().hashCode();
   }
 
   /** Ignores the author's own types, whose hash and text may differ between processes. */
   private static String content(Object row) {
-    return row instanceof Row || row instanceof String || row instanceof Number
-        ? row.toString()
-        : "";
+    if (row instanceof Row named) {
+      // Sorted, since the order of a Map.of differs from one JVM to the next.
+      return named.fields().entrySet().stream()
+          .map(field -> field.getKey() + "=" + field.getValue())
+          .sorted()
+          .collect(Collectors.joining(","));
+    }
+    return row instanceof String || row instanceof Number ? row.toString() : "";
   }
 }

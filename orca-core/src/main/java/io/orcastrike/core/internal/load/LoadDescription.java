@@ -76,7 +76,7 @@ public final class LoadDescription {
     return ((ArrivalRate) arrivals.profile()).start().unit();
   }
 
-  private static String of(Schedule schedule) {
+  static String of(Schedule schedule) {
     Duration warmUp = schedule.profile().bounds().warmUp();
     String load =
         switch (schedule.profile()) {

@@ -1,11 +1,9 @@
 package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.ArrivalRate;
-import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.load.Schedule.Timing;
 import java.time.Duration;
@@ -16,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -34,8 +31,6 @@ public final class RunPlan {
 
   /** More than a leader takes to start a workload after another, even if a drone was lost. */
   private static final Duration MAX_NOTICE = Duration.ofMinutes(1);
-
-  private static final int SAMPLED_DUE_TIMES = 16;
 
   private final PlanPart part;
   private final Plan plan;
@@ -282,48 +277,10 @@ public final class RunPlan {
   }
 
   /**
-   * Returns the plan as canonical lines: equal lines mean an equal run. They include due times in
+   * Returns the plan as canonical lines: equal values mean an equal run. They include due times in
    * whole nanoseconds, to reveal differences in arithmetic before the load starts.
    */
-  public List<String> canonical() {
-    List<String> lines = new ArrayList<>();
-    lines.add("plan " + plan.name());
-    plan.targets().forEach(target -> lines.add("target " + target));
-    for (Schedule schedule : schedules) {
-      Workload workload = schedule.workload();
-      lines.add("load " + workload.name() + " " + ProfileText.of(schedule.profile()));
-      if (workload.startsLater()) {
-        lines.add("start " + workload.delay() + workload.after().map(" after "::concat).orElse(""));
-      }
-      for (WeightedScenario scenario : workload.scenarios()) {
-        lines.add("scenario " + scenario.name() + " weight " + scenario.weight());
-        for (Feeder<?> feeder : scenario.feeders()) {
-          String reach = feeder.isSameOnEveryDrone() ? " same on every drone " : " ";
-          String order = feeder.order() + (feeder.isPerUser() ? " per user" : "");
-          lines.add(feeder + " " + order + reach + schedule.feeders().digest(feeder));
-        }
-      }
-      addDueTimes(lines, schedule);
-    }
-    for (Threshold threshold : plan.thresholds()) {
-      lines.add("threshold " + threshold);
-    }
-    for (Inspection.Verification each : Inspection.verifications(plan)) {
-      lines.add(
-          "ledger " + each.ledger().name() + (each.ledger().usesUuids() ? " with UUIDs" : ""));
-    }
-    return lines;
-  }
-
-  private static void addDueTimes(List<String> lines, Schedule schedule) {
-    OptionalLong planned = schedule.planned();
-    lines.add("planned " + planned);
-    if (planned.isPresent() && schedule.users() == 0) {
-      long total = planned.getAsLong();
-      for (int i = 0; i < SAMPLED_DUE_TIMES && i < total; i++) {
-        long number = (long) ((total - 1) * (i / (SAMPLED_DUE_TIMES - 1.0)));
-        lines.add("due " + number + " at " + schedule.arrivals().dueNanos(number));
-      }
-    }
+  public List<PlanLine> canonical() {
+    return PlanLines.of(plan, schedules);
   }
 }

@@ -89,8 +89,8 @@ public final class OrcaVersion {
     }
   }
 
-  /** Compares major and minor versions only, since a patch does not change an API. */
-  static boolean isNewer(String version, String than) {
+  /** Compares major and minor versions only, since a patch changes no API and no message. */
+  public static boolean isNewer(String version, String than) {
     try {
       return withoutPatch(version).compareTo(withoutPatch(than)) > 0;
     } catch (IllegalArgumentException e) {

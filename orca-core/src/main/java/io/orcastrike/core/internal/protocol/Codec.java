@@ -37,8 +37,10 @@ import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes messages as JSON, with distributions in base64. Each message and each journal entry
- * states its {@linkplain Header#VERSION version}, and only this version's are read.
+ * Encodes messages as JSON, with distributions in base64. Each message states its {@linkplain
+ * Header#VERSION version} and each journal entry its {@linkplain JournalEntry#FORMAT format}, and
+ * no others are read. Unknown fields are ignored, and {@linkplain Message optional} ones may be
+ * missing.
  *
  * <p>Safe for use by many threads.
  */
@@ -125,7 +127,6 @@ public final class Codec {
         .visibility(PropertyAccessor.FIELD, Visibility.ANY)
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-        .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
         .build();
   }
@@ -162,7 +163,7 @@ public final class Codec {
 
   /** Returns the bytes of an entry of a journal. */
   public byte[] encode(JournalEntry entry) {
-    return bytes(new VersionedEntry(Header.VERSION, entry));
+    return bytes(new VersionedEntry(JournalEntry.FORMAT, entry));
   }
 
   private static byte[] bytes(Object written) {
@@ -221,14 +222,14 @@ public final class Codec {
               + " and hyphens");
     }
     if (header.version() != Header.VERSION) {
-      throw new VersionException(header.version(), header);
+      throw new VersionException("protocol version", Header.VERSION, header.version(), header);
     }
   }
 
   /**
    * Reads an entry of a journal.
    *
-   * @throws VersionException if another version wrote it
+   * @throws VersionException if it has another format
    * @throws CodecException if the bytes are not an entry of a known type
    */
   public JournalEntry decodeEntry(byte[] bytes) throws CodecException {
@@ -252,8 +253,8 @@ public final class Codec {
   }
 
   private static void checkEntry(@Nullable Integer version) throws VersionException {
-    if (version != null && version != Header.VERSION) {
-      throw new VersionException(version, null);
+    if (version != null && version != JournalEntry.FORMAT) {
+      throw new VersionException("file format", JournalEntry.FORMAT, version, null);
     }
   }
 

@@ -39,9 +39,9 @@ public final class CodecWarmUp {
             .min(1)
             .max(1)
             .build(),
-        new Message.Join("", List.of(""), List.of("")),
+        new Message.Join("", "", List.of(""), List.of("")),
         new Message.Acknowledgement(Message.Membership.WELCOME, "", 0, 0, 0),
-        new Message.TeamFormed(List.of(new TeamMember("", "")), 0),
+        new Message.TeamFormed(List.of(new TeamMember("", "", "")), 0),
         new Message.Start(0, 1, 0),
         new Message.Confirm(0),
         new Message.LeaderHeartbeat(Message.Order.RUN, "", 0L, Map.of()));

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.protocol;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.core.internal.load.PlanLine;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -31,7 +32,7 @@ final class DroneRegistry {
   /** The maximum number of drones listed when a run has no quorum. */
   static final int MAX_NAMED = 50;
 
-  private List<String> canonical;
+  private List<PlanLine> canonical;
   private final Duration joinCounts;
   private final Map<String, RegisteredDrone> peers = new LinkedHashMap<>();
 
@@ -44,13 +45,13 @@ final class DroneRegistry {
    * @param canonical the plan, line by line, that every drone must have too
    * @param joinCounts how long a join stays valid
    */
-  DroneRegistry(List<String> canonical, Duration joinCounts) {
+  DroneRegistry(List<PlanLine> canonical, Duration joinCounts) {
     this.canonical = canonical;
     this.joinCounts = joinCounts;
   }
 
   /** Replaces the plan that every drone must have, since rows from {@code setUp} can change it. */
-  void expect(List<String> plan) {
+  void expect(List<PlanLine> plan) {
     canonical = plan;
   }
 
@@ -86,7 +87,7 @@ final class DroneRegistry {
   void join(String process, Message.Join join, ClockReading now) {
     if (!peers.containsKey(process)) {
       String refusal = PlanDigest.refusal(canonical, join.planDigest()).orElse(null);
-      TeamMember member = new TeamMember(process, join.name());
+      TeamMember member = new TeamMember(process, join.name(), join.version());
       peers.put(process, new RegisteredDrone(member, refusal, now.nanos()));
       join.asked().stream()
           .takeWhile(name -> askedParameters.size() < Message.Join.MAX_ASKED)
@@ -108,7 +109,7 @@ final class DroneRegistry {
   /** Notes a drone that will not take part. It may have joined, left, and failed to return. */
   private void refuse(String process, Message.Refuse refuse, boolean open, ClockReading now) {
     prepareFailed |= refuse.kind() == RefusalKind.PREPARE_FAILED;
-    TeamMember member = new TeamMember(process, refuse.name());
+    TeamMember member = new TeamMember(process, refuse.name(), "");
     if (open || !peers.containsKey(process)) {
       peers.put(process, new RegisteredDrone(member, refuse.reason(), now.nanos()));
     }

@@ -38,6 +38,7 @@ final class DroneSession {
 
   private final String run;
   private final String name;
+  private final String version;
   private final EnvelopeFactory envelopes;
   private final ProtocolTiming timing;
   private final Channels channels;
@@ -88,6 +89,7 @@ final class DroneSession {
   DroneSession(
       Header invited,
       String name,
+      String version,
       EnvelopeFactory envelopes,
       ProtocolTiming timing,
       Channels channels,
@@ -99,6 +101,7 @@ final class DroneSession {
     this.invitationNumber = invited.number();
     this.leaderNumber = invited.number();
     this.name = name;
+    this.version = version;
     this.envelopes = envelopes;
     this.timing = timing;
     this.channels = channels;
@@ -235,7 +238,7 @@ final class DroneSession {
       case JOINED -> {
         if (now.nanos() >= repeatAt) {
           repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          send(new Message.Join(name, digest, prepared.asked()), now);
+          send(new Message.Join(name, version, digest, prepared.asked()), now);
         }
         leaveWhenUnanswered(now);
       }

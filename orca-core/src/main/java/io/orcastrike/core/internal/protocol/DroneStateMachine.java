@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.config.DroneInfo;
+import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -157,24 +158,39 @@ public final class DroneStateMachine {
   }
 
   /**
-   * Refuses a run that is announced in another version of the protocol. The refusal states the
-   * leader's version, so that the leader reads it like any other.
-   */
-  public List<Effect> refuseVersion(Header from, String reason, ClockReading now) {
-    Message.Refuse refusal = new Message.Refuse(name, reason, RefusalKind.OTHER);
-    Header header = envelopes.wrap(refusal, from.run(), from.sender(), now).header();
-    Envelope envelope = new Envelope(header.withVersion(from.version()), refusal);
-    return List.of(new Effect.Send(channels.leader(from.run()), envelope));
-  }
-
-  /**
-   * Explains why the drone cannot join a leader that sends this header.
+   * Explains why the drone cannot serve a leader, if that has another version of the protocol or is
+   * of a newer minor release.
    *
    * @param leaderVersion of Orca, or empty
    */
-  public String mismatch(Header leader, String leaderVersion) {
-    return "the leader uses %s and this drone uses %s; use the same Orca version on both"
-        .formatted(describe(leaderVersion, leader.version()), describe(version, Header.VERSION));
+  public Optional<String> mismatch(Header leader, String leaderVersion) {
+    if (leader.version() != Header.VERSION) {
+      return Optional.of(
+          "the leader uses %s and this drone uses %s; upgrade the %s"
+              .formatted(
+                  describe(leaderVersion, leader.version()),
+                  describe(version, Header.VERSION),
+                  leader.version() > Header.VERSION ? "drone" : "leader"));
+    }
+    return OrcaVersion.isNewer(leaderVersion, version)
+        ? Optional.of(
+            "the leader uses Orca %s and this drone uses Orca %s; upgrade the drone"
+                .formatted(leaderVersion, version))
+        : Optional.empty();
+  }
+
+  /**
+   * Answers the roll call of a leader that the drone {@linkplain #mismatch cannot serve}. The
+   * refusal has the leader's version of the protocol, so that the leader reads it like any other.
+   */
+  public List<Effect> refuseVersion(Header from, String reason, ClockReading now) {
+    Message.Refuse refusal = new Message.Refuse(name, reason, RefusalKind.OTHER, version);
+    if (!from.isQuery()) {
+      spent.put(from.run(), Optional.of(refusal));
+    }
+    Header header = envelopes.wrap(refusal, from.run(), from.sender(), now).header();
+    Envelope envelope = new Envelope(header.withVersion(from.version()), refusal);
+    return List.of(new Effect.Send(channels.leader(from.run()), envelope));
   }
 
   private static String describe(String orca, int protocol) {
@@ -408,7 +424,8 @@ public final class DroneStateMachine {
     if (current == null) {
       Invited oldest = invitations.pollFirstEntry().getValue();
       DroneSession session =
-          new DroneSession(oldest.from(), name, envelopes, timing, channels, codec, effects, now);
+          new DroneSession(
+              oldest.from(), name, version, envelopes, timing, channels, codec, effects, now);
       oldest.invitation().ifPresent(invitation -> session.invited(invitation, now));
       current = session;
     } else if (run.compareTo(current.run()) < 0) {
@@ -417,7 +434,7 @@ public final class DroneStateMachine {
   }
 
   /** Tells whether a run must not be joined. The drone may learn this only after leaving it. */
-  private boolean isSpent(String run) {
+  public boolean isSpent(String run) {
     return spent.containsKey(run) || (past != null && past.run().equals(run) && past.isSpent());
   }
 

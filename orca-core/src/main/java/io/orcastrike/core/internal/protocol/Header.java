@@ -16,13 +16,18 @@ public record Header(
     int version, String run, String leader, String sender, long number, long sentAt) {
 
   /**
-   * The version of the messages and journal entries that this code reads and writes. This record
-   * and {@link Message.Refuse} stay the same in all versions, so that a drone can refuse any
-   * leader.
+   * The version of the messages that this code reads and writes. It stays the same when a minor
+   * release adds optional fields. This record and {@link Message.Refuse} stay the same in all
+   * versions, so that a drone can refuse any leader.
    */
-  public static final int VERSION = 29;
+  public static final int VERSION = 30;
 
   private static final int MAX_ID_LENGTH = 64;
+
+  /** Tells whether a roll call only lists the drones. Such a query uses one id for everything. */
+  public boolean isQuery() {
+    return run.equals(sender);
+  }
 
   /** Tells whether the ids can be parts of a channel's name: letters, digits and ._- only. */
   boolean hasPlainIds() {

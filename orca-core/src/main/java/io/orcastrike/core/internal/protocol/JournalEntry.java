@@ -11,6 +11,9 @@ import java.util.Map;
  * <p>Immutable.
  */
 public sealed interface JournalEntry {
+  /** The version of the entries that this code reads and writes, independent of the protocol's. */
+  int FORMAT = 30;
+
   /** The first entry: the run's settings, and how many rows {@code setUp} made for each feeder. */
   record RunStarted(String run, RunSettings settings, Map<String, Integer> rowCounts)
       implements JournalEntry {

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.internal.load.PlanLine;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public record LeaderSettings(
     Message.Invitation invitation,
     Map<String, byte[]> attachments,
     Optional<String> owner,
-    List<String> canonical,
+    List<PlanLine> canonical,
     Optional<Demand> demand,
     int everyone,
     LossPolicy losses,

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message between leader and drones. Instants are nanoseconds on the leader's wall clock.
  *
+ * <p>A field with {@code @JsonSetter(nulls = Nulls.SET)} is optional: it is null if a message lacks
+ * it. A minor release may add only such fields, and a patch release none.
+ *
  * <p>Immutable.
  */
 public sealed interface Message {
@@ -38,8 +41,9 @@ public sealed interface Message {
    */
   record RollCall(String version, @JsonSetter(nulls = Nulls.SET) @Nullable RunSummary run)
       implements Message {
-    /** Makes the summary safe to keep. */
+    /** Makes the version and the summary safe to keep and to show. */
     public RollCall {
+      version = Status.printable(version);
       run = run == null ? null : run.printable();
     }
   }
@@ -242,14 +246,16 @@ public sealed interface Message {
   /**
    * Drone to leader: ready, with this plan.
    *
+   * @param version of Orca, or empty
    * @param asked the first parameters that its code has asked for so far
    */
-  record Join(String name, List<String> planDigest, List<String> asked) implements Message {
+  record Join(String name, String version, List<String> planDigest, List<String> asked) implements Message {
     /** The maximum number of parameters, in one message and of all drones together. */
     static final int MAX_ASKED = 500;
 
-    /** Copies the digest, and makes the parameters safe to keep and to show. */
+    /** Copies the digest, and makes the version and the parameters safe to keep and to show. */
     public Join {
+      version = Status.printable(version);
       planDigest = List.copyOf(planDigest);
       asked = asked.stream().limit(MAX_ASKED).map(Status::printable).toList();
     }
@@ -278,8 +284,22 @@ public sealed interface Message {
    */
   record Piece(String digest, int total, int offset, ByteBuffer content) implements Message {}
 
-  /** Drone to leader: will not take part, or cannot go on because its process is ending. */
-  record Refuse(String name, String reason, RefusalKind kind) implements Message {}
+  /**
+   * Drone to leader: will not take part, or cannot go on because its process is ending.
+   *
+   * @param droneVersion of Orca, or empty; null unless the drone refuses the leader's version
+   */
+  record Refuse(
+      String name,
+      String reason,
+      RefusalKind kind,
+      @JsonSetter(nulls = Nulls.SET) @Nullable String droneVersion)
+      implements Message {
+    /** Creates a refusal that is not about versions. */
+    public Refuse(String name, String reason, RefusalKind kind) {
+      this(name, reason, kind, null);
+    }
+  }
 
   /** Drone to leader: armed for T0. */
   record Confirm(long t0) implements Message {}

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.internal.load.PlanLine;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,7 +15,7 @@ import java.util.List;
  * @param asked the parameters that its code has asked for so far
  */
 public record PreparedTest(
-    List<String> canonical, Duration duration, Duration maxDuration, List<String> asked) {
+    List<PlanLine> canonical, Duration duration, Duration maxDuration, List<String> asked) {
   static final PreparedTest NONE =
       new PreparedTest(List.of(), Duration.ZERO, Duration.ZERO, List.of());
 

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class RegisteredDrone {
   final String process;
   final String name;
+  private final String version;
   @Nullable String refusal;
   long seenAt;
   long lastNumber;
@@ -23,12 +24,13 @@ final class RegisteredDrone {
   RegisteredDrone(TeamMember member, @Nullable String refusal, long seenAt) {
     this.process = member.process();
     this.name = member.name();
+    this.version = member.version();
     this.refusal = refusal;
     this.seenAt = seenAt;
   }
 
   TeamMember member() {
-    return new TeamMember(process, name);
+    return new TeamMember(process, name, version);
   }
 
   /** Tells whether a message is newer than all others that came of this drone, and notes it. */

@@ -7,5 +7,6 @@ package io.orcastrike.core.internal.protocol;
  *
  * @param process its identity
  * @param name the display name
+ * @param version of Orca, or empty
  */
-public record TeamMember(String process, String name) {}
+public record TeamMember(String process, String name, String version) {}

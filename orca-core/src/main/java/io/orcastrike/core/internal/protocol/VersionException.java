@@ -4,15 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown if a message or a journal entry belongs to another version of the protocol. */
+/** Thrown if a message has another version of the protocol, or a journal entry another format. */
 public final class VersionException extends CodecException {
   private static final long serialVersionUID = 1L;
 
-  VersionException(int version, @Nullable Header from) {
-    super(
-        "unsupported protocol version: expected %s, was %s".formatted(Header.VERSION, version),
-        from,
-        null);
+  VersionException(String what, int expected, int actual, @Nullable Header from) {
+    super("unsupported %s: expected %s, was %s".formatted(what, expected, actual), from, null);
   }
 
   @Override

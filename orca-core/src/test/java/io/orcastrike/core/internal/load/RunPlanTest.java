@@ -11,6 +11,7 @@ import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Row;
 import io.orcastrike.api.Threshold;
 import java.time.Duration;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,14 @@ class RunPlanTest {
   void hasSameCanonicalFormForRowsWithoutToString() {
     assertThat(canonical(varied(RATE, Feeder.of("f", List.of(new Account())))))
         .isEqualTo(canonical(varied(RATE, Feeder.of("f", List.of(new Account())))));
+  }
+
+  @Test
+  void ignoresTheOrderOfFieldsInARow() {
+    SequencedMap<String, String> fields = new LinkedHashMap<>(Map.of("id", "1", "name", "Ada"));
+
+    assertThat(canonical(varied(RATE, Feeder.of("f", List.of(new Row(fields))))))
+        .isEqualTo(canonical(varied(RATE, Feeder.of("f", List.of(new Row(fields.reversed()))))));
   }
 
   @Test
@@ -87,16 +97,16 @@ class RunPlanTest {
   void includesScaleInCanonicalForm() {
     Plan plan = Plans.of(RATE, iteration -> {});
 
-    assertThat(shaped(plan, new PlanOverrides(1, 2, Optional.empty())).canonical())
-        .isNotEqualTo(shaped(plan, new PlanOverrides(1, 1, Optional.empty())).canonical());
+    assertThat(values(shaped(plan, new PlanOverrides(1, 2, Optional.empty()))))
+        .isNotEqualTo(values(shaped(plan, new PlanOverrides(1, 1, Optional.empty()))));
   }
 
   @Test
   void includesSeedOfRandomArrivalsInCanonicalForm() {
     Plan plan = Plans.of(RATE.poisson(), iteration -> {});
 
-    assertThat(shaped(plan, new PlanOverrides(1, 1, Optional.empty())).canonical())
-        .isNotEqualTo(shaped(plan, new PlanOverrides(2, 1, Optional.empty())).canonical());
+    assertThat(values(shaped(plan, new PlanOverrides(1, 1, Optional.empty()))))
+        .isNotEqualTo(values(shaped(plan, new PlanOverrides(2, 1, Optional.empty()))));
   }
 
   @Test
@@ -144,7 +154,11 @@ class RunPlanTest {
   }
 
   private static List<String> canonical(Plan plan) {
-    return Plans.runPlan(plan).canonical();
+    return values(Plans.runPlan(plan));
+  }
+
+  private static List<String> values(RunPlan plan) {
+    return plan.canonical().stream().map(PlanLine::values).toList();
   }
 
   private static RunPlan shaped(Plan plan, PlanOverrides shape) {

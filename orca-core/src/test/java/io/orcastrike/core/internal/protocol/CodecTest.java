@@ -30,6 +30,7 @@ class CodecTest {
       Set.of(
           "/message/go",
           "/message/holder",
+          "/message/droneVersion",
           "/message/snapshot",
           "/message/last",
           "/message/overrides/thresholds/0/subject",
@@ -119,6 +120,34 @@ class CodecTest {
         }
       }
     }
+  }
+
+  /** A leader of the previous minor release does not send the fields that were added since. */
+  @Test
+  void readsMissingOptionalFieldsAsNull() throws Exception {
+    Set<String> removed = new HashSet<>();
+    for (Message message : Messages.all()) {
+      Envelope envelope = new Envelope(HEADER, message);
+      JsonNode tree = json.readTree(codec.encode(envelope));
+      for (String pointer : MAY_BE_NULL) {
+        if (tree.at(pointer).isNull()) {
+          parent(tree, pointer).remove(name(pointer));
+          removed.add(name(pointer));
+        }
+      }
+      assertThat(codec.decode(json.writeValueAsBytes(tree))).isEqualTo(envelope);
+    }
+    assertThat(removed).contains("go", "droneVersion", "anomaly");
+  }
+
+  /** The protocol's version may change while the journal's format stays the same. */
+  @Test
+  void readsJournalledMessagesOfAnotherProtocol() throws CodecException {
+    JournalEntry entry =
+        new JournalEntry.LoggedMessage(
+            new Envelope(HEADER.withVersion(999), new Message.Lost(new Loss(0, 1))));
+
+    assertThat(codec.decodeEntry(codec.encode(entry))).isEqualTo(entry);
   }
 
   private void assertRefused(JsonNode tree, String what) throws IOException {

@@ -20,7 +20,7 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(invited()).isEmpty();
     List<Effect> effects = drone.prepared(Times.PREPARED, times.now());
     assertThat(sent(effects, Message.Join.class))
-        .containsExactly(new Message.Join("north", PlanDigest.of(PLAN), List.of()));
+        .containsExactly(new Message.Join("north", "1.2", PlanDigest.of(PLAN), List.of()));
     assertThat(invited()).isEmpty();
   }
 

@@ -101,7 +101,7 @@ final class HostileDrone {
     }
     if (second < 0) {
       return t0 == 0
-          ? new Message.Join("hostile", PlanDigest.of(Times.PLAN), List.of())
+          ? new Message.Join("hostile", "1.2", PlanDigest.of(Times.PLAN), List.of())
           : new Message.Confirm(any(t0));
     }
     return random.nextInt(3) == 0 ? heartbeat(second) : batch(second);

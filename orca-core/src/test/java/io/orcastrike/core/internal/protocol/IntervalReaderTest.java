@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a leader records can be read back, and while it is written. */
 class IntervalReaderTest {
-  private static final TeamMember MEMBER = new TeamMember("p-1", "north \u20ac");
+  private static final TeamMember MEMBER = new TeamMember("p-1", "north \u20ac", "1.2");
 
   private final Codec codec = new Codec();
   private final MetricsSnapshot snapshot = Slices.full();
@@ -158,7 +158,7 @@ class IntervalReaderTest {
   }
 
   @Test
-  void namesBothVersionsForFileOfAnotherProtocol() throws IOException {
+  void namesBothVersionsForFileOfAnotherFormat() throws IOException {
     Map<String, Integer> versions =
         Map.of("{\"type\":\"swarm-metrics\"}", 1, "{\"version\":999,\"entry\":[]}", 999);
     for (var entry : versions.entrySet()) {
@@ -166,7 +166,7 @@ class IntervalReaderTest {
       assertThatThrownBy(this::read)
           .isInstanceOf(IOException.class)
           .hasMessageContaining("interval file is from another Orca version")
-          .hasMessageContaining("expected %s, was %s", Header.VERSION, entry.getValue())
+          .hasMessageContaining("format: expected %s, was %s", JournalEntry.FORMAT, entry.getValue())
           .hasMessageContaining(file().toString());
     }
   }

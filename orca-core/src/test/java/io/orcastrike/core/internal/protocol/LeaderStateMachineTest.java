@@ -10,6 +10,7 @@ import static io.orcastrike.core.internal.protocol.Times.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.config.DroneInfo.State;
+import io.orcastrike.core.internal.load.PlanLine;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
@@ -45,15 +46,16 @@ class LeaderStateMachineTest extends LeaderFixture {
   void ignoresMessagesOfOtherRuns() {
     tick();
     Header other = new Header(Header.VERSION, "another run", LEADER, "a", 1, 0);
-    Message join = new Message.Join("a", PlanDigest.of(PLAN), List.of());
+    Message join = new Message.Join("a", "1.2", PlanDigest.of(PLAN), List.of());
     assertThat(leader.receive(new Envelope(other, join), times.now())).isEmpty();
   }
 
   @Test
   void rejectsDifferentPlanWithFirstDifferingLine() {
-    List<String> theirs = List.of("plan shop", "load shoppers at 6/s", "due 0 at 0");
+    List<PlanLine> theirs = new ArrayList<>(PLAN);
+    theirs.set(1, PlanLine.of("load shoppers at 6/s", 6));
     Message.Acknowledgement answer =
-        answerTo("a", new Message.Join("a", PlanDigest.of(theirs), List.of()));
+        answerTo("a", new Message.Join("a", "1.2", PlanDigest.of(theirs), List.of()));
     assertThat(answer.view()).isEqualTo(Membership.REFUSED);
     assertThat(answer.reason()).endsWith("first at: load shoppers at 5/s");
     join("b");
@@ -62,12 +64,12 @@ class LeaderStateMachineTest extends LeaderFixture {
 
   @Test
   void rejectsLongerOrShorterPlan() {
-    List<String> longer = new ArrayList<>(PLAN);
-    longer.add("due 1 at 200000000");
-    assertThat(answerTo("a", new Message.Join("a", PlanDigest.of(longer), List.of())).view())
+    List<PlanLine> longer = new ArrayList<>(PLAN);
+    longer.add(PlanLine.of("due 1 at 200000000", 200_000_000));
+    assertThat(answerTo("a", new Message.Join("a", "1.2", PlanDigest.of(longer), List.of())).view())
         .isEqualTo(Membership.REFUSED);
     assertThat(
-            answerTo("b", new Message.Join("b", PlanDigest.of(PLAN.subList(0, 2)), List.of()))
+            answerTo("b", new Message.Join("b", "1.2", PlanDigest.of(PLAN.subList(0, 2)), List.of()))
                 .reason())
         .endsWith("due 0 at 0");
   }
@@ -190,11 +192,11 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void keepsSparesUntilGo() {
     long t0 = started("a", "b");
-    assertThat(answerTo("c", new Message.Join("c", PlanDigest.of(PLAN), List.of())).view())
+    assertThat(answerTo("c", new Message.Join("c", "1.2", PlanDigest.of(PLAN), List.of())).view())
         .isEqualTo(Membership.WELCOME);
     hear("a", new Message.Confirm(t0));
     hear("b", new Message.Confirm(t0));
-    assertThat(answerTo("c", new Message.Join("c", PlanDigest.of(PLAN), List.of())).view())
+    assertThat(answerTo("c", new Message.Join("c", "1.2", PlanDigest.of(PLAN), List.of())).view())
         .isEqualTo(Membership.NOT_NEEDED);
     assertThat(answerTo("a", new Message.Confirm(t0)).view()).isEqualTo(Membership.WELCOME);
   }
@@ -213,7 +215,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   void reportsJoinedAndRefusingDronesWithReasons() {
     leader = leader(3, 3);
     hear("a", new Message.Refuse("north", "policy forbids shop", RefusalKind.OTHER));
-    hear("b", new Message.Join("south", PlanDigest.of(List.of("plan other")), List.of()));
+    hear("b", new Message.Join("south", "1.2", PlanDigest.of(List.of(PlanLine.of("plan other", "other"))), List.of()));
     pass(58);
     join("c");
     pass(2);
@@ -291,7 +293,7 @@ class LeaderStateMachineTest extends LeaderFixture {
     leader = leader(2, 2, 3);
     hear("a", new Message.Refuse("a", "policy", RefusalKind.OTHER));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
-    hear("b", new Message.Join("b", PlanDigest.of(List.of("plan other")), List.of()));
+    hear("b", new Message.Join("b", "1.2", PlanDigest.of(List.of(PlanLine.of("plan other", "other"))), List.of()));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
     assertThat(leader.failure().orElseThrow()).startsWith("0 of 2 drones joined; a refused");
   }
@@ -421,9 +423,9 @@ class LeaderStateMachineTest extends LeaderFixture {
 
   @Test
   void keepsALimitedNumberOfTheParametersThatDronesAskedFor() {
-    hear("a", new Message.Join("a", PlanDigest.of(PLAN), List.of("target")));
+    hear("a", new Message.Join("a", "1.2", PlanDigest.of(PLAN), List.of("target")));
     List<String> many = IntStream.range(0, 5_000).mapToObj(i -> "p" + i).toList();
-    hear("b", new Message.Join("b", PlanDigest.of(PLAN), many));
+    hear("b", new Message.Join("b", "1.2", PlanDigest.of(PLAN), many));
     assertThat(leader.askedParameters()).contains("target", "p0").hasSize(Message.Join.MAX_ASKED);
   }
 }

@@ -74,7 +74,7 @@ final class Messages {
                         true)),
                 List.of(new ProbeBatch.Sample(0, 7, 8, 1.5, 0.5, 3)),
                 List.of(new ProbeBatch.Increase(HOSTILE, HOSTILE, -0.5, 0.5, 9)))),
-        new JournalEntry.DroneMetrics(new TeamMember("a", HOSTILE), 1, 9, full, true),
+        new JournalEntry.DroneMetrics(new TeamMember("a", HOSTILE, "1.2"), 1, 9, full, true),
         new JournalEntry.SwarmMetrics(Slices.interval(full), 3, 1));
   }
 
@@ -117,10 +117,10 @@ final class Messages {
         new Message.Start(999, 1_000, Long.MAX_VALUE),
         new Message.Lost(new Loss(999, 2)),
         new Message.TeamFormed(
-            List.of(new TeamMember("a", "name"), new TeamMember("b", "name")), Long.MAX_VALUE),
+            List.of(new TeamMember("a", "name", "1.2"), new TeamMember("b", "name", "1.2")), Long.MAX_VALUE),
         new Message.LeaderHeartbeat(Order.ABORT, HOSTILE, 5L, Map.of()),
         new Message.LeaderHeartbeat(Order.RUN, "", null, Map.of()),
-        new Message.Join(HOSTILE, List.of("0123", "4567"), List.of("rate")),
+        new Message.Join(HOSTILE, "1.2", List.of("0123", "4567"), List.of("rate")),
         new Message.RollCall("1.2", run),
         new Message.RollCall("1.2", null),
         new Message.Runs(run, List.of(run)),

@@ -1,59 +1,114 @@
 package io.orcastrike.core.internal.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.bundle.Sha256;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Messages and journal entries change only together with {@link Header#VERSION}. */
+/** All patch releases work together, and a drone serves leaders of the previous minor release. */
 class ProtocolVersionTest {
-  /** The fingerprint of each version. Not a golden file, so that no tool can update it. */
-  private static final Map<Integer, String> FINGERPRINTS =
-      Map.ofEntries(
-          entry(2, "3d2c9a1005bae5e2"),
-          entry(3, "44768ac647d5dd2d"),
-          entry(4, "0c93aca3a63165b2"),
-          entry(5, "0e680bd3454025e6"),
-          entry(6, "dea4a5ff793f3062"),
-          entry(7, "95de46dd51651609"),
-          entry(8, "45ebd64ffb40ed7f"),
-          entry(9, "6b24aaa8b32d3a6a"),
-          entry(10, "60a34db82285ca4f"),
-          entry(11, "f335bc5d0dc5672e"),
-          entry(12, "7beb5f693f4b150e"),
-          entry(13, "752e9a372f1a3d24"),
-          entry(14, "c523d21ff9bf4f46"),
-          entry(15, "8fe3cc73351fc86b"),
-          entry(16, "1e048fcfe1d3fdf4"),
-          entry(17, "bc311aa913b7f465"),
-          entry(18, "ca9896cb551086b8"),
-          entry(19, "b67eb493b65e7c04"),
-          entry(20, "aec70d5285bfa235"),
-          entry(21, "e4f2b666d96451d3"),
-          entry(22, "4db6b27efd8fd207"),
-          entry(23, "665fc7476ff4de5a"),
-          entry(24, "beeb592e44381671"),
-          entry(25, "302c1bc62625eb17"),
-          entry(26, "a63b3c2c3e07ce21"),
-          entry(27, "027466c59cfa9d1c"),
-          entry(28, "bb5abcd106f5259e"),
-          entry(29, "1abd6a424623f4f7"));
+  /** One file for each minor release. Not golden files, so that no tool can update them. */
+  private static final Path RELEASES = Path.of("src/test/resources/protocol");
+
+  /**
+   * The constants and kinds of messages that the newest minor release has added, and that a drone
+   * never sends to an older leader, such as {@code (status).state = PAUSED} or {@code (pause)}.
+   */
+  private static final List<String> NOT_SENT_TO_OLDER_LEADERS = List.of();
+
+  /** The fingerprint of each format of the journal. */
+  private static final Map<Integer, String> JOURNALS = Map.of(30, "bfc1966676c1f538");
 
   @Test
-  void formatChangesOnlyWithVersion() throws Exception {
-    String fingerprint = Sha256.hex(new WireFormat().describe().getBytes(UTF_8)).substring(0, 16);
-    int next = FINGERPRINTS.keySet().stream().max(Integer::compare).orElseThrow() + 1;
+  void patchReleaseChangesNoMessage() throws Exception {
+    Path pinned = releases().getLast();
+    List<String> actual = new WireFormat().messages();
+    Path written = Files.createDirectories(Path.of("target")).resolve("protocol.txt");
+    Files.write(written, actual);
 
-    assertThat(FINGERPRINTS.get(Header.VERSION))
+    assertThat(actual)
+        .as(
+            "messages have changed, which only a minor release may do: copy %s to %s if that"
+                + " version is unreleased, or else to a new file for the next minor version",
+            written.toAbsolutePath(), pinned)
+        .containsExactlyInAnyOrderElementsOf(Files.readAllLines(pinned));
+  }
+
+  @Test
+  void minorReleaseAddsOnlyOptionalFields() throws Exception {
+    List<Path> releases = releases();
+    Path previous = releases.get(Math.max(0, releases.size() - 2));
+
+    assertThat(
+            incompatible(
+                Files.readAllLines(previous),
+                new WireFormat().messages(),
+                NOT_SENT_TO_OLDER_LEADERS))
+        .as("changes that keep drones from serving the leaders of %s", previous.getFileName())
+        .isEmpty();
+  }
+
+  @Test
+  void tellsOptionalFieldsFromIncompatibleChanges() {
+    List<String> before = List.of("version: 1", "(a).b?.c: int", "(a).state = ON");
+    List<String> optional = List.of("(a).d?.e: int", "(a).b?.f?: int", "(a).state = LISTED");
+    List<String> others = List.of("(a).g: int", "(a).b?.h: int", "(a).state = OFF", "(i)");
+    List<String> after = Stream.of(before, optional, others).flatMap(List::stream).toList();
+
+    assertThat(incompatible(before, after, List.of("(a).state = LISTED")))
+        .containsExactlyElementsOf(others.stream().map("added "::concat).toList());
+    assertThat(incompatible(before, before.subList(1, 3), List.of()))
+        .containsExactly("removed version: 1");
+  }
+
+  private static List<String> incompatible(
+      List<String> before, List<String> after, List<String> notSent) {
+    return Stream.concat(
+            before.stream().filter(line -> !after.contains(line)).map("removed "::concat),
+            after.stream()
+                .filter(line -> !before.contains(line) && !isInNewOptionalField(line, before))
+                .filter(line -> notSent.stream().noneMatch(line::startsWith))
+                .map("added "::concat))
+        .toList();
+  }
+
+  private static boolean isInNewOptionalField(String line, List<String> before) {
+    return IntStream.range(0, line.length())
+        .filter(i -> line.charAt(i) == '?')
+        .mapToObj(i -> line.substring(0, i + 1))
+        .anyMatch(field -> before.stream().noneMatch(old -> old.startsWith(field)));
+  }
+
+  private static List<Path> releases() throws IOException {
+    try (Stream<Path> files = Files.list(RELEASES)) {
+      return files.sorted(Comparator.comparing(ProtocolVersionTest::version)).toList();
+    }
+  }
+
+  private static Version version(Path file) {
+    return Version.parse(file.getFileName().toString().replace(".txt", ""));
+  }
+
+  @Test
+  void journalChangesOnlyWithItsFormat() throws IOException {
+    String description = String.join("\n", new WireFormat().journal());
+    String fingerprint = Sha256.hex(description.getBytes(UTF_8)).substring(0, 16);
+
+    assertThat(JOURNALS.get(JournalEntry.FORMAT))
         .withFailMessage(
-            "messages or journal entries have changed, so older drones and journals no longer fit:"
-                + " set Header.VERSION to %s, and add entry(%s, \"%s\") to FINGERPRINTS in"
-                + " ProtocolVersionTest",
-            next, next, fingerprint)
+            "journal entries have changed: raise JournalEntry.FORMAT, and add it to JOURNALS in"
+                + " ProtocolVersionTest with the fingerprint \"%s\"",
+            fingerprint)
         .isEqualTo(fingerprint);
   }
 
@@ -62,18 +117,28 @@ class ProtocolVersionTest {
   void headerAndRefusalNeverChange() throws IOException {
     WireFormat format = new WireFormat();
 
-    assertThat(format.shape(Header.class))
-        .isEqualTo(
-            "{leader: String, number: long, run: String, sender: String, sentAt: long,"
-                + " version: int}");
-    assertThat(format.shape(Message.Refuse.class))
-        .isEqualTo(
-            "refuse{kind: {OTHER, OVER_LIMITS, PREPARE_FAILED}, name: String, reason: String}");
+    assertThat(format.shape("", Header.class))
+        .containsExactlyInAnyOrder(
+            ".version: int",
+            ".run: String",
+            ".leader: String",
+            ".sender: String",
+            ".number: long",
+            ".sentAt: long");
+    assertThat(format.shape("", Message.Refuse.class))
+        .containsExactlyInAnyOrder(
+            "(refuse)",
+            "(refuse).name: String",
+            "(refuse).reason: String",
+            "(refuse).kind = OVER_LIMITS",
+            "(refuse).kind = PREPARE_FAILED",
+            "(refuse).kind = OTHER",
+            "(refuse).droneVersion?: String");
   }
 
   @Test
-  void describesNestedTypesAndConstants() throws IOException {
-    assertThat(new WireFormat().shape(Envelope.class))
-        .contains("PUT_OUT", "snapshot?: {", "last?: {", "inFlight: ", ": Distribution");
+  void describesNestedTypesAndConstants() throws Exception {
+    assertThat(String.join("\n", new WireFormat().messages()))
+        .contains("= PUT_OUT", "(batch).snapshot?.", ".inFlight: ", ": Distribution");
   }
 }

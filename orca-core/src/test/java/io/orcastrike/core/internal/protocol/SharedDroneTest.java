@@ -169,10 +169,24 @@ class SharedDroneTest extends DroneFixture {
     Codec codec = new Codec();
     byte[] rollCall = codec.encode(new Envelope(later, new Message.RollCall("7.1", null)));
 
-    assertThat(drone.mismatch(later, codec.peekOrcaVersion(rollCall)))
-        .startsWith(
-            "the leader uses Orca 7.1 (protocol version 99) and this drone uses Orca 1.2 (");
-    assertThat(drone.mismatch(later, "")).startsWith("the leader uses protocol version 99 and");
+    assertThat(drone.mismatch(later, codec.peekOrcaVersion(rollCall)).orElseThrow())
+        .startsWith("the leader uses Orca 7.1 (protocol version 99) and this drone uses Orca 1.2 (")
+        .endsWith("upgrade the drone");
+    assertThat(drone.mismatch(later.withVersion(2), "").orElseThrow())
+        .startsWith("the leader uses protocol version 2 and")
+        .endsWith("upgrade the leader");
+  }
+
+  @Test
+  void servesEveryLeaderButThoseOfANewerMinorRelease() {
+    Header from = new Header(Header.VERSION, RUN, leader, leader, 1, 0);
+
+    assertThat(List.of("1.1.7", "1.2.0", "1.2.9", "1.2.10-SNAPSHOT", "", "unknown"))
+        .allSatisfy(version -> assertThat(drone.mismatch(from, version)).isEmpty());
+    assertThat(List.of("1.3.0-SNAPSHOT", "1.10.0", "2.0.0"))
+        .allSatisfy(version -> assertThat(drone.mismatch(from, version)).isPresent());
+    assertThat(drone.mismatch(from, "1.3.0"))
+        .contains("the leader uses Orca 1.3.0 and this drone uses Orca 1.2; upgrade the drone");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.internal.load.PlanLine;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,11 @@ public final class Times {
   static final Channels CHANNELS = new Channels("tests");
   static final String RUN = "20260101-000000-0001";
   static final String LEADER = "the-leader";
-  static final List<String> PLAN = List.of("plan shop", "load shoppers at 5/s", "due 0 at 0");
+  static final List<PlanLine> PLAN =
+      List.of(
+          PlanLine.of("plan shop", "shop"),
+          PlanLine.of("load shoppers at 5/s", 5),
+          PlanLine.of("due 0 at 0", 0));
   static final PreparedTest PREPARED =
       new PreparedTest(PLAN, Duration.ofMinutes(10), Duration.ofMinutes(11), List.of());
 

@@ -1,7 +1,8 @@
 package io.orcastrike.core.internal.protocol;
 
-import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.core.internal.load.PlanOverrides;
@@ -23,17 +24,17 @@ import java.security.PrivateKey;
 import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Describes what leaders, drones and journals exchange: every field, constant and type name that
@@ -43,6 +44,14 @@ import org.jspecify.annotations.Nullable;
 final class WireFormat {
   /** The cookie and the length before a distribution's compressed part. */
   private static final int DISTRIBUTION_PREFIX = 8;
+
+  /** The messages that a journal contains. */
+  private static final List<Class<?>> JOURNALLED =
+      List.of(
+          Message.TeamFormed.class,
+          Message.LeaderHeartbeat.class,
+          Message.Lost.class,
+          Message.Batch.class);
 
   private final Codec codec = new Codec();
   private final ObjectMapper json = new ObjectMapper();
@@ -61,65 +70,91 @@ final class WireFormat {
     }
   }
 
-  /** Returns the whole description. */
-  String describe() throws Exception {
+  /** Describes what leaders and drones exchange. */
+  List<String> messages() throws Exception {
     Channels channels = new Channels("n");
-    RunSettings started = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
-    RunSettings settings = RunSettingsBuilder.builder(started).maxLag(Duration.ofDays(1)).build();
-    return String.join(
-        "\n",
-        shape(Envelope.class),
-        shape(JournalEntry.class),
-        distribution(),
-        signed(),
-        encoded(new JournalEntry.RunStarted("r", settings, Map.of())).findValue("maxLag").asText(),
-        new Identity("secret").process(),
-        channels.announce(),
-        channels.heartbeat("r"),
-        channels.leader("r"),
-        channels.drone("d"));
+    List<String> lines = new ArrayList<>(List.of("version: " + Header.VERSION));
+    lines.addAll(shape("header", Header.class));
+    for (Class<?> kind : Message.class.getPermittedSubclasses()) {
+      if (kind != Message.TeamFormed.class) { // only journalled
+        lines.addAll(shape("", kind));
+      }
+    }
+    lines.addAll(values());
+    lines.add("signature: " + signed());
+    lines.add("process: " + new Identity("secret").process());
+    Stream.of(
+            channels.announce(), channels.heartbeat("r"), channels.leader("r"), channels.drone("d"))
+        .forEach(channel -> lines.add("channel: " + channel));
+    return lines.stream().sorted().toList();
   }
 
-  /** Describes a type and all that it contains. */
-  String shape(Type type) {
+  /** Describes what a leader writes to its files. */
+  List<String> journal() throws IOException {
+    List<String> lines = new ArrayList<>(shape("", JournalEntry.class));
+    lines.addAll(values());
+    return lines.stream().sorted().toList();
+  }
+
+  private List<String> values() throws IOException {
+    RunSettings started = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
+    RunSettings settings = RunSettingsBuilder.builder(started).maxLag(Duration.ofDays(1)).build();
+    JsonNode entry = encoded(new JournalEntry.RunStarted("r", settings, Map.of()));
+    return List.of(
+        "distribution: " + distribution(), "duration: " + entry.findValue("maxLag").asText());
+  }
+
+  /**
+   * Describes a type in one line for each value or constant that it contains, such as {@code
+   * (join).name: String}. A kind is in parentheses, and {@code ?} follows an optional field.
+   */
+  List<String> shape(String path, Type type) {
     if (type instanceof ParameterizedType generic) {
-      Stream<String> arguments = Stream.of(generic.getActualTypeArguments()).map(this::shape);
-      return shape(generic.getRawType()) + arguments.collect(joining(", ", "<", ">"));
+      Type[] arguments = generic.getActualTypeArguments();
+      String raw = ((Class<?>) generic.getRawType()).getSimpleName();
+      return IntStream.range(0, arguments.length)
+          .mapToObj(i -> shape(path + "<" + raw + (i == 0 ? "" : " value") + ">", arguments[i]))
+          .flatMap(List::stream)
+          .toList();
     }
     Class<?> plain = encodedAs.getOrDefault((Class<?>) type, (Class<?>) type);
     if (plain.isEnum()) {
-      return sorted(Stream.of(plain.getEnumConstants()).map(each -> ((Enum<?>) each).name()));
+      return Stream.of(plain.getEnumConstants())
+          .map(each -> path + " = " + ((Enum<?>) each).name())
+          .toList();
     }
     if (plain.isRecord()) {
-      return typeNames.getOrDefault(plain, "")
-          + sorted(Stream.of(plain.getRecordComponents()).map(this::field));
+      String kind = typeNames.get(plain);
+      String own = kind == null ? path : path + "(" + kind + ")";
+      return Stream.concat(
+              kind == null ? Stream.empty() : Stream.of(own),
+              Stream.of(plain.getRecordComponents()).flatMap(each -> field(own, each).stream()))
+          .toList();
     }
     if (plain.isArray()) {
-      return shape(plain.componentType()) + "[]";
+      return shape(path + "[]", plain.componentType());
     }
     if (isValue(plain)) {
-      return plain.getSimpleName();
+      return List.of(path + ": " + plain.getSimpleName());
     }
     if (plain.isSealed()) {
-      return sorted(Stream.of(plain.getPermittedSubclasses()).map(this::shape));
+      List<Class<?>> kinds =
+          plain == Message.class ? JOURNALLED : List.of(plain.getPermittedSubclasses());
+      return kinds.stream().flatMap(kind -> shape(path, kind).stream()).toList();
     }
     throw new AssertionError("add the encoding of " + plain + " to WireFormat");
   }
 
   private static boolean isValue(Class<?> type) {
     return type.isPrimitive()
-        || Collection.class.isAssignableFrom(type)
         || type.getPackageName().equals("java.lang")
-        || List.of(Map.class, Duration.class, Distribution.class, ByteBuffer.class).contains(type);
+        || List.of(Duration.class, Distribution.class, ByteBuffer.class).contains(type);
   }
 
-  private String field(RecordComponent field) {
-    boolean isNullable = field.getAnnotatedType().isAnnotationPresent(Nullable.class);
-    return field.getName() + (isNullable ? "?: " : ": ") + shape(field.getGenericType());
-  }
-
-  private static String sorted(Stream<String> parts) {
-    return parts.sorted().collect(joining(", ", "{", "}"));
+  private List<String> field(String path, RecordComponent field) {
+    JsonSetter setter = field.getAccessor().getAnnotation(JsonSetter.class);
+    boolean isOptional = setter != null && setter.nulls() == Nulls.SET;
+    return shape(path + "." + field.getName() + (isOptional ? "?" : ""), field.getGenericType());
   }
 
   /** Returns a sample uncompressed, since the compressed bytes depend on the platform's zlib. */

@@ -68,7 +68,7 @@ final class SimulatedSwarm implements Transport {
       case Message.Offer unused -> send(droneOf(channel), new Message.Reserve(false));
       case Message.Invitation unused -> {
         int drone = droneOf(channel);
-        send(drone, new Message.Join("drone-" + drone, digest, List.of()));
+        send(drone, new Message.Join("drone-" + drone, "1.2", digest, List.of()));
       }
       case Message.Start start -> {
         if (start.place() == 0) {

@@ -110,6 +110,9 @@ public final class DronesCommand implements Callable<Integer> {
     TextTable drones = table("name", "version", "state", "since", "run").left(0, 1, 2, 3, 4);
     swarm.drones().forEach(drone -> drones.row(TextStyle.PLAIN, cells(drone)));
     List<String> lines = new ArrayList<>(drones.lines());
+    for (DroneInfo drone : swarm.drones()) {
+      drone.refusal().ifPresent(why -> lines.add("  %s refused: %s".formatted(drone.name(), why)));
+    }
     if (!swarm.runs().isEmpty()) {
       TextTable runs = table("run", "holds", "needs", "waiting for", "test", "owner").left(0, 4, 5);
       swarm.runs().forEach(run -> runs.row(TextStyle.PLAIN, cells(run, swarm.drones())));
@@ -158,7 +161,8 @@ public final class DronesCommand implements Callable<Integer> {
           .put("state", state(drone))
           .put("draining", drone.draining())
           .put("since", since(drone).orElse(null))
-          .put("run", drone.run().orElse(null));
+          .put("run", drone.run().orElse(null))
+          .put("refusal", drone.refusal().orElse(null));
     }
     ArrayNode runs = document.putArray("runs");
     for (SwarmRun run : swarm.runs()) {

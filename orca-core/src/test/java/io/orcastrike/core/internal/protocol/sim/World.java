@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.protocol.sim;
 
 import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.internal.load.PlanLine;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Channels;
@@ -19,7 +20,11 @@ import java.util.stream.IntStream;
 
 /** Leaders, drones and a bus in virtual time; everything that happens follows from the seed. */
 final class World {
-  static final List<String> PLAN = List.of("plan shop", "load shoppers at 5/s", "due 0 at 0");
+  static final List<PlanLine> PLAN =
+      List.of(
+          PlanLine.of("plan shop", "shop"),
+          PlanLine.of("load shoppers at 5/s", 5),
+          PlanLine.of("due 0 at 0", 0));
 
   private static final long SECOND = 1_000_000_000L;
   private static final Codec CODEC = new Codec();

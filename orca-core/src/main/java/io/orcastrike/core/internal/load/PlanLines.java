@@ -1,0 +1,150 @@
+package io.orcastrike.core.internal.load;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Ledger;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Stage;
+import io.orcastrike.api.Statistic;
+import io.orcastrike.api.Target;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Users;
+import io.orcastrike.api.WeightedScenario;
+import io.orcastrike.api.Workload;
+import io.orcastrike.api.internal.Formats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Lists the values of a plan. Leaders and drones of different releases compare them, so a new
+ * setting adds a value only to the plans that use it.
+ */
+final class PlanLines {
+  private static final int SAMPLED_DUE_TIMES = 16;
+
+  private PlanLines() {}
+
+  static List<PlanLine> of(Plan plan, List<Schedule> schedules) {
+    List<PlanLine> lines = new ArrayList<>();
+    lines.add(PlanLine.of("plan " + plan.name(), "plan", plan.name()));
+    for (Target target : plan.targets()) {
+      lines.add(PlanLine.of("target " + target, "target", target.host(), target.port()));
+    }
+    for (Schedule schedule : schedules) {
+      lines.add(load(schedule));
+      for (WeightedScenario scenario : schedule.workload().scenarios()) {
+        String text = "scenario " + scenario.name() + " with weight " + scenario.weight();
+        lines.add(PlanLine.of(text, "scenario", scenario.name(), scenario.weight()));
+        scenario.feeders().forEach(feeder -> lines.add(feeder(feeder, schedule.feeders())));
+      }
+      addDueTimes(lines, schedule);
+    }
+    plan.thresholds().forEach(threshold -> lines.add(threshold(threshold)));
+    for (Inspection.Verification each : Inspection.verifications(plan)) {
+      Ledger ledger = each.ledger();
+      lines.add(
+          PlanLine.of("ledger " + ledger.name(), "ledger", ledger.name(), ledger.usesUuids()));
+    }
+    return lines;
+  }
+
+  private static PlanLine load(Schedule schedule) {
+    Workload workload = schedule.workload();
+    LoadProfile profile = schedule.profile();
+    return PlanLine.of(
+        "load " + workload.name() + ": " + LoadDescription.of(schedule),
+        "load",
+        workload.name(),
+        workload.after(),
+        workload.delay(),
+        values(profile),
+        profile.bounds().maxDuration(),
+        profile.bounds().grace(),
+        profile.bounds().warmUp());
+  }
+
+  private static List<?> values(LoadProfile profile) {
+    return switch (profile) {
+      case ArrivalRate rate ->
+          List.of(
+              "arrivals",
+              rate.start().perSecond(),
+              values(rate.stages()),
+              rate.spacing(),
+              rate.maxInFlight(),
+              rate.whenFull());
+      case Iterations iterations ->
+          List.of(
+              "iterations",
+              iterations.total(),
+              iterations.users(),
+              iterations.rampUp(),
+              iterations.pacing(),
+              iterations.hasSessionPerIteration());
+      case Users users ->
+          List.of(
+              "users",
+              users.start(),
+              values(users.stages()),
+              users.pacing(),
+              users.pause().map(pause -> List.of(pause.min(), pause.max())),
+              users.hasSessionPerIteration());
+    };
+  }
+
+  private static List<?> values(List<Stage> stages) {
+    return stages.stream().map(stage -> List.of(stage.target(), stage.duration())).toList();
+  }
+
+  private static PlanLine feeder(Feeder<?> feeder, Feeders rows) {
+    return PlanLine.of(
+        feeder + " with " + Formats.plural(rows.size(feeder), "row"),
+        "feeder",
+        feeder.name(),
+        feeder.order(),
+        feeder.isPerUser(),
+        feeder.isSameOnEveryDrone(),
+        rows.size(feeder),
+        rows.hash(feeder));
+  }
+
+  private static void addDueTimes(List<PlanLine> lines, Schedule schedule) {
+    OptionalLong planned = schedule.planned();
+    List<Long> due = new ArrayList<>();
+    if (planned.isPresent() && schedule.users() == 0) {
+      long total = planned.getAsLong();
+      for (int i = 0; i < SAMPLED_DUE_TIMES && i < total; i++) {
+        long number = (long) ((total - 1) * (i / (SAMPLED_DUE_TIMES - 1.0)));
+        due.add(schedule.arrivals().dueNanos(number));
+      }
+    }
+    String text = "the schedule of " + schedule.workload().name();
+    lines.add(PlanLine.of(text, "schedule", planned.stream().boxed().toList(), due));
+  }
+
+  private static PlanLine threshold(Threshold threshold) {
+    Metric metric = threshold.metric();
+    return PlanLine.of(
+        "threshold " + threshold,
+        "threshold",
+        metric.kind(),
+        metric.subject(),
+        metric.statistic().map(it -> it instanceof Statistic.Percentile(double at) ? at : it),
+        metric instanceof Metric.OfLedger of ? List.of(of.anomaly()) : List.of(),
+        metric instanceof Metric.Latency time && time.includesFailures(),
+        Inspection.selector(metric).scenario(),
+        Inspection.selector(metric).scope(),
+        Inspection.exempted(metric),
+        threshold.comparison(),
+        threshold.bound(),
+        threshold.from(),
+        threshold.until(),
+        threshold.over(),
+        threshold.aborts());
+  }
+}

@@ -1,0 +1,73 @@
+package io.orcastrike.core.internal.protocol;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Ledger;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Row;
+import io.orcastrike.core.internal.load.PlanLine;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.RunPlan;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PlanDigestTest {
+  private static final Plan PLAN =
+      Plan.named("shop")
+          .target("https://shop.example")
+          .load("even", arrivalRate(perSecond(10.5)).rampTo(perSecond(30), ofSeconds(20)))
+          .scenario("browse", 3, it -> {})
+          .feed(Feeder.of("words", List.of("a", 1)).random())
+          .scenario("buy", it -> {})
+          .load("random", arrivalRate(perSecond(7)).hold(ofSeconds(30)).poisson())
+          .startAfter(ofSeconds(2))
+          .scenario("search", it -> {})
+          .load("users", users(2).hold(ofSeconds(9)).pauseBetween(ofSeconds(1), ofSeconds(2)))
+          .scenario("chat", it -> {})
+          .feed(Feeder.of("accounts", List.of(new Row(Map.of("id", "1", "name", "A")))).perUser())
+          .load("batch", iterations(5).users(2).maxDuration(ofSeconds(8)).grace(ofSeconds(1)))
+          .startAfter("users")
+          .scenario("export", it -> {})
+          .threshold(Metric.errorRate().below(0.505))
+          .threshold(Metric.p95().scenario("buy").below(ofSeconds(1)).over(ofSeconds(5)).abort())
+          .threshold(Metric.max().eachRequest().except("login").below(ofSeconds(3)))
+          .verify(Ledger.named("orders").usingUuids(), ofSeconds(5), (run, found) -> {})
+          .build();
+
+  /** Released leaders cannot be changed, so neither can these hashes. */
+  @Test
+  void isTheSameInEveryRelease() {
+    PlanOverrides overrides = new PlanOverrides(1, 1, Optional.empty());
+    List<PlanLine> lines = RunPlan.of(PLAN, overrides, getClass().getClassLoader()).canonical();
+
+    assertThat(String.join(" ", PlanDigest.of(lines)))
+        .as("a drone with another digest cannot join the leaders of earlier releases")
+        .isEqualToIgnoringWhitespace(
+            """
+            011445c949d47c0e 068a2f2bba4ec4f8 30ca902c1e379b07 a126a9744800037e 19cbb1d3f1990082
+            7bad0c76b1fb5d33 84d4196410e4a7ae 241d9d9bf9b284c7 9e651d01e2911679 8afb40ca57916df4
+            020b88f5c0b585d8 b65235496025d913 9d987cecfa0fc3bb 1f3e3a8b0f3044b5 8ac718ec78731742
+            c5737dfac61e5327 884fffc2d3f20061 94fe8e8a28004e5c ba504c08d29a7dd3 1ed44ad7371d4aa8
+            238c4f16551ecb2b
+            """);
+  }
+
+  @Test
+  void comparesValuesAndNotWording() {
+    List<PlanLine> leader = List.of(PlanLine.of("below 5%", 0.05));
+
+    assertThat(PlanDigest.refusal(leader, PlanDigest.of(List.of(PlanLine.of("below 5 %", 0.05)))))
+        .isEmpty();
+    assertThat(PlanDigest.refusal(leader, PlanDigest.of(List.of(PlanLine.of("below 5%", 0.051)))))
+        .contains("its plan differs from the leader's, first at: below 5%");
+  }
+}
