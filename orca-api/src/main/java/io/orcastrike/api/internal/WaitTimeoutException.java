@@ -1,29 +1,22 @@
 package io.orcastrike.api.internal;
 
-import io.orcastrike.api.client.ResponseDetails;
 import java.util.concurrent.TimeoutException;
 
 /**
  * A timeout of a wait whose message is late or lost. Reports recognize it as the root cause of an
  * error.
  */
-public final class WaitTimeoutException extends TimeoutException implements ResponseDetails {
+public final class WaitTimeoutException extends TimeoutException {
   private static final long serialVersionUID = 1;
-  private final String last;
+  private final String lastMessage;
 
-  /** Takes the last message that did not match; empty if there was none. */
-  public WaitTimeoutException(String message, String last) {
+  public WaitTimeoutException(String message, String lastMessage) {
     super(message);
-    this.last = last;
+    this.lastMessage = lastMessage;
   }
 
-  @Override
-  public int status() {
-    return 0;
-  }
-
-  @Override
-  public String responseText() {
-    return last;
+  /** Returns the last message that did not match; empty if there was none. */
+  public String lastMessage() {
+    return lastMessage;
   }
 }

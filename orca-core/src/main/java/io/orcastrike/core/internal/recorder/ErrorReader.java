@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
@@ -102,7 +103,11 @@ public final class ErrorReader {
 
   /** Returns the beginning of the response that an error was thrown for; empty: none is known. */
   public String response(Throwable error) {
-    ResponseDetails details = details(causes(error));
+    List<Throwable> causes = causes(error);
+    if (causes.getLast() instanceof WaitTimeoutException wait) {
+      return clipped(wait.lastMessage());
+    }
+    ResponseDetails details = details(causes);
     return details == null ? "" : clipped(asked(details::responseText, ""));
   }
 
@@ -186,6 +191,7 @@ public final class ErrorReader {
             || error instanceof InvalidArgumentException
             || error instanceof StuckException
             || error instanceof UserLeftException
+            || error instanceof WaitTimeoutException
             || error instanceof ResponseDetails;
     return message.isEmpty() || !isPlain
         ? nameOf(error) + (message.isEmpty() ? "" : ": " + message)

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.core.internal.verdict.Replacements.Effect;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
@@ -60,14 +61,6 @@ final class DefaultThresholds {
 
   /** The requests and checks that already have rules. */
   private final Set<Object> watched = new HashSet<>();
-
-  /** What follows if a default is exceeded. */
-  enum Effect {
-    DECIDES,
-    /** The plan has replaced it, but by a limit that does not speak of what went wrong. */
-    WARNS,
-    NONE
-  }
 
   /** A default, and its effect; without one, {@link Replacements} decides that. */
   private record Rule(Threshold threshold, ThresholdEvaluator evaluator, Optional<Effect> effect) {

@@ -4,7 +4,6 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
-import io.orcastrike.core.internal.verdict.DefaultThresholds.Effect;
 import io.orcastrike.core.internal.verdict.ErrorLimits.Rest;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
@@ -24,6 +23,14 @@ import java.util.stream.Stream;
  * That depends on the run, which shows the requests inside a group, and when a scenario had load.
  */
 record Replacements(Measurements run, Threshold ofDefault) {
+  /** What follows if a default is exceeded. */
+  enum Effect {
+    DECIDES,
+    /** The plan has replaced it, but by a limit that does not speak of what went wrong. */
+    WARNS,
+    NONE
+  }
+
   /**
    * The figure of a default without the requests that the plan has taken out of it.
    *

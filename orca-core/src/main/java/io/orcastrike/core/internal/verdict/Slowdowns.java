@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.core.internal.verdict.StepHistory.Step;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
@@ -34,9 +35,6 @@ import java.util.stream.Stream;
 final class Slowdowns {
   private final Map<Step, StepHistory> measured = new LinkedHashMap<>();
   private final Map<Step, StepHistory> warmUp = new HashMap<>();
-
-  /** The requests or the groups of a name; the name is empty for iterations without steps. */
-  record Step(String scenario, SeriesKey.Kind kind, String name) {}
 
   void add(GeneratorLag lag) {
     Second second = lag.second();

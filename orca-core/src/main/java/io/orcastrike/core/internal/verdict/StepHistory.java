@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Distribution;
 import java.time.Duration;
@@ -32,6 +33,9 @@ final class StepHistory {
 
   private NavigableMap<Integer, Calls> slots = new TreeMap<>();
   private int secondsPerSlot = 1;
+
+  /** The requests or the groups of a name; the name is empty for iterations without steps. */
+  record Step(String scenario, SeriesKey.Kind kind, String name) {}
 
   /**
    * How much a step slowed down.

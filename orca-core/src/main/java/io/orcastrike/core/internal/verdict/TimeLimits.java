@@ -5,7 +5,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.core.internal.verdict.Slowdowns.Step;
+import io.orcastrike.core.internal.verdict.StepHistory.Step;
 import io.orcastrike.core.internal.verdict.StepHistory.Slowdown;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;

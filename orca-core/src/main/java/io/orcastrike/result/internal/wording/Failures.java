@@ -1,6 +1,5 @@
 package io.orcastrike.result.internal.wording;
 
-import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.UserLeftException;
 import io.orcastrike.api.internal.WaitTimeoutException;
@@ -9,7 +8,6 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.internal.StatsData;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -20,6 +18,9 @@ import java.util.stream.Stream;
 
 /** What the failed requests of a run have in common. */
 public record Failures(RunReport report) {
+  /** Ends the name of the phase in which a page loads its resources. */
+  private static final String RESOURCES_PHASE = " > resources";
+
   private static final Set<String> UNREACHABLE =
       Set.of(
           ConnectException.class.getName(),
@@ -35,7 +36,7 @@ public record Failures(RunReport report) {
 
   /** Tells whether a page's resources failed to load. */
   static boolean isOfResources(ErrorGroup error) {
-    return error.key().step().endsWith(StatsData.BEFORE_PHASE + Phase.RESOURCES.label());
+    return error.key().step().endsWith(RESOURCES_PHASE);
   }
 
   /** Tells whether the test made a user leave. */
