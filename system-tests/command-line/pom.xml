@@ -142,11 +142,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <runOrder>reversealphabetical</runOrder>
-          <systemPropertyVariables>
-            <!-- Unloading a load test's Netty would break the gRPC servers in this JVM. See docs/guides/embed.md. -->
-            <io.grpc.netty.shaded.io.netty.transport.noNative>true</io.grpc.netty.shaded.io.netty.transport.noNative>
-            <io.grpc.netty.shaded.io.netty.handler.ssl.noOpenSsl>true</io.grpc.netty.shaded.io.netty.handler.ssl.noOpenSsl>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

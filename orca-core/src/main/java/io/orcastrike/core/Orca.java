@@ -6,6 +6,7 @@ import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
@@ -19,7 +20,9 @@ import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.SteadyLoad;
+import io.orcastrike.core.internal.loader.DescribedTests;
 import io.orcastrike.core.internal.loader.MinimumVersion;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
 import io.orcastrike.core.internal.text.TraceLinks;
@@ -45,7 +48,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,6 +62,9 @@ import java.util.stream.Stream;
  * run at once.
  */
 public final class Orca {
+  private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(30);
+  private static final DescribedTests DESCRIBED = new DescribedTests();
+
   private Orca() {}
 
   /**
@@ -110,6 +118,16 @@ public final class Orca {
     try (TestBundle found = loader.find(address)) {
       return found.tests();
     }
+  }
+
+  /**
+   * Closes the class loaders that {@link Builder#describe} has kept, and their files. Call this
+   * when an application shuts down while its JVM goes on. Runs are not affected, and tests can
+   * still be described afterwards.
+   */
+  @Experimental
+  public static void closeDescribedTests() {
+    DESCRIBED.clear();
   }
 
   /**
@@ -524,42 +542,75 @@ public final class Orca {
 
     /**
      * Returns the test's parameters and its planned load, for this builder's settings. It calls
-     * only the test's constructor and {@code plan}, on this thread and with no time limit. A
-     * missing parameter or secret is part of the description. Other mistakes throw as in {@link
-     * #start}.
+     * only the test's constructor and {@code plan}, on another thread. A missing parameter or
+     * secret is part of the description. Other mistakes throw as in {@link #start}.
+     *
+     * <p>The class loaders of the last 16 descriptions stay open until {@link
+     * Orca#closeDescribedTests}. A description with the same files, parameters and secrets uses the
+     * same classes again. A run never does.
      *
      * @throws TestNotFoundException if there is no such test
+     * @throws IllegalStateException if the test's code takes more than 30 s, or this thread is
+     *     interrupted meanwhile. The test's thread is then interrupted.
      */
     @Experimental
     public TestDescription describe() throws TestNotFoundException {
-      try (TestBundle found = loader.find(test);
-          LoadedBundle loaded = found.open()) {
-        Parameters given = Parameters.of(parameters, secrets);
+      return describe(DESCRIBE_TIMEOUT);
+    }
+
+    TestDescription describe(Duration timeout) throws TestNotFoundException {
+      try (TestBundle found = loader.find(test)) {
+        String address = found.address();
         PlanOverrides overrides = settings(found).overrides();
-        try {
-          RunPlan run =
-              Planning.plan(
-                  loaded, given, plan -> RunPlan.of(plan, overrides, loaded.classLoader()));
-          var summary =
-              new TestDescription.PlanSummary(
-                  run.plan().name(), LoadDescription.of(run), run.duration());
-          return new TestDescription(
-              found.address(),
-              Planning.asked(given),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.of(summary));
-        } catch (ParameterException e) {
-          if (e.missing().isEmpty() && e.missingSecret().isEmpty()) {
-            throw e;
-          }
-          return new TestDescription(
-              found.address(),
-              Planning.asked(given),
-              e.missing(),
-              e.missingSecret(),
-              Optional.empty());
+        Builder asked = copy(); // the thread may outlive this call
+        return TimeLimit.call(
+            Thread.ofPlatform().name("orca-describe").daemon(),
+            timeout,
+            () ->
+                DESCRIBED.use(
+                    found,
+                    asked.parameters,
+                    asked.secrets,
+                    (loaded, given) -> description(address, loaded, given, overrides)));
+      } catch (ExecutionException e) {
+        switch (e.getCause()) {
+          case TestNotFoundException cause -> throw cause;
+          case RuntimeException cause -> throw cause;
+          case Error cause -> throw cause;
+          case null, default ->
+              throw new IllegalStateException(
+                  "cannot describe %s: %s".formatted(test, e.getCause()), e.getCause());
         }
+      } catch (TimeoutException e) {
+        throw new IllegalStateException(
+            "cannot describe %s: its constructor and plan did not return within %s; move slow work to setUp or prepare"
+                .formatted(test, Formats.duration(timeout)));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException("interrupted while describing " + test, e);
+      }
+    }
+
+    private static TestDescription description(
+        String address, LoadedBundle loaded, Parameters given, PlanOverrides overrides) {
+      try {
+        RunPlan run =
+            Planning.plan(loaded, given, plan -> RunPlan.of(plan, overrides, loaded.classLoader()));
+        var summary =
+            new TestDescription.PlanSummary(
+                run.plan().name(), LoadDescription.of(run), run.duration());
+        return new TestDescription(
+            address,
+            Planning.asked(given),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(summary));
+      } catch (ParameterException e) {
+        if (e.missing().isEmpty() && e.missingSecret().isEmpty()) {
+          throw e;
+        }
+        return new TestDescription(
+            address, Planning.asked(given), e.missing(), e.missingSecret(), Optional.empty());
       }
     }
 

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,6 +149,25 @@ class TestDescriptionTest {
             optional("code-***", Type.INTEGER, "***"),
             optional("db", Type.TEXT, "jdbc:postgresql://db/shop?password=***"),
             optional("users", Type.INTEGER, "4"));
+  }
+
+  @Test
+  void interruptsPlanThatTakesTooLong() throws Exception {
+    CountDownLatch interrupted = new CountDownLatch(1);
+    Orca.Builder test =
+        reading(
+            given -> {
+              try {
+                new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+              } catch (InterruptedException e) {
+                interrupted.countDown();
+              }
+            });
+
+    assertThatThrownBy(() -> test.describe(Duration.ofMillis(50)))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("its constructor and plan did not return within 50 ms");
+    assertThat(interrupted.await(30, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

@@ -39,8 +39,6 @@ import io.orcastrike.testkit.TestSwarm;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +49,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -442,25 +439,18 @@ class GrpcRunTest {
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       String name = new File(entry).getName();
       if (name.matches("(grpc|guava|failureaccess|perfmark|gson)-.*\\.jar")) {
-        repository.deploy(Artifact.of("org.lib:" + name + ":1"), withoutNativeCode(Path.of(entry)));
+        repository.deploy(Artifact.of("org.lib:" + name + ":1"), Files.readAllBytes(Path.of(entry)));
         test = test.needing("org.lib:" + name + ":1");
       }
     }
-    return repository.deploy(test, jar(Path.of("target/test-classes"), file -> true));
+    return repository.deploy(test, jar(Path.of("target/test-classes")));
   }
 
-  /** Copies a jar without its native code, whose unloading would break Netty for later tests. */
-  private static byte[] withoutNativeCode(Path library) throws IOException {
-    try (FileSystem files = FileSystems.newFileSystem(library)) {
-      return jar(files.getPath("/"), file -> !file.startsWith("/META-INF/native"));
-    }
-  }
-
-  private static byte[] jar(Path classes, Predicate<Path> included) throws IOException {
+  private static byte[] jar(Path classes) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JarOutputStream jar = new JarOutputStream(bytes);
         Stream<Path> files = Files.walk(classes)) {
-      for (Path file : files.filter(Files::isRegularFile).filter(included).toList()) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         jar.putNextEntry(new JarEntry(classes.relativize(file).toString().replace('\\', '/')));
         Files.copy(file, jar);
       }

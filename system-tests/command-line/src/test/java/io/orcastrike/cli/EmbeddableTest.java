@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.orcastrike.core.internal.loader.DescribedTests;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,7 +64,8 @@ class EmbeddableTest {
    * nobody uses, with one bound for all clients. The security providers of open tests, which the
    * JVM registers globally. The time of the tests' clock, since a freeze stops the whole JVM. The
    * threads that are inside a login, so that every client keeps its answers out of logs. The locked
-   * folders, since a file lock belongs to the whole process. The others hold nothing: a way to set
+   * folders, since a file lock belongs to the whole process. The class loaders of described tests,
+   * and those of closed tests, which fill the whole JVM's memory. The others hold nothing: a way to set
    * fields, a sink's nothing, a way to start threads.
    */
   private static final List<String> KNOWN =
@@ -79,6 +81,9 @@ class EmbeddableTest {
           "io.orcastrike.core.internal.load.FeederFiles.READ",
           "io.orcastrike.core.internal.loader.SecurityProviders.DEFINED",
           "io.orcastrike.core.internal.loader.SecurityProviders.ROUTER",
+          "io.orcastrike.core.internal.loader.ClosedLoaders.WATCHED",
+          "io.orcastrike.core.internal.loader.ClosedLoaders.reported",
+          "io.orcastrike.core.Orca.DESCRIBED",
           "io.orcastrike.core.internal.time.FreezeProofClock.LAST",
           "io.orcastrike.http.internal.token.ClientTokens.IN_ANY_LOGIN",
           "io.orcastrike.report.FolderLock.HELD",
@@ -94,6 +99,7 @@ class EmbeddableTest {
           Executor.class,
           Random.class,
           StringBuilder.class,
+          DescribedTests.class,
           AutoCloseable.class);
 
   private static JavaClasses classes;

@@ -51,7 +51,8 @@ final class LingeringThreads {
     }
   }
 
-  private static List<Thread> of(ClassLoader test) {
+  /** Returns the other platform threads whose context class loader is the test's. */
+  static List<Thread> of(ClassLoader test) {
     ThreadGroup root = Thread.currentThread().getThreadGroup();
     while (root.getParent() != null) {
       root = root.getParent();

@@ -37,6 +37,11 @@ final class SecurityProviders {
     }
   }
 
+  /** Tells whether an open test has loaded a provider's class. */
+  static boolean hasAny(ClassLoader test) {
+    return DEFINED.stream().anyMatch(type -> test.equals(type.getClassLoader()));
+  }
+
   /** Removes a test's providers. One test at a time, or one might pass to a test that is gone. */
   static synchronized void release(ClassLoader test) {
     synchronized (DEFINED) {

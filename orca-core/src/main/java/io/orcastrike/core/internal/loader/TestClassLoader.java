@@ -1,7 +1,9 @@
 package io.orcastrike.core.internal.loader;
 
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.loader.HostLibrary.Mode;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +13,7 @@ import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.security.Provider;
 import java.security.SecureClassLoader;
+import java.sql.DriverManager;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Map;
@@ -67,6 +70,12 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
 
   /** Registers the test's JDBC drivers, if it has any, until this loader is closed. */
   void registerDrivers() throws IOException {
+    if (ModuleLayer.boot().findModule("java.sql").isEmpty()) {
+      return;
+    }
+    // DriverManager looks for drivers only once, with the context class loader of its first caller.
+    // If that were the test, the host would never get its own drivers.
+    TestCodeRunner.here(host, () -> DriverManager.getDrivers());
     if (classPath.find("META-INF/services/java.sql.Driver") == null) {
       return;
     }
@@ -224,6 +233,8 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
 
   private void closeFiles() {
     SecurityProviders.release(this);
+    String path = compiledFrom.getLocation().getPath();
+    ClosedLoaders.add(this, new File(path).getName());
     try {
       drivers.close();
     } catch (Exception | LinkageError e) {

@@ -85,7 +85,18 @@ final class TestClassPath implements Closeable {
 
   private List<ClassPathEntry> entriesWithFolderOf(String name) {
     String bare = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
-    return closed ? List.of() : byFolder.getOrDefault(folder(bare), List.of());
+    return closed || isNativeCodeOfHost(name)
+        ? List.of()
+        : byFolder.getOrDefault(folder(bare), List.of());
+  }
+
+  /**
+   * Tells whether the JVM's class path has this native library too. When a test's copy of Netty's
+   * library is unloaded, it unregisters the native methods of the classes that the system class
+   * loader has under the same names. Without the file, the test's Netty uses the JDK's sockets.
+   */
+  private static boolean isNativeCodeOfHost(String name) {
+    return name.startsWith("META-INF/native/") && ClassLoader.getSystemResource(name) != null;
   }
 
   @Override
