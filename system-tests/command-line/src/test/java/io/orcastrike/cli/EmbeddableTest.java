@@ -82,7 +82,7 @@ class EmbeddableTest {
           "io.orcastrike.core.internal.loader.SecurityProviders.DEFINED",
           "io.orcastrike.core.internal.loader.SecurityProviders.ROUTER",
           "io.orcastrike.core.internal.loader.ClosedLoaders.WATCHED",
-          "io.orcastrike.core.internal.loader.ClosedLoaders.reported",
+          "io.orcastrike.core.internal.loader.ClosedLoaders.tolerated",
           "io.orcastrike.core.Orca.DESCRIBED",
           "io.orcastrike.core.internal.time.FreezeProofClock.LAST",
           "io.orcastrike.http.internal.token.ClientTokens.IN_ANY_LOGIN",

@@ -31,7 +31,7 @@ final class ClosedLoaders {
   private static final int MAX_NAMES = 5;
 
   private static final Deque<Closed> WATCHED = new ArrayDeque<>();
-  private static int reported = TOLERATED;
+  private static int tolerated = TOLERATED;
 
   private record Closed(
       String name, Reference<ClassLoader> loader, boolean hadThreads, Reference<?> marker) {
@@ -42,7 +42,7 @@ final class ClosedLoaders {
 
   private ClosedLoaders() {}
 
-  /** Watches a loader, and warns if more are left behind than ever before. */
+  /** Watches a loader, and warns each time that the number of those left behind has doubled. */
   static synchronized void add(ClassLoader loader, String name) {
     WATCHED.removeIf(each -> each.loader().refersTo(null));
     if (WATCHED.size() == MAX_WATCHED) {
@@ -51,8 +51,8 @@ final class ClosedLoaders {
     boolean hasThreads = !LingeringThreads.of(loader).isEmpty();
     WATCHED.addFirst(new Closed(name, new WeakReference<>(loader), hasThreads, marker()));
     List<String> left = WATCHED.stream().filter(Closed::isLeftBehind).map(Closed::name).toList();
-    if (left.size() > reported) {
-      reported = left.size();
+    if (left.size() > tolerated) {
+      tolerated = 2 * left.size() - 1;
       LOG.warn(
           "{} class loaders of tests that have ended are still in memory ({}), so this process"
               + " grows with each run. A thread, shutdown hook or cache of a library usually holds"
