@@ -219,6 +219,7 @@ public final class OrcaRuns implements AutoCloseable {
     await(runs.active(), AFTER_ABORT);
     runs.active()
         .forEach(run -> LOG.warn("run {} did not end in time; its result is lost", run.id()));
+    Orca.closeDescribedTests();
   }
 
   private static void await(List<Run> runs, Duration max) {

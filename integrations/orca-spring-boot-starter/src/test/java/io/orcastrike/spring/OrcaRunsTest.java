@@ -10,17 +10,21 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestNotFoundException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,6 +63,35 @@ class OrcaRunsTest {
             });
 
     assertThat(sink.calls).containsExactly("ended", "ended", "close");
+  }
+
+  @Test
+  void keepsDescribedTestsUntilShutdown(@TempDir Path folder) throws Exception {
+    String counting =
+        """
+        import io.orcastrike.api.*;
+        public class Counting implements LoadTest {
+          static int calls;
+          public Plan plan(Parameters parameters) {
+            return Plan.named("call " + ++calls).load("all", LoadProfile.iterations(1))
+                .scenario("work", it -> {}).build();
+          }
+        }
+        """;
+    Path source = Files.writeString(folder.resolve("Counting.java"), counting);
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", source.toString()))
+        .isZero();
+    Orca.Builder test = Orca.test(TestFiles.of(List.of(folder), Optional.empty())::find, "counting");
+    application.run(
+        context -> {
+          test.describe();
+          assertThat(test.describe().plan().orElseThrow().name()).isEqualTo("call 2");
+        });
+
+    assertThat(test.describe().plan().orElseThrow().name()).isEqualTo("call 1");
+    Orca.closeDescribedTests();
   }
 
   @Test
