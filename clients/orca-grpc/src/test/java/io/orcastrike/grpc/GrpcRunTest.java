@@ -439,7 +439,8 @@ class GrpcRunTest {
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       String name = new File(entry).getName();
       if (name.matches("(grpc|guava|failureaccess|perfmark|gson)-.*\\.jar")) {
-        repository.deploy(Artifact.of("org.lib:" + name + ":1"), Files.readAllBytes(Path.of(entry)));
+        repository.deploy(
+            Artifact.of("org.lib:" + name + ":1"), Files.readAllBytes(Path.of(entry)));
         test = test.needing("org.lib:" + name + ":1");
       }
     }

@@ -83,7 +83,8 @@ class OrcaRunsTest {
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-proc:none", source.toString()))
         .isZero();
-    Orca.Builder test = Orca.test(TestFiles.of(List.of(folder), Optional.empty())::find, "counting");
+    Orca.Builder test =
+        Orca.test(TestFiles.of(List.of(folder), Optional.empty())::find, "counting");
     application.run(
         context -> {
           test.describe();

@@ -65,8 +65,8 @@ class EmbeddableTest {
    * JVM registers globally. The time of the tests' clock, since a freeze stops the whole JVM. The
    * threads that are inside a login, so that every client keeps its answers out of logs. The locked
    * folders, since a file lock belongs to the whole process. The class loaders of described tests,
-   * and those of closed tests, which fill the whole JVM's memory. The others hold nothing: a way to set
-   * fields, a sink's nothing, a way to start threads.
+   * and those of closed tests, which fill the whole JVM's memory. The others hold nothing: a way to
+   * set fields, a sink's nothing, a way to start threads.
    */
   private static final List<String> KNOWN =
       List.of(

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("machine")
 @Timeout(180)
 class LongLivedHostTest {
-  private static final String WARNING = "class loaders of tests that have ended are still in memory";
+  private static final String WARNING =
+      "class loaders of tests that have ended are still in memory";
   private static final String SHARED = "META-INF/native/libshared.so";
   private static final String OWN = "META-INF/native/libown.so";
   private static final int REPEATS = 6;
@@ -90,7 +91,11 @@ class LongLivedHostTest {
   private String host(String story) throws Exception {
     Path classes = Compiled.folder(folder, TESTS);
     Path jar =
-        new Jar().with("", classes).with(SHARED, "").with(OWN, "").write(folder.resolve("tests.jar"));
+        new Jar()
+            .with("", classes)
+            .with(SHARED, "")
+            .with(OWN, "")
+            .write(folder.resolve("tests.jar"));
     Path resources = folder.resolve("resources");
     Files.createDirectories(resources.resolve(SHARED).getParent());
     Files.createFile(resources.resolve(SHARED));

@@ -245,8 +245,7 @@ class LedgerRunTest {
     assertThat(report.ledgers().getFirst().lost().orElseThrow().count()).isZero();
     assertThat(notices(report))
         .map(ToldFault::toString)
-        .containsExactly(
-            "lost writes of \"orders\" has no data: no write was acknowledged");
+        .containsExactly("lost writes of \"orders\" has no data: no write was acknowledged");
   }
 
   @Test

@@ -76,7 +76,8 @@ class LimitedDroneTest {
   }
 
   LimitedDroneTest() throws Exception {
-    drone = Orca.drone(loader, swarm).clock(clock).name("d1").secrets(SECRETS).limits(LIMITS).start();
+    drone =
+        Orca.drone(loader, swarm).clock(clock).name("d1").secrets(SECRETS).limits(LIMITS).start();
   }
 
   @AfterEach

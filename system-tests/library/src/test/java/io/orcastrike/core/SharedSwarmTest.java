@@ -360,7 +360,8 @@ class SharedSwarmTest {
       Thread.ofVirtual().start(listed);
       Header call = codec.decode(old.next(Duration.ofMinutes(1)).orElseThrow()).header();
       Header header = new Header(call.version(), call.run(), call.leader(), "old", 1, 0);
-      Message refusal = new Message.Refuse("old\u001b", "another version", RefusalKind.OTHER, "0.0.1");
+      Message refusal =
+          new Message.Refuse("old\u001b", "another version", RefusalKind.OTHER, "0.0.1");
       transport.publish(channels.leader(call.run()), codec.encode(new Envelope(header, refusal)));
 
       assertThat(listed.get().drones())

@@ -47,6 +47,7 @@ public final class MissingCode {
   }
 
   private static boolean isLookup(StackTraceElement frame) {
-    return frame.getClassName().equals("java.lang.Class") && frame.getMethodName().equals("forName");
+    return frame.getClassName().equals("java.lang.Class")
+        && frame.getMethodName().equals("forName");
   }
 }

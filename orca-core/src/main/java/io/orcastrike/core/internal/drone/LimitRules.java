@@ -55,7 +55,10 @@ public final class LimitRules {
               + " to the plan");
     }
     List<Target> others =
-        demand.targets().stream().map(Target::of).filter(target -> !limits.permits(target)).toList();
+        demand.targets().stream()
+            .map(Target::of)
+            .filter(target -> !limits.permits(target))
+            .toList();
     if (!others.isEmpty()) {
       String named =
           others.stream().limit(MAX_NAMED).map(Target::toString).collect(Collectors.joining(", "));

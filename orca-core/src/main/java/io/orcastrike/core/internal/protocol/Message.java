@@ -249,7 +249,8 @@ public sealed interface Message {
    * @param version of Orca, or empty
    * @param asked the first parameters that its code has asked for so far
    */
-  record Join(String name, String version, List<String> planDigest, List<String> asked) implements Message {
+  record Join(String name, String version, List<String> planDigest, List<String> asked)
+      implements Message {
     /** The maximum number of parameters, in one message and of all drones together. */
     static final int MAX_ASKED = 500;
 

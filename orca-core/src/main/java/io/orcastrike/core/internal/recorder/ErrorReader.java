@@ -1,12 +1,12 @@
 package io.orcastrike.core.internal.recorder;
 
-import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.api.internal.UserLeftException;
+import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.core.internal.bundle.AuthorCode;
 import io.orcastrike.core.internal.bundle.MissingCode;
 import io.orcastrike.core.internal.text.TextClipper;

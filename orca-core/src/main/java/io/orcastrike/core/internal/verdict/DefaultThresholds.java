@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.internal.verdict.Replacements.Effect;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
@@ -10,6 +9,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.verdict.HungRequests.LastingFailure;
+import io.orcastrike.core.internal.verdict.Replacements.Effect;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.internal.verdict.StepHistory.Step;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
@@ -8,6 +7,7 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.verdict.StepHistory.Slowdown;
+import io.orcastrike.core.internal.verdict.StepHistory.Step;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.Distribution;
 import java.time.Duration;
 import java.util.ArrayList;

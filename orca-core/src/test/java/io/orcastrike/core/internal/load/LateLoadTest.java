@@ -74,7 +74,8 @@ class LateLoadTest {
                 two(iterations(1), iterations(1)),
                 two(iterations(1), iterations(1)).startAfter("first"),
                 two(iterations(1), iterations(1)).startAfter(ofSeconds(1))))
-        .map(plan -> Plans.runPlan(plan.build()).canonical().stream().map(PlanLine::values).toList())
+        .map(
+            plan -> Plans.runPlan(plan.build()).canonical().stream().map(PlanLine::values).toList())
         .doesNotHaveDuplicates();
   }
 

@@ -108,7 +108,9 @@ class SteadyLoadTest {
     Threshold other = Metric.errorRate().scenario("crawl").below(0.1);
     RunPlan run = RunPlan.of(PLAN, overrides(Optional.empty(), other), getClass().getClassLoader());
     assertThat(run.plan().thresholds()).containsExactly(other);
-    assertThat(run.canonical()).map(PlanLine::text).contains("threshold errorRate(scenario crawl) < 10%");
+    assertThat(run.canonical())
+        .map(PlanLine::text)
+        .contains("threshold errorRate(scenario crawl) < 10%");
     assertThat(profile(run, 0)).isEqualTo(Inspection.workloads(PLAN).get(0).profile());
   }
 

@@ -95,8 +95,7 @@ class DescribedTestsTest {
 
   @Test
   void keepsNoSecurityProvider() throws Exception {
-    TestBundle shop =
-        shop("Object own = new java.security.Provider(\"Own\", \"1\", \"\") {};");
+    TestBundle shop = shop("Object own = new java.security.Provider(\"Own\", \"1\", \"\") {};");
 
     assertThat(isOpen(use(shop, "staging", "1234"))).isFalse();
   }

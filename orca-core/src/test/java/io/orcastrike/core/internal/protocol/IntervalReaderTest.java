@@ -166,7 +166,8 @@ class IntervalReaderTest {
       assertThatThrownBy(this::read)
           .isInstanceOf(IOException.class)
           .hasMessageContaining("interval file is from another Orca version")
-          .hasMessageContaining("format: expected %s, was %s", JournalEntry.FORMAT, entry.getValue())
+          .hasMessageContaining(
+              "format: expected %s, was %s", JournalEntry.FORMAT, entry.getValue())
           .hasMessageContaining(file().toString());
     }
   }

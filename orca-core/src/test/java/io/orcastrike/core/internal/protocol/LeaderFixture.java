@@ -84,7 +84,8 @@ public abstract class LeaderFixture {
   }
 
   List<Effect> join(String process) {
-    return hear(process, new Message.Join("name of " + process, "1.2", PlanDigest.of(PLAN), List.of()));
+    return hear(
+        process, new Message.Join("name of " + process, "1.2", PlanDigest.of(PLAN), List.of()));
   }
 
   /** Lets idle drones answer a roll call. */

@@ -69,7 +69,8 @@ class LeaderStateMachineTest extends LeaderFixture {
     assertThat(answerTo("a", new Message.Join("a", "1.2", PlanDigest.of(longer), List.of())).view())
         .isEqualTo(Membership.REFUSED);
     assertThat(
-            answerTo("b", new Message.Join("b", "1.2", PlanDigest.of(PLAN.subList(0, 2)), List.of()))
+            answerTo(
+                    "b", new Message.Join("b", "1.2", PlanDigest.of(PLAN.subList(0, 2)), List.of()))
                 .reason())
         .endsWith("due 0 at 0");
   }
@@ -215,7 +216,10 @@ class LeaderStateMachineTest extends LeaderFixture {
   void reportsJoinedAndRefusingDronesWithReasons() {
     leader = leader(3, 3);
     hear("a", new Message.Refuse("north", "policy forbids shop", RefusalKind.OTHER));
-    hear("b", new Message.Join("south", "1.2", PlanDigest.of(List.of(PlanLine.of("plan other", "other"))), List.of()));
+    hear(
+        "b",
+        new Message.Join(
+            "south", "1.2", PlanDigest.of(List.of(PlanLine.of("plan other", "other"))), List.of()));
     pass(58);
     join("c");
     pass(2);
@@ -293,7 +297,10 @@ class LeaderStateMachineTest extends LeaderFixture {
     leader = leader(2, 2, 3);
     hear("a", new Message.Refuse("a", "policy", RefusalKind.OTHER));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
-    hear("b", new Message.Join("b", "1.2", PlanDigest.of(List.of(PlanLine.of("plan other", "other"))), List.of()));
+    hear(
+        "b",
+        new Message.Join(
+            "b", "1.2", PlanDigest.of(List.of(PlanLine.of("plan other", "other"))), List.of()));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
     assertThat(leader.failure().orElseThrow()).startsWith("0 of 2 drones joined; a refused");
   }

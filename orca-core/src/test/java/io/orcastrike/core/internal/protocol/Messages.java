@@ -117,7 +117,8 @@ final class Messages {
         new Message.Start(999, 1_000, Long.MAX_VALUE),
         new Message.Lost(new Loss(999, 2)),
         new Message.TeamFormed(
-            List.of(new TeamMember("a", "name", "1.2"), new TeamMember("b", "name", "1.2")), Long.MAX_VALUE),
+            List.of(new TeamMember("a", "name", "1.2"), new TeamMember("b", "name", "1.2")),
+            Long.MAX_VALUE),
         new Message.LeaderHeartbeat(Order.ABORT, HOSTILE, 5L, Map.of()),
         new Message.LeaderHeartbeat(Order.RUN, "", null, Map.of()),
         new Message.Join(HOSTILE, "1.2", List.of("0123", "4567"), List.of("rate")),

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
