@@ -78,7 +78,7 @@ final class Slowdowns {
                 worst ->
                     judge(
                         worst.getValue(),
-                        run.place(worst.getKey().scenario, worst.getKey().name),
+                        run.place(worst.getKey().scenario(), worst.getKey().name()),
                         threshold,
                         origin))
             .orElseGet(
