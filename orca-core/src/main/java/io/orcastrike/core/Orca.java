@@ -559,19 +559,24 @@ public final class Orca {
     }
 
     TestDescription describe(Duration timeout) throws TestNotFoundException {
-      try (TestBundle found = loader.find(test)) {
-        String address = found.address();
-        PlanOverrides overrides = settings(found).overrides();
-        Builder asked = copy(); // the thread may outlive this call
+      TestBundle found = loader.find(test);
+      Builder asked = copy(); // the thread may outlive this call
+      long deadline = Clock.system().nanos() + timeout.toNanos();
+      try {
         return TimeLimit.call(
             Thread.ofPlatform().name("orca-describe").daemon(),
             timeout,
-            () ->
-                DESCRIBED.use(
+            () -> {
+              try (found) {
+                PlanOverrides overrides = asked.settings(found).overrides();
+                return DESCRIBED.use(
                     found,
                     asked.parameters,
                     asked.secrets,
-                    (loaded, given) -> description(address, loaded, given, overrides)));
+                    () -> Clock.system().nanos() - deadline >= 0,
+                    (loaded, given) -> description(found.address(), loaded, given, overrides));
+              }
+            });
       } catch (ExecutionException e) {
         switch (e.getCause()) {
           case TestNotFoundException cause -> throw cause;

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ public final class SecretMask implements UnaryOperator<String> {
 
   /** Shorter Base64 fragments would match too much unrelated text. */
   private static final int MIN_LENGTH = 6;
+
+  /** A secret that can be part of a host name, and is too long to match unrelated text. */
+  private static final Pattern IN_HOST = Pattern.compile("[A-Za-z0-9.-]{" + MIN_LENGTH + ",}");
 
   /** When the remembered texts exceed this many characters, they are forgotten. */
   private static final int MAX_REMEMBERED = 250_000;
@@ -175,10 +179,14 @@ public final class SecretMask implements UnaryOperator<String> {
         .toList();
   }
 
-  /** OAuth percent-encodes a client's secret before it applies Base64 (RFC 6749, 2.3.1). */
+  /**
+   * OAuth percent-encodes a client's secret before it applies Base64 (RFC 6749, 2.3.1). A host name
+   * is converted to lower case.
+   */
   private static Stream<String> forms(String secret) {
+    String plain = secret.strip();
     return Stream.concat(
-        Stream.of(secret.strip()),
+        Stream.of(plain, IN_HOST.matcher(plain).matches() ? plain.toLowerCase(Locale.ROOT) : plain),
         Stream.of(secret, URLEncoder.encode(secret, UTF_8)).flatMap(SecretMask::inBase64));
   }
 

@@ -9,15 +9,16 @@ import java.net.URLClassLoader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Warns when the class loaders of closed tests pile up. It never asks for a garbage collection.
  *
- * <p>A loader counts as left behind if the test still had threads when it was closed, or if it has
- * outlived a marker: another class loader, which became softly reachable at that moment. So a
- * loader does not count while the JVM has had no occasion to unload it, or only a cache holds it.
+ * <p>A loader counts as left behind if the test still has threads, or if it has outlived a marker:
+ * another class loader, which became softly reachable at that moment. So a loader does not count
+ * while the JVM has had no occasion to unload it, or only a cache holds it.
  *
  * <p>Safe for use by many threads.
  */
@@ -33,10 +34,10 @@ final class ClosedLoaders {
   private static final Deque<Closed> WATCHED = new ArrayDeque<>();
   private static int tolerated = TOLERATED;
 
-  private record Closed(
-      String name, Reference<ClassLoader> loader, boolean hadThreads, Reference<?> marker) {
-    boolean isLeftBehind() {
-      return (hadThreads || marker.refersTo(null)) && !loader.refersTo(null);
+  private record Closed(String name, Reference<ClassLoader> loader, Reference<?> marker) {
+    boolean isLeftBehind(Set<ClassLoader> ofThreads) {
+      return !loader.refersTo(null)
+          && (marker.refersTo(null) || ofThreads.stream().anyMatch(loader::refersTo));
     }
   }
 
@@ -48,9 +49,10 @@ final class ClosedLoaders {
     if (WATCHED.size() == MAX_WATCHED) {
       WATCHED.removeLast();
     }
-    boolean hasThreads = !LingeringThreads.of(loader).isEmpty();
-    WATCHED.addFirst(new Closed(name, new WeakReference<>(loader), hasThreads, marker()));
-    List<String> left = WATCHED.stream().filter(Closed::isLeftBehind).map(Closed::name).toList();
+    WATCHED.addFirst(new Closed(name, new WeakReference<>(loader), marker()));
+    Set<ClassLoader> ofThreads = LingeringThreads.contextLoaders();
+    List<String> left =
+        WATCHED.stream().filter(it -> it.isLeftBehind(ofThreads)).map(Closed::name).toList();
     if (left.size() > tolerated) {
       tolerated = 2 * left.size() - 1;
       LOG.warn(

@@ -3,17 +3,20 @@ package io.orcastrike.core.internal.loader;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
+import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -32,15 +35,20 @@ public final class DescribedTests {
   /** Those that are not in use, the most recently used last. Guarded by this. */
   private final List<Kept> idle = new ArrayList<>();
 
+  /** The calls that have not returned. Guarded by this. */
+  private final List<Call> calls = new ArrayList<>();
+
   /** Counts the calls of {@link #clear}. Guarded by this. */
   private long generation;
 
   private record Key(String address, List<LockedFile> lock, Map<String, String> parameters) {}
 
+  private record Call(Key key, long generation, BooleanSupplier isOverdue) {}
+
   /**
    * An open test.
    *
-   * @param secrets those that the test has asked for, by name
+   * @param secrets the digests of those that the test has asked for, by name
    */
   private record Kept(Key key, LoadedBundle loaded, Map<String, Optional<String>> secrets) {}
 
@@ -50,15 +58,48 @@ public final class DescribedTests {
     public void close() {}
   }
 
-  /** Applies a function to a new instance of a test, and to its parameters. Runs test code. */
+  /**
+   * Applies a function to a new instance of a test, and to its parameters. Runs test code.
+   *
+   * @param isOverdue tells whether the caller has stopped waiting; the test is then not kept
+   * @throws IllegalStateException if the same call is still running, and overdue
+   */
   public <T> T use(
       TestBundle found,
       Map<String, String> parameters,
       Function<String, Optional<String>> secrets,
+      BooleanSupplier isOverdue,
       BiFunction<LoadedBundle, Parameters, T> function)
       throws TestNotFoundException {
-    long began = generation();
-    Key key = new Key(found.address(), found.lock(), Map.copyOf(parameters));
+    Call call = begin(new Key(found.address(), found.lock(), Map.copyOf(parameters)), isOverdue);
+    try {
+      return use(call, found, secrets, function);
+    } finally {
+      synchronized (this) {
+        calls.remove(call);
+      }
+    }
+  }
+
+  /** A thread that ignores its interrupt stays, so repeating its call would add one each time. */
+  private synchronized Call begin(Key key, BooleanSupplier isOverdue) {
+    if (calls.stream().anyMatch(each -> each.key.equals(key) && each.isOverdue.getAsBoolean())) {
+      throw new IllegalStateException(
+          "cannot describe %s: an earlier description ran out of time, and is still running"
+              .formatted(key.address()));
+    }
+    Call call = new Call(key, generation, isOverdue);
+    calls.add(call);
+    return call;
+  }
+
+  private <T> T use(
+      Call call,
+      TestBundle found,
+      Function<String, Optional<String>> secrets,
+      BiFunction<LoadedBundle, Parameters, T> function)
+      throws TestNotFoundException {
+    Key key = call.key();
     Optional<Kept> earlier = take(key, secrets);
     Optional<LoadedBundle> instance = earlier.flatMap(kept -> instantiate(kept.loaded()));
     Kept kept =
@@ -69,18 +110,22 @@ public final class DescribedTests {
         name -> {
           kept.secrets().put(name, Optional.empty()); // a source may throw for a missing secret
           Optional<String> value = secrets.apply(name);
-          kept.secrets().put(name, value);
+          kept.secrets().put(name, value.map(DescribedTests::digest));
           return value;
         };
-    T result;
+    boolean isSound = false; // a class whose initialization has failed would fail forever
     try {
-      result = function.apply(instance.orElse(kept.loaded()), Parameters.of(parameters, recording));
-    } catch (Throwable e) {
-      kept.loaded().close(); // a class whose initialization has failed would fail forever
+      T result =
+          function.apply(
+              instance.orElse(kept.loaded()), Parameters.of(key.parameters(), recording));
+      isSound = true;
+      return result;
+    } catch (ParameterException e) {
+      isSound = true;
       throw e;
+    } finally {
+      (isSound ? keep(kept, call) : Optional.of(kept)).ifPresent(it -> it.loaded().close());
     }
-    keep(kept, began).ifPresent(surplus -> surplus.loaded().close());
-    return result;
   }
 
   /** Closes all tests. Those that are in use are closed when their call returns. */
@@ -92,10 +137,6 @@ public final class DescribedTests {
       idle.clear();
     }
     all.forEach(kept -> kept.loaded().close());
-  }
-
-  private synchronized long generation() {
-    return generation;
   }
 
   /** Looks up the secrets outside the lock, since their source may block. */
@@ -120,10 +161,14 @@ public final class DescribedTests {
 
   private static Optional<String> lookUp(Function<String, Optional<String>> secrets, String name) {
     try {
-      return secrets.apply(name);
+      return secrets.apply(name).map(DescribedTests::digest);
     } catch (ParameterException e) {
       return Optional.empty();
     }
+  }
+
+  private static String digest(String secret) {
+    return Sha256.hex(secret.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Closes the test if its constructor fails this time, so that the caller opens it anew. */
@@ -142,10 +187,11 @@ public final class DescribedTests {
   }
 
   /** Returns the test that must be closed, if any. */
-  private synchronized Optional<Kept> keep(Kept kept, long began) {
+  private synchronized Optional<Kept> keep(Kept kept, Call call) {
     ClassLoader loader = kept.loaded().test().getClass().getClassLoader();
     // A kept security provider would take the place of the one that a run registers.
-    if (began != generation
+    if (call.generation() != generation
+        || call.isOverdue().getAsBoolean()
         || kept.key().lock().isEmpty()
         || !(loader instanceof TestClassLoader)
         || SecurityProviders.hasAny(loader)) {

@@ -4,6 +4,10 @@ import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,15 +56,25 @@ final class LingeringThreads {
   }
 
   /** Returns the other platform threads whose context class loader is the test's. */
-  static List<Thread> of(ClassLoader test) {
+  private static List<Thread> of(ClassLoader test) {
+    return others().filter(thread -> test.equals(thread.getContextClassLoader())).toList();
+  }
+
+  /** Returns the context class loaders of the other platform threads. */
+  static Set<ClassLoader> contextLoaders() {
+    return others()
+        .map(Thread::getContextClassLoader)
+        .filter(Objects::nonNull)
+        .collect(Collectors.toSet());
+  }
+
+  private static Stream<Thread> others() {
     ThreadGroup root = Thread.currentThread().getThreadGroup();
     while (root.getParent() != null) {
       root = root.getParent();
     }
     Thread[] all = new Thread[2 * root.activeCount()];
     return Arrays.stream(all, 0, root.enumerate(all))
-        .filter(thread -> test.equals(thread.getContextClassLoader()))
-        .filter(thread -> !thread.equals(Thread.currentThread()))
-        .toList();
+        .filter(thread -> !thread.equals(Thread.currentThread()));
   }
 }

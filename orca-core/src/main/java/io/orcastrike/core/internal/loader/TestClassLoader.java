@@ -233,8 +233,6 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
 
   private void closeFiles() {
     SecurityProviders.release(this);
-    String path = compiledFrom.getLocation().getPath();
-    ClosedLoaders.add(this, new File(path).getName());
     try {
       drivers.close();
     } catch (Exception | LinkageError e) {
@@ -245,5 +243,6 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     } catch (IOException e) {
       throw new UncheckedIOException("failed to close the test's files", e);
     }
+    ClosedLoaders.add(this, new File(compiledFrom.getLocation().getPath()).getName());
   }
 }

@@ -114,7 +114,7 @@ final class DefaultThresholds {
     Threshold slowdown = Metric.slowdown().scenario(name).atMost(MAX_SLOWDOWN);
     addSlowdown(slowdown, limits -> !limits.replaceDefault(), Effect.DECIDES);
     addSlowdown(slowdown, limits -> limits.replaceDefault() && !limits.accept(), Effect.WARNS);
-    if (!mayAlwaysFail(name, "")) {
+    if (!ErrorLimits.mayAlwaysFail(plan, name, "")) {
       Metric.ErrorRate whole = errors.iterations();
       add(whole.below(1), new ShareReader.Errors(Inspection.selector(whole), true));
     }
@@ -154,7 +154,7 @@ final class DefaultThresholds {
         new Selector(Optional.of(scenario), Selector.Scope.EACH_REQUEST, Optional.of(name));
     inEachTime(errors.atMost(MAX_ERRORS_OF_NAME))
         .forEach(each -> add(each, new ShareReader.Errors(of, false), Optional.empty()));
-    if (!mayAlwaysFail(scenario, name)) {
+    if (!ErrorLimits.mayAlwaysFail(plan, scenario, name)) {
       add(errors.below(1), new ShareReader.Errors(of, true));
     }
   }
@@ -180,15 +180,6 @@ final class DefaultThresholds {
   /** Tells whether the plan has a threshold on such a metric. */
   private boolean limits(Predicate<Metric> metric) {
     return plan.thresholds().stream().map(Threshold::metric).anyMatch(metric);
-  }
-
-  /** Tells whether the plan allows all errors of a request, or else of a scenario, by its name. */
-  private boolean mayAlwaysFail(String scenario, String request) {
-    Metric.ErrorRate errors = Metric.errorRate().scenario(scenario);
-    return (request.isEmpty()
-            ? Stream.of(errors, errors.iterations())
-            : Stream.of(errors.step(request), Metric.errorRate().step(request)))
-        .anyMatch(metric -> plan.thresholds().contains(metric.atMost(1)));
   }
 
   /** Adds a second. Call once for each, in order. */
@@ -316,7 +307,7 @@ final class DefaultThresholds {
     Fault.Place place = failure.hang().place();
     ErrorLimits limits = new ErrorLimits(run, run.measured().scenario(place.scenario()));
     Set<JudgedTime> judged = place.step().isEmpty() ? limits.times() : limits.times(place.step());
-    return !mayAlwaysFail(place.scenario(), place.step())
+    return !ErrorLimits.mayAlwaysFail(plan, place.scenario(), place.step())
         && judged.stream()
             .anyMatch(time -> time.reaches(failure.firstStart() + StallDetector.MIN_SECONDS));
   }

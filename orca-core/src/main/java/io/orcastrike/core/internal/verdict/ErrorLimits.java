@@ -4,6 +4,8 @@ import static io.orcastrike.core.internal.verdict.DefaultThresholds.MAX_ERRORS;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Stats;
@@ -73,6 +75,15 @@ final class ErrorLimits {
         run.limits(Threshold.Kind.ERROR_RATE, scenario.name())
             .map(each -> new Limit(each, Selection.names(each.metric(), scenario)))
             .toList();
+  }
+
+  /** Tells whether the plan allows all errors of a request, or else of a scenario, by its name. */
+  static boolean mayAlwaysFail(Plan plan, String scenario, String request) {
+    Metric.ErrorRate errors = Metric.errorRate().scenario(scenario);
+    return (request.isEmpty()
+            ? Stream.of(errors, errors.iterations())
+            : Stream.of(errors.step(request), Metric.errorRate().step(request)))
+        .anyMatch(metric -> plan.thresholds().contains(metric.atMost(1)));
   }
 
   /** Returns the times in which the errors of the scenario as a whole are judged. */

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -7,6 +8,7 @@ import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -49,17 +51,16 @@ final class HungRequests {
           .thenComparing(each -> each.hang.place().scenario())
           .thenComparing(each -> each.hang.place().step());
 
+  private final Plan plan;
+
+  /** For each name, those in which its calls count: none if it may always fail. */
+  private final Map<Name, List<Name>> counted = new HashMap<>();
+
   /** Has an entry for each name that has succeeded. */
   private final Map<Name, Silence> silences = new HashMap<>();
 
   /** The requests of one name or, if the step is empty, all those of a scenario. */
   private record Name(String workload, String scenario, String step) {
-    static Stream<Name> of(SeriesKey key) {
-      return Stream.of(key.step(), "")
-          .distinct()
-          .map(step -> new Name(key.workload(), key.scenario(), step));
-    }
-
     Name ofScenario() {
       return new Name(workload, scenario, "");
     }
@@ -113,30 +114,47 @@ final class HungRequests {
     }
   }
 
+  HungRequests(Plan plan) {
+    this.plan = plan;
+  }
+
   /** Adds a second. Call once for each, in order. */
   void add(GeneratorLag lag) {
     Second second = lag.second();
     for (SeriesCount series : second.counts().counts()) {
       if (isRequest(series.key(), IterationOutcome.SUCCEEDED)) {
-        Name.of(series.key()).forEach(name -> silences.put(name, new Silence(second.end())));
+        names(series.key()).forEach(name -> silences.put(name, new Silence(second.end())));
       }
     }
+    Map<Name, List<SeriesStats>> failures = new HashMap<>();
     for (SeriesStats failed :
         second.counts().series(key -> isRequest(key, IterationOutcome.FAILED))) {
-      Name.of(failed.key()).forEach(name -> add(name, failed, lag));
+      names(failed.key())
+          .forEach(name -> failures.computeIfAbsent(name, any -> new ArrayList<>()).add(failed));
     }
+    failures.forEach((name, failed) -> add(name, failed, lag));
   }
 
-  private void add(Name name, SeriesStats failed, GeneratorLag lag) {
+  private List<Name> names(SeriesKey key) {
+    return counted.computeIfAbsent(
+        new Name(key.workload(), key.scenario(), key.step()),
+        name ->
+            ErrorLimits.mayAlwaysFail(plan, name.scenario, name.step)
+                ? List.of()
+                : Stream.of(name, name.ofScenario()).distinct().toList());
+  }
+
+  private void add(Name name, List<SeriesStats> failed, GeneratorLag lag) {
     Silence silence = silences.get(name);
     if (silence == null || silence.since == lag.second().end()) {
       return;
     }
     // A service that mostly refuses requests is working: a sale may sell out.
-    if (count(failed, HungRequests::isRefusal) > errors(failed)) {
+    if (failed.stream().mapToLong(it -> count(it, HungRequests::isRefusal) - errors(it)).sum()
+        > 0) {
       silences.put(name, new Silence(lag.second().end()));
-    } else if (errors(failed) > 0 && !lag.explainsSilenceSince(silence.since)) {
-      silence.add(failed, lag.second());
+    } else if (!lag.explainsSilenceSince(silence.since)) {
+      failed.stream().filter(it -> errors(it) > 0).forEach(it -> silence.add(it, lag.second()));
     }
   }
 
@@ -177,7 +195,7 @@ final class HungRequests {
         .sorted(EARLIEST_FIRST);
   }
 
-  private static boolean isLasting(Name name, Silence silence, Measurements run) {
+  private boolean isLasting(Name name, Silence silence, Measurements run) {
     return silence.lastedUntil(run.periods().end(run.plan().schedule(name.workload)))
         && chance(name, silence.failures, run) < MAX_CHANCE;
   }
@@ -190,19 +208,17 @@ final class HungRequests {
   }
 
   /** Returns how likely the last failures in a row are, at the error rate of the earlier calls. */
-  private static double chance(Name name, long last, Measurements run) {
+  private double chance(Name name, long last, Measurements run) {
     long calls = 0;
     long failures = 0;
     for (SeriesStats each :
         run.whole()
-            .series(
-                key ->
-                    key.kind() == SeriesKey.Kind.REQUEST && Name.of(key).anyMatch(name::equals))) {
-      calls += each.count();
+            .series(key -> key.kind() == SeriesKey.Kind.REQUEST && names(key).contains(name))) {
+      calls += each.count() - count(each, RATE_LIMITED::contains);
       if (each.key().outcome() == IterationOutcome.FAILED) {
         failures += errors(each);
       }
     }
-    return Math.pow((double) (failures - last) / (calls - last), (double) last);
+    return Math.pow((double) (failures - last) / Math.max(1, calls - last), (double) last);
   }
 }

@@ -24,7 +24,7 @@ public final class RunEvaluator {
   private final RunThresholds thresholds;
 
   private final StallDetector stalls = new StallDetector();
-  private final HungRequests hungRequests = new HungRequests();
+  private final HungRequests hungRequests;
   private final InflatedTimes inflated = new InflatedTimes();
 
   /**
@@ -35,6 +35,7 @@ public final class RunEvaluator {
   public RunEvaluator(Plan plan, Duration maxLag) {
     this.maxLag = maxLag;
     this.thresholds = new RunThresholds(plan);
+    this.hungRequests = new HungRequests(plan);
   }
 
   /** Adds a second. Call once for each, in order. */

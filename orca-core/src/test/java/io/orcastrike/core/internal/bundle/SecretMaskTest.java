@@ -67,6 +67,11 @@ class SecretMaskTest {
   }
 
   @Test
+  void masksSecretInAHostNameInLowerCase() {
+    assertThat(masked("Zebra77Key", "zebra77key.example:443")).isEqualTo("***.example:443");
+  }
+
+  @Test
   void masksCharactersBeyondLatin1() {
     assertThat(
             masked(

@@ -76,12 +76,34 @@ class DescribedTestsTest {
   }
 
   @Test
-  void dropsLoaderAfterFailure() throws Exception {
+  void dropsLoaderAfterAnyFailureButAWrongParameter() throws Exception {
     TestBundle shop = shop("");
     LoadedBundle first = use(shop, (loaded, given) -> loaded);
 
     assertThatThrownBy(() -> use(shop, (loaded, given) -> given.text("missing")));
+    assertThat(isOpen(first)).isTrue();
+    assertThatThrownBy(() -> use(shop, (loaded, given) -> List.of().getFirst()));
     assertThat(isOpen(first)).isFalse();
+  }
+
+  @Test
+  void neitherRepeatsNorKeepsACallThatIsOverdue() throws Exception {
+    TestBundle shop = shop("");
+
+    LoadedBundle late =
+        tests.use(
+            shop,
+            Map.of(),
+            name -> Optional.empty(),
+            () -> true,
+            (loaded, given) -> {
+              assertThatThrownBy(() -> use(shop, (again, same) -> again))
+                  .hasMessageEndingWith("is still running");
+              return loaded;
+            });
+
+    assertThat(isOpen(late)).isFalse();
+    assertThat(isOpen(use(shop, (loaded, given) -> loaded))).isTrue();
   }
 
   @Test
@@ -109,6 +131,7 @@ class DescribedTestsTest {
         test,
         Map.of("host", host),
         name -> Optional.of(pin),
+        () -> false,
         (loaded, given) -> {
           assertThat(given.secret("pin").reveal()).isEqualTo(pin);
           return loaded;
@@ -117,7 +140,7 @@ class DescribedTestsTest {
 
   private <T> T use(TestBundle test, BiFunction<LoadedBundle, Parameters, T> function) {
     try {
-      return tests.use(test, Map.of(), name -> Optional.empty(), function);
+      return tests.use(test, Map.of(), name -> Optional.empty(), () -> false, function);
     } catch (TestNotFoundException e) {
       throw new AssertionError(e);
     }

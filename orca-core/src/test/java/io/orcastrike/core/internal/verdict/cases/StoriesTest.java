@@ -8,6 +8,7 @@ import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
@@ -458,6 +459,21 @@ class StoriesTest extends Cases {
         .scenario(
             "browse", it -> call(it, "page " + (char) ('a' + it.number() % 20), 100, now() > 93))
         .threshold(errorRate().below(0.5));
+
+    assertFails(1, Kind.ERROR_RATE);
+  }
+
+  @Test
+  void failsRarePagesThatDieBesideAFrequentStepThatMayFail() throws Exception {
+    plan.load("load", OPEN)
+        .scenario(
+            "browse",
+            it -> {
+              Throwable unused = catchThrowable(() -> call(it, "home", 10, now() > 93));
+              call(it, "page " + (char) ('a' + it.number() % 20), 100, now() > 93);
+            })
+        .threshold(errorRate().below(0.5))
+        .threshold(HOME_MAY_FAIL);
 
     assertFails(1, Kind.ERROR_RATE);
   }
