@@ -27,7 +27,7 @@ class MissingCodeTest {
   public static class Caller implements Runnable {
     @Override
     public void run() {
-      Objects.requireNonNull(new Child());
+      Object unused = new Child();
     }
   }
 
