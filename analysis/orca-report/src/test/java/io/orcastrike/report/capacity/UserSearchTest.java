@@ -167,8 +167,7 @@ class UserSearchTest {
     Trial trial = result.capacity().trials().getFirst();
     assertThat(trial.outcome()).as("%s", trial.reasons()).isEqualTo(Outcome.PASSED);
 
-    assertThat(TextSummary.of(result).brief().replaceAll("\\s+", " "))
-        .containsOnlyOnce("became slower");
+    assertThat(TextSummary.of(result).brief()).doesNotContain("Warning");
   }
 
   @Test

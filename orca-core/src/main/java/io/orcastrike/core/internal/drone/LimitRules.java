@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks a run against a drone's {@link DroneLimits}. */
 public final class LimitRules {
@@ -24,13 +25,18 @@ public final class LimitRules {
 
   /** Returns all limits that the plan, with its overrides, would violate. */
   static List<String> violations(DroneLimits limits, RunPlan plan) {
-    return violations(limits, Demand.of(plan));
+    return violations(limits, Demand.of(plan), plan.plan().targets().stream());
   }
 
   /** Returns the limits that a run would violate. */
   static List<String> violations(DroneLimits limits, Demand demand) {
+    return violations(limits, demand, demand.targets().stream().map(Target::of));
+  }
+
+  private static List<String> violations(
+      DroneLimits limits, Demand demand, Stream<Target> targets) {
     List<String> violations = new ArrayList<>();
-    checkTargets(limits, demand, violations);
+    checkTargets(limits, demand, targets, violations);
     checkRate(limits, demand, violations);
     checkUsers(limits, demand, violations);
     Duration duration = Duration.ofNanos(demand.durationNanos());
@@ -45,7 +51,8 @@ public final class LimitRules {
     return violations;
   }
 
-  private static void checkTargets(DroneLimits limits, Demand demand, List<String> violations) {
+  private static void checkTargets(
+      DroneLimits limits, Demand demand, Stream<Target> targets, List<String> violations) {
     if (limits.targets().isEmpty()) {
       return;
     }
@@ -54,11 +61,7 @@ public final class LimitRules {
           "the plan declares no targets, but the drone restricts them; add .target(\"https://…\")"
               + " to the plan");
     }
-    List<Target> others =
-        demand.targets().stream()
-            .map(Target::of)
-            .filter(target -> !limits.permits(target))
-            .toList();
+    List<Target> others = targets.filter(target -> !limits.permits(target)).toList();
     if (!others.isEmpty()) {
       String named =
           others.stream().limit(MAX_NAMED).map(Target::toString).collect(Collectors.joining(", "));

@@ -29,19 +29,22 @@ public record Demand(
 
   /** Validates the targets. */
   public Demand {
+    if (targets.size() > MAX_OFFERED_TARGETS) {
+      throw new IllegalArgumentException(
+          "targets must be at most " + MAX_OFFERED_TARGETS + ", was " + targets.size());
+    }
     targets = targets.stream().map(Target::of).map(Target::toString).toList();
   }
 
-  /** Returns the demand of a plan, with its overrides. */
+  /** Returns the demand of a plan, with its overrides. It omits the targets. */
   public static Demand of(RunPlan plan) {
-    List<String> targets = plan.plan().targets().stream().map(Target::toString).toList();
     return new Demand(
         plan.hasArrivals(),
         plan.highestRate(),
         plan.maxUsers(),
         plan.duration().toNanos(),
-        targets.isEmpty(),
-        targets);
+        plan.plan().targets().isEmpty(),
+        List.of());
   }
 
   /**
@@ -57,6 +60,10 @@ public record Demand(
         load.users,
         load.durationNanos,
         whole.lacksTargets,
-        whole.targets.stream().filter(hasSecret.negate()).limit(MAX_OFFERED_TARGETS).toList());
+        plan.plan().targets().stream()
+            .map(Target::toString)
+            .filter(hasSecret.negate())
+            .limit(MAX_OFFERED_TARGETS)
+            .toList());
   }
 }
