@@ -551,7 +551,8 @@ public final class Orca {
      *
      * @throws TestNotFoundException if there is no such test
      * @throws IllegalStateException if the test's code takes more than 30 s, or this thread is
-     *     interrupted meanwhile. The test's thread is then interrupted.
+     *     interrupted meanwhile. The test's thread is then interrupted. Also if four such
+     *     threads of this test are still running.
      */
     @Experimental
     public TestDescription describe() throws TestNotFoundException {

@@ -41,7 +41,7 @@ public final class SecretMask implements UnaryOperator<String> {
   private static final int MIN_LENGTH = 6;
 
   /** A secret that can be part of a host name, and is too long to match unrelated text. */
-  private static final Pattern IN_HOST = Pattern.compile("[A-Za-z0-9.-]{" + MIN_LENGTH + ",}");
+  private static final Pattern IN_HOST = Pattern.compile("[A-Za-z0-9_.-]{" + MIN_LENGTH + ",}");
 
   /** When the remembered texts exceed this many characters, they are forgotten. */
   private static final int MAX_REMEMBERED = 250_000;

@@ -31,6 +31,7 @@ import java.util.function.Function;
  */
 public final class DescribedTests {
   static final int MAX_KEPT = 16;
+  static final int MAX_OVERDUE = 4;
 
   /** Those that are not in use, the most recently used last. Guarded by this. */
   private final List<Kept> idle = new ArrayList<>();
@@ -62,7 +63,7 @@ public final class DescribedTests {
    * Applies a function to a new instance of a test, and to its parameters. Runs test code.
    *
    * @param isOverdue tells whether the caller has stopped waiting; the test is then not kept
-   * @throws IllegalStateException if the same call is still running, and overdue
+   * @throws IllegalStateException if too many calls of this test are overdue, and still running
    */
   public <T> T use(
       TestBundle found,
@@ -83,10 +84,15 @@ public final class DescribedTests {
 
   /** A thread that ignores its interrupt stays, so repeating its call would add one each time. */
   private synchronized Call begin(Key key, BooleanSupplier isOverdue) {
-    if (calls.stream().anyMatch(each -> each.key.equals(key) && each.isOverdue.getAsBoolean())) {
+    long overdue =
+        calls.stream()
+            .filter(each -> each.key.address().equals(key.address()))
+            .filter(each -> each.isOverdue.getAsBoolean())
+            .count();
+    if (overdue >= MAX_OVERDUE) {
       throw new IllegalStateException(
-          "cannot describe %s: an earlier description ran out of time, and is still running"
-              .formatted(key.address()));
+          "cannot describe %s: %s earlier descriptions ran out of time, and are still running"
+              .formatted(key.address(), overdue));
     }
     Call call = new Call(key, generation, isOverdue);
     calls.add(call);

@@ -69,6 +69,7 @@ class SecretMaskTest {
   @Test
   void masksSecretInAHostNameInLowerCase() {
     assertThat(masked("Zebra77Key", "zebra77key.example:443")).isEqualTo("***.example:443");
+    assertThat(masked("Zebra77_Key", "zebra77_key.example:443")).isEqualTo("***.example:443");
   }
 
   @Test

@@ -87,23 +87,32 @@ class DescribedTestsTest {
   }
 
   @Test
-  void neitherRepeatsNorKeepsACallThatIsOverdue() throws Exception {
+  void boundsOverdueCallsWhateverTheirParametersAndKeepsNone() throws Exception {
     TestBundle shop = shop("");
+    List<LoadedBundle> late = new ArrayList<>();
 
-    LoadedBundle late =
-        tests.use(
-            shop,
-            Map.of(),
-            name -> Optional.empty(),
-            () -> true,
-            (loaded, given) -> {
-              assertThatThrownBy(() -> use(shop, (again, same) -> again))
-                  .hasMessageEndingWith("is still running");
-              return loaded;
-            });
+    assertThatThrownBy(() -> hangAgainAndAgain(shop, late))
+        .hasMessageEndingWith("4 earlier descriptions ran out of time, and are still running");
 
-    assertThat(isOpen(late)).isFalse();
+    assertThat(late).hasSize(DescribedTests.MAX_OVERDUE).noneMatch(DescribedTestsTest::isOpen);
     assertThat(isOpen(use(shop, (loaded, given) -> loaded))).isTrue();
+  }
+
+  /** Begins each call, with other parameters, while the earlier ones are overdue. */
+  private Object hangAgainAndAgain(TestBundle test, List<LoadedBundle> late) {
+    try {
+      return tests.use(
+          test,
+          Map.of("users", Integer.toString(late.size())),
+          name -> Optional.empty(),
+          () -> true,
+          (loaded, given) -> {
+            late.add(loaded);
+            return late.size() > DescribedTests.MAX_OVERDUE ? late : hangAgainAndAgain(test, late);
+          });
+    } catch (TestNotFoundException e) {
+      throw new AssertionError(e);
+    }
   }
 
   @Test
