@@ -35,7 +35,7 @@ public interface Profile {
    * Returns the five places with the most threads in the slow seconds, the fullest first; none if
    * the run was not slow. Unlike the stacks, they include the busy threads of pools.
    */
-  List<Place> places();
+  List<CodePlace> places();
 
   /**
    * Returns at most 200 stacks, the most frequent first. If there were more, the last one has no
@@ -57,7 +57,7 @@ public interface Profile {
    * @param fastThreads the same for the fast seconds; 0 if those have no dumps
    */
   @Experimental
-  record Place(
+  record CodePlace(
       String label,
       Optional<String> pool,
       String activity,

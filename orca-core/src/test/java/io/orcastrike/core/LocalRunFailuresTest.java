@@ -11,7 +11,7 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ReportedFault;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -133,7 +133,7 @@ class LocalRunFailuresTest {
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(warnings(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .hasSize(3)
         .anySatisfy(text -> assertThat(text).startsWith("tearDown failed: AssertionError: target"))
         .anySatisfy(
@@ -283,7 +283,7 @@ class LocalRunFailuresTest {
   void listsAWarningOfSeveralDronesOnce() throws Exception {
     Script script = new Script().prepare(drone -> ClientContext.of(drone).warn("no cache"));
     assertThat(warnings(script.run().drones(5).start().await()))
-        .map(ToldFault::text)
+        .map(ReportedFault::text)
         .filteredOn(text -> text.contains("no cache"))
         .containsExactly("drone-1, drone-2, drone-3 and 2 more drones: no cache");
   }

@@ -23,7 +23,7 @@ import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
-import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ReportedFault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,7 +151,7 @@ class LocalRunTest {
     RunReport report =
         script.run().parameter("asked in prepare", "1").parameter("raet", "2").start().await();
     assertThat(warnings(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly("parameter \"raet\" is not used; the test reads only [asked in prepare]");
   }
 
@@ -312,7 +312,7 @@ class LocalRunTest {
     assertThat(report.drones().getFirst().results()).containsKey("session");
     assertThat(report.setup().get("login")).startsWith("as ").doesNotContain("sesame");
     assertThat(warnings(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .anyMatch(warning -> warning.contains("still open"));
     assertThat(report.toString()).doesNotContain("sesame").doesNotContain("-open-");
   }

@@ -2,8 +2,8 @@ package io.orcastrike.core;
 
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,14 +12,14 @@ public final class ReportFaults {
   private ReportFaults() {}
 
   /** Returns the reasons, and then the {@link #warnings}. */
-  public static List<ToldFault> notices(RunReport report) {
-    return Stream.concat(new ToldFaults(report).reasons().stream(), warnings(report).stream())
+  public static List<ReportedFault> notices(RunReport report) {
+    return Stream.concat(new ReportedFaults(report).reasons().stream(), warnings(report).stream())
         .toList();
   }
 
   /** Returns the warnings, apart from those that the machine was busy. */
-  public static List<ToldFault> warnings(RunReport report) {
-    return new ToldFaults(report)
+  public static List<ReportedFault> warnings(RunReport report) {
+    return new ReportedFaults(report)
         .warnings().stream()
             .filter(
                 each ->

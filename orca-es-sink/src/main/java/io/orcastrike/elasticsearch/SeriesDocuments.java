@@ -33,7 +33,7 @@ final class SeriesDocuments {
     this.identity = List.of(identity);
   }
 
-  private record Place(boolean warmUp, String scenario, String parent, String step) {}
+  private record DocumentKey(boolean warmUp, String scenario, String parent, String step) {}
 
   List<Document> of(Stats measured, Stats warmUp) {
     List<Document> all = new ArrayList<>();
@@ -45,7 +45,7 @@ final class SeriesDocuments {
   private void addParts(
       List<Document> all, boolean warmUp, String scenario, String parent, Stats within) {
     for (Stats node : within.children()) {
-      Place place = new Place(warmUp, scenario, parent, node.name());
+      DocumentKey place = new DocumentKey(warmUp, scenario, parent, node.name());
       for (IterationOutcome outcome : IterationOutcome.values()) {
         outcome(place, node, outcome).ifPresent(all::add);
       }
@@ -59,7 +59,7 @@ final class SeriesDocuments {
     }
   }
 
-  private Optional<Document> outcome(Place place, Stats node, IterationOutcome outcome) {
+  private Optional<Document> outcome(DocumentKey place, Stats node, IterationOutcome outcome) {
     record Ended(long count, Distribution times, String eventOutcome) {}
     Ended ended =
         switch (outcome) {
@@ -89,13 +89,13 @@ final class SeriesDocuments {
     return Optional.of(end(body, place, kind, outcome.name()));
   }
 
-  private Document status(Place place, String status, long count) {
+  private Document status(DocumentKey place, String status, long count) {
     DocumentBuilder body =
         common.copy().put(Fields.RESPONSES_STATUS, status).put(Fields.RESPONSES_COUNT, count);
     return end(body, place, "status", status);
   }
 
-  private Document bytes(Place place, Stats request) {
+  private Document bytes(DocumentKey place, Stats request) {
     DocumentBuilder body =
         common
             .copy()
@@ -104,7 +104,7 @@ final class SeriesDocuments {
     return end(body, place, "bytes", "");
   }
 
-  private Document end(DocumentBuilder body, Place place, String kind, String detail) {
+  private Document end(DocumentBuilder body, DocumentKey place, String kind, String detail) {
     body.put(Fields.SCENARIO, place.scenario)
         .put(Fields.SERIES_KIND, kind)
         .put(Fields.WARM_UP, place.warmUp);

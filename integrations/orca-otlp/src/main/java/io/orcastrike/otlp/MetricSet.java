@@ -17,7 +17,7 @@ import io.opentelemetry.sdk.resources.Resource;
 import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.core.internal.export.Increase;
 import io.orcastrike.core.internal.export.MetricWriter;
-import io.orcastrike.otlp.Baseline.Series;
+import io.orcastrike.otlp.LastPush.Series;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunInfo;
@@ -49,8 +49,8 @@ final class MetricSet implements MetricWriter {
       new LinkedHashMap<>();
   private final InstrumentationScopeInfo scope;
   private final Attributes run;
-  private final Baseline previous;
-  private final Baseline current;
+  private final LastPush previous;
+  private final LastPush current;
   private final boolean delta;
   private final long start;
   private final long end;
@@ -62,13 +62,13 @@ final class MetricSet implements MetricWriter {
    * @param previous the last push that the collector accepted
    * @param delta whether sums and histograms cover only the time since then
    */
-  MetricSet(RunInfo info, Duration elapsed, Baseline previous, boolean delta) {
+  MetricSet(RunInfo info, Duration elapsed, LastPush previous, boolean delta) {
     this.scope =
         InstrumentationScopeInfo.builder("io.orcastrike").setVersion(info.orcaVersion()).build();
     // Not every receiver turns the resource's attributes into labels.
     this.run = Attributes.builder().put("plan", info.plan()).put("run.id", info.runId()).build();
     this.previous = previous;
-    this.current = new Baseline(elapsed, new HashMap<>(), new HashMap<>(), new HashMap<>());
+    this.current = new LastPush(elapsed, new HashMap<>(), new HashMap<>(), new HashMap<>());
     this.delta = delta;
     long loadStart = ChronoUnit.NANOS.between(Instant.EPOCH, info.startedAt());
     this.start = loadStart + (delta ? previous.elapsed().toNanos() : 0);
@@ -76,7 +76,7 @@ final class MetricSet implements MetricWriter {
   }
 
   /** Returns the totals that were written. */
-  Baseline baseline() {
+  LastPush baseline() {
     return current;
   }
 

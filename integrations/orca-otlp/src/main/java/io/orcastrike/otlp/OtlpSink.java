@@ -50,7 +50,7 @@ public final class OtlpSink implements ResultSink {
   private final Set<String> pushedThresholds = new HashSet<>();
   private @Nullable RunInfo info;
   private Duration lastAttempt = Duration.ZERO;
-  private Baseline accepted = Baseline.START;
+  private LastPush accepted = LastPush.START;
 
   private OtlpSink(Builder builder) {
     this.collector =

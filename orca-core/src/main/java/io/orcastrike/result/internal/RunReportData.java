@@ -31,8 +31,8 @@ import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.WorkloadResult;
 import io.orcastrike.result.internal.wording.AnswerWording;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
@@ -137,13 +137,13 @@ public record RunReportData(
   @Override
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public List<String> reasons() {
-    return new ToldFaults(this).reasons().stream().map(ToldFault::toString).toList();
+    return new ReportedFaults(this).reasons().stream().map(ReportedFault::toString).toList();
   }
 
   @Override
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public List<String> warnings() {
-    return new ToldFaults(this).warnings().stream().map(ToldFault::toString).toList();
+    return new ReportedFaults(this).warnings().stream().map(ReportedFault::toString).toList();
   }
 
   @Override

@@ -13,7 +13,7 @@ import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.wording.MetricWords;
 import io.orcastrike.result.internal.wording.ThresholdWording;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -138,7 +138,7 @@ public record ThresholdResultData(
 
   @Override
   public String observedText() {
-    return new ThresholdWords(this).observed();
+    return new ThresholdLabels(this).observed();
   }
 
   /** Returns a builder that begins with the values of another. */

@@ -23,8 +23,8 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -153,7 +153,7 @@ class LedgerRunTest {
     assertThat(orders.resent().orElseThrow()).isEqualTo(6);
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(report))
-        .extracting(ToldFault::part)
+        .extracting(ReportedFault::part)
         .containsExactly(Part.LIMIT, Part.LIMIT, Part.LIMIT);
     assertThat(report.reasons().getFirst())
         .containsPattern("^the number of lost writes of \"orders\" was 6[,:] ")
@@ -224,7 +224,7 @@ class LedgerRunTest {
     assertThat(report.ledgers().getFirst().lost()).isEmpty();
     assertThat(report.thresholds().getLast().observedText()).isEqualTo("unknown");
     assertThat(notices(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .singleElement()
         .asString()
         .contains("the reader failed: IOException: connection reset");
@@ -244,7 +244,7 @@ class LedgerRunTest {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.ledgers().getFirst().lost().orElseThrow().count()).isZero();
     assertThat(notices(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly("lost writes of \"orders\" has no data: no write was acknowledged");
   }
 
@@ -302,7 +302,7 @@ class LedgerRunTest {
     assertThat(script.calls()).endsWith("cleanup", "read", "check t1", "tearDown");
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .singleElement()
         .asString()
         .startsWith("the final check \"stock >= 0\" failed: AssertionError: [stock]")

@@ -28,8 +28,8 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -124,7 +124,7 @@ class MistakesTest {
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(notices(report))
         .isEqualTo(warnings(report))
-        .map(ToldFault::text)
+        .map(ReportedFault::text)
         .containsExactly(text);
     assertThat(DebugRun.of(run).warnings()).containsExactly(text);
   }
@@ -152,7 +152,7 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(notices(report)).map(ToldFault::text).containsExactly(unrecorded("step \"pay\""));
+    assertThat(notices(report)).map(ReportedFault::text).containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test
@@ -167,7 +167,7 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(notices(report)).map(ToldFault::text).containsExactly(unrecorded("step \"pay\""));
+    assertThat(notices(report)).map(ReportedFault::text).containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test
@@ -212,7 +212,7 @@ class MistakesTest {
         .asString()
         .endsWith(": check \"has items\" failed 7 of 12 times");
     assertThat(warnings(report))
-        .extracting(ToldFault::part, ToldFault::toString)
+        .extracting(ReportedFault::part, ReportedFault::toString)
         .containsExactly(tuple(Part.WARNING, noStep));
     assertThat(DebugRun.of(run).warnings()).containsExactly(noStep);
   }

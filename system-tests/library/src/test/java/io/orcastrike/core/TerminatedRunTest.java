@@ -8,7 +8,7 @@ import io.orcastrike.core.internal.leader.NotedRecordSink;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ReportedFault;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -87,7 +87,7 @@ class TerminatedRunTest {
     RunReport report = terminate(script.run().probe(probe).start());
 
     assertThat(warnings(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .singleElement()
         .asString()
         .endsWith("had not started when the run was stopped");

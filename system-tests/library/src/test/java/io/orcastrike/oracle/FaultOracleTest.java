@@ -16,8 +16,8 @@ import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -118,12 +118,12 @@ class FaultOracleTest {
     RunReport report = drawn.run.run(drawn.plan.build(), seed % 3 == 0 ? 1 : 3);
 
     Oracle log = Oracle.read(logs, Instant.EPOCH, 0, drawn.loads);
-    List<ToldFault> notices =
+    List<ReportedFault> notices =
         Stream.concat(
-                new ToldFaults(report).reasons().stream(),
-                new ToldFaults(report).warnings().stream())
+                new ReportedFaults(report).reasons().stream(),
+                new ReportedFaults(report).warnings().stream())
             .toList();
-    assertThat(notices).flatMap(ToldFault::faults).isNotEmpty();
+    assertThat(notices).flatMap(ReportedFault::faults).isNotEmpty();
     notices.forEach(each -> checkFaults(drawn, log, each.faults(), each.text()));
     report.thresholds().forEach(each -> checkFaults(drawn, log, each.faults(), each.explanation()));
     for (Rule rule : RULES) {
@@ -167,7 +167,7 @@ class FaultOracleTest {
   }
 
   private static void checkObserved(
-      Rule rule, ThresholdResult result, Oracle log, List<ToldFault> notices) {
+      Rule rule, ThresholdResult result, Oracle log, List<ReportedFault> notices) {
     Oracle period = log;
     String shown = " was " + result.observedText();
     if (result.windowEnd().isPresent()) {
@@ -177,7 +177,7 @@ class FaultOracleTest {
       shown = " (worst %s s)".formatted(WINDOW) + shown;
     }
     check(shown, result.observed(), rule.figure.apply(period));
-    for (ToldFault notice : notices) {
+    for (ReportedFault notice : notices) {
       if (notice.fault().equals(new Fault.ThresholdNotPassed(result))
           && result.observed().isPresent()) {
         assertThat(notice.toString()).contains(result.description() + shown);

@@ -13,7 +13,7 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.Limits;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -264,7 +264,7 @@ public final class RunComparer {
   /** Tells whether the later run failed on a threshold that the earlier run passed. */
   private static boolean breaksThreshold(RunReport before, RunReport after) {
     return after.verdict() == Verdict.FAILED
-        && after.thresholds().stream().anyMatch(is -> Limits.formerPass(before, is).isPresent());
+        && after.thresholds().stream().anyMatch(is -> ThresholdResults.formerPass(before, is).isPresent());
   }
 
   /** Returns the reasons to doubt a run's results. */

@@ -7,7 +7,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.wording.Limits;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.List;
 
 /** Every limit of a run, including the defaults that passed. */
@@ -25,7 +25,7 @@ final class LimitsSection {
     TextList.write(
         html,
         report.thresholds().stream()
-            .flatMap(Limits::byRequest)
+            .flatMap(ThresholdResults::byRequest)
             .filter(each -> !each.explanation().isEmpty())
             .map(each -> each.description() + ": " + each.explanation())
             .toList());

@@ -11,8 +11,8 @@ import io.orcastrike.report.internal.chart.SvgChart;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.wording.Limits;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdResults;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -35,14 +35,14 @@ record TrialChart(LoadScale scale, ThresholdResult limit, List<Point> points) {
     for (Trial trial : search.capacity().trials()) {
       figures
           .decidingIn(trial)
-          .map(Limits::worst)
+          .map(ThresholdResults::worst)
           .filter(it -> it.observed().isPresent())
           .map(
               it ->
                   new Point(
                       scale.inUnit(trial.load()),
                       it.observed().getAsDouble(),
-                      new ThresholdWords(it).figure(),
+                      new ThresholdLabels(it).figure(),
                       trial.outcome() == Outcome.PASSED))
           .ifPresent(points::add);
     }
@@ -60,7 +60,7 @@ record TrialChart(LoadScale scale, ThresholdResult limit, List<Point> points) {
         .formatted(
             figures.size() == 1
                 ? figures.getFirst()
-                : "the worst " + new ThresholdWords(limit).figure(),
+                : "the worst " + new ThresholdLabels(limit).figure(),
             isTime() ? " in ms" : "",
             scale.unit());
   }
@@ -77,7 +77,7 @@ record TrialChart(LoadScale scale, ThresholdResult limit, List<Point> points) {
     double min = Arrays.stream(values).reduce(bound, Math::min);
     double max = Arrays.stream(values).reduce(bound, Math::max);
     Axis x = Axis.upTo(1.05 * Math.max(planned, points.getLast().load));
-    ThresholdWords words = new ThresholdWords(limit);
+    ThresholdLabels words = new ThresholdLabels(limit);
     Axis y = isTime() ? Axis.latency(min, max) : Axis.upTo(max).labelled(words::value);
     SvgChart chart =
         new SvgChart(title(), x, y, SvgChart.NARROW, 280)

@@ -2,7 +2,7 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Profile.Frame;
-import io.orcastrike.result.Profile.Place;
+import io.orcastrike.result.Profile.CodePlace;
 import io.orcastrike.result.Profile.Stack;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric.Kind;
@@ -60,11 +60,11 @@ final class ProfiledRun {
 
   private static final Optional<String> NONE = Optional.empty();
   private static final String HOLDER = "Billing.reserve (line 88)";
-  private static final List<Place> PLACES =
+  private static final List<CodePlace> PLACES =
       List.of(
-          new Place("Orders.place (line 40)", NONE, POOL, NONE, Optional.of(HOLDER), 23, 0),
-          new Place(HOLDER, NONE, DATABASE, NONE, NONE, 9.5, 0.35),
-          new Place(
+          new CodePlace("Orders.place (line 40)", NONE, POOL, NONE, Optional.of(HOLDER), 23, 0),
+          new CodePlace(HOLDER, NONE, DATABASE, NONE, NONE, 9.5, 0.35),
+          new CodePlace(
               "Mail.send (line 7)",
               Optional.of("<mail>"),
               "using the CPU",
@@ -76,7 +76,7 @@ final class ProfiledRun {
   private ProfiledRun() {}
 
   static Profile profile(String source, int slowDumps, List<Stack> stacks) {
-    List<Place> places = slowDumps == 0 ? List.of() : PLACES;
+    List<CodePlace> places = slowDumps == 0 ? List.of() : PLACES;
     return new ProfileData(source, slowDumps, 170, 0.003, Duration.ofMillis(12), places, stacks);
   }
 

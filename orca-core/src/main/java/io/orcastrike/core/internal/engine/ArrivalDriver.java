@@ -4,7 +4,7 @@ import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
-import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
+import io.orcastrike.core.internal.recorder.WorkloadRecorder.DropReason;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
@@ -139,7 +139,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
         return;
       }
       cursor.advance();
-      drop(run.isWarmUp(due), due, Cause.LIMIT);
+      drop(run.isWarmUp(due), due, DropReason.LIMIT);
     }
   }
 
@@ -148,13 +148,13 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     long now = run.clock().nanos();
     boolean backlog = queues && slots.availablePermits() == 0;
     if (due < begun - MAX_DELAY_NANOS) {
-      drop(warm, due, Cause.LATE);
+      drop(warm, due, DropReason.LATE);
     } else if (!backlog && now - slotFree(due) > MAX_DELAY_NANOS) {
-      drop(warm, due, Cause.GENERATOR);
+      drop(warm, due, DropReason.GENERATOR);
     } else if (backlog ? waitForSlot() : !isAtDefaultLimit() && slots.tryAcquire()) {
       launch(number, due, slotFree(due));
     } else {
-      drop(warm, due, Cause.LIMIT);
+      drop(warm, due, DropReason.LIMIT);
     }
   }
 
@@ -169,7 +169,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     return queues ? Math.max(due, slotFreed) : due;
   }
 
-  private void drop(boolean warm, long due, Cause cause) {
+  private void drop(boolean warm, long due, DropReason cause) {
     settle(warm, due);
     run.counts().dropped(warm, cause, run.clock().nanos(), 1);
   }

@@ -11,7 +11,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.CustomValuesData;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -63,7 +63,7 @@ public final class CommonMetrics {
         "verdict.warnings",
         Map.of(),
         (double)
-            new ToldFaults(report)
+            new ReportedFaults(report)
                 .warnings().stream()
                     .filter(each -> each.fault() instanceof Fault.DefaultExceeded)
                     .count());

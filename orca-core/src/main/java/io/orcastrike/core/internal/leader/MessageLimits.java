@@ -207,7 +207,7 @@ final class MessageLimits {
     names.requireScenario(journey.workload(), journey.scenario());
     int steps = journey.steps().size();
     rule(steps <= StepOrder.MAX_PLACES, "steps of a journey", StepOrder.MAX_PLACES, steps);
-    for (StepOrder.Place place : journey.steps()) {
+    for (StepOrder.NestedStep place : journey.steps()) {
       text("step name", place.parent(), MAX_NAME_LENGTH);
       text("step name", place.step(), MAX_NAME_LENGTH);
     }

@@ -12,17 +12,17 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Sorts results by the order of the scenarios in the plan. */
-record PlanOrder(List<Place> places, Comparator<SeriesKey> withinScenario) {
-  record Place(String workload, String scenario) {}
+record PlanOrder(List<Position> positions, Comparator<SeriesKey> withinScenario) {
+  record Position(String workload, String scenario) {}
 
   static PlanOrder of(Plan plan, Comparator<SeriesKey> withinScenario) {
-    List<Place> places = new ArrayList<>();
+    List<Position> positions = new ArrayList<>();
     for (Workload workload : Inspection.workloads(plan)) {
       for (WeightedScenario scenario : workload.scenarios()) {
-        places.add(new Place(workload.name(), scenario.name()));
+        positions.add(new Position(workload.name(), scenario.name()));
       }
     }
-    return new PlanOrder(places, withinScenario);
+    return new PlanOrder(positions, withinScenario);
   }
 
   List<SeriesStats> series(List<SeriesStats> series) {
@@ -34,12 +34,12 @@ record PlanOrder(List<Place> places, Comparator<SeriesKey> withinScenario) {
   }
 
   private int placeOf(SeriesKey key) {
-    return places.indexOf(new Place(key.workload(), key.scenario()));
+    return positions.indexOf(new Position(key.workload(), key.scenario()));
   }
 
   /** Sorts checks, keeping their order within a scenario. */
   List<CheckResult> checks(List<CheckResult> checks) {
-    List<String> scenarios = places.stream().map(Place::scenario).toList();
+    List<String> scenarios = positions.stream().map(Position::scenario).toList();
     return checks.stream()
         .sorted(Comparator.comparingInt(each -> scenarios.indexOf(each.scenario())))
         .toList();

@@ -101,7 +101,7 @@ public record MetricsSnapshot(
   public record LongestSuccess(String workload, String scenario, long micros) {}
 
   /** The steps of a scenario, in the order in which it makes them. */
-  public record Journey(String workload, String scenario, List<StepOrder.Place> steps) {
+  public record Journey(String workload, String scenario, List<StepOrder.NestedStep> steps) {
     /** Copies the steps. */
     public Journey {
       steps = List.copyOf(steps);

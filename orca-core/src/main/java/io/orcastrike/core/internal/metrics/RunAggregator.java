@@ -187,7 +187,7 @@ public final class RunAggregator {
 
   /** Orders the series of one scenario: iterations, the steps of its journey, unnamed requests. */
   public Comparator<SeriesKey> journeyOrder() {
-    Map<List<String>, Map<StepOrder.Place, Integer>> positions = new HashMap<>();
+    Map<List<String>, Map<StepOrder.NestedStep, Integer>> positions = new HashMap<>();
     journeys.forEach((scenario, order) -> positions.put(scenario, order.positions()));
     return Comparator.comparingInt(
         key -> {
@@ -196,7 +196,7 @@ public final class RunAggregator {
           }
           return positions
               .getOrDefault(List.of(key.workload(), key.scenario()), Map.of())
-              .getOrDefault(new StepOrder.Place(key.parent(), key.step()), Integer.MAX_VALUE);
+              .getOrDefault(new StepOrder.NestedStep(key.parent(), key.step()), Integer.MAX_VALUE);
         });
   }
 

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
  */
 public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Point>> points) {
   /** A node within its scenario. */
-  private record Place(Kind kind, String parent, String name) {
-    static Place of(SeriesKey key) {
+  private record NodeKey(Kind kind, String parent, String name) {
+    static NodeKey of(SeriesKey key) {
       Kind kind =
           switch (key.kind()) {
             case ITERATION -> Kind.ITERATIONS;
@@ -36,11 +36,11 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
             case GROUP -> Kind.GROUP;
             case PHASE -> Kind.PHASE;
           };
-      return new Place(kind, key.parent(), key.step());
+      return new NodeKey(kind, key.parent(), key.step());
     }
 
     /** Tells whether this belongs directly below a node. A phase may also be that of a group. */
-    boolean isIn(Place other) {
+    boolean isIn(NodeKey other) {
       return !parent.isEmpty()
           && parent.equals(other.name)
           && (other.kind == Kind.GROUP || (other.kind == Kind.REQUEST && kind == Kind.PHASE));
@@ -48,7 +48,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
   }
 
   /** The figures of one series. */
-  private record Leaf(String workload, Place place, Stats figures) {}
+  private record Leaf(String workload, NodeKey place, Stats figures) {}
 
   /** Creates a tree without points. */
   public StatsTree(List<SeriesStats> series) {
@@ -107,7 +107,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
                 .build();
         scenarios
             .computeIfAbsent(key.scenario(), first -> new ArrayList<>())
-            .add(new Leaf(period.getFirst().workload(), Place.of(key), leaf));
+            .add(new Leaf(period.getFirst().workload(), NodeKey.of(key), leaf));
       }
     }
     return StatsData.run(
@@ -118,7 +118,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
 
   /** Only a scenario that workloads share needs a tree for each of them. */
   private static Stats scenario(String name, List<Leaf> leaves) {
-    Map<Place, List<Stats>> places = new LinkedHashMap<>();
+    Map<NodeKey, List<Stats>> places = new LinkedHashMap<>();
     leaves.forEach(
         leaf -> places.computeIfAbsent(leaf.place, first -> new ArrayList<>()).add(leaf.figures));
     Map<String, List<Leaf>> workloads =
@@ -157,23 +157,23 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
     /** Deeper groups begin anew at the top, since the readers of a tree are recursive. */
     private static final int MAX_DEPTH = 100;
 
-    private final Map<Place, List<Stats>> left;
-    private final Map<String, List<Place>> byParent;
+    private final Map<NodeKey, List<Stats>> left;
+    private final Map<String, List<NodeKey>> byParent;
 
     /** Takes the figures of each place. The map is emptied. */
-    Nesting(Map<Place, List<Stats>> places) {
+    Nesting(Map<NodeKey, List<Stats>> places) {
       left = places;
-      byParent = places.keySet().stream().collect(Collectors.groupingBy(Place::parent));
+      byParent = places.keySet().stream().collect(Collectors.groupingBy(NodeKey::parent));
     }
 
     /** Returns the parts of the scenario. A step whose parent has not ended gets an empty one. */
     List<Stats> parts() {
       List<Stats> parts = take("", place -> true, 0);
       while (!left.isEmpty()) {
-        for (Place orphan : outermost()) {
+        for (NodeKey orphan : outermost()) {
           if (left.containsKey(orphan)) {
             Kind kind = orphan.kind == Kind.PHASE ? Kind.REQUEST : Kind.GROUP;
-            parts.add(node(new Place(kind, "", orphan.parent), List.of(), 0));
+            parts.add(node(new NodeKey(kind, "", orphan.parent), List.of(), 0));
           }
         }
       }
@@ -181,10 +181,10 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
     }
 
     /** Returns the places whose parent is not among those left, or any if they form a circle. */
-    private List<Place> outermost() {
-      Map<String, List<Place>> byName =
-          left.keySet().stream().collect(Collectors.groupingBy(Place::name));
-      List<Place> outermost =
+    private List<NodeKey> outermost() {
+      Map<String, List<NodeKey>> byName =
+          left.keySet().stream().collect(Collectors.groupingBy(NodeKey::name));
+      List<NodeKey> outermost =
           left.keySet().stream()
               .filter(
                   place ->
@@ -194,9 +194,9 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
     }
 
     /** A series names only its parent, so a group that is used in two places has its steps once. */
-    private List<Stats> take(String parent, Predicate<Place> selected, int depth) {
-      Map<Place, List<Stats>> taken = new LinkedHashMap<>();
-      for (Place place : byParent.getOrDefault(parent, List.of())) {
+    private List<Stats> take(String parent, Predicate<NodeKey> selected, int depth) {
+      Map<NodeKey, List<Stats>> taken = new LinkedHashMap<>();
+      for (NodeKey place : byParent.getOrDefault(parent, List.of())) {
         if (left.containsKey(place) && selected.test(place)) {
           taken.put(place, left.remove(place));
         }
@@ -206,8 +206,8 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
       return nodes;
     }
 
-    private Stats node(Place place, List<Stats> leaves, int depth) {
-      Predicate<Place> isChild = other -> depth < MAX_DEPTH && other.isIn(place);
+    private Stats node(NodeKey place, List<Stats> leaves, int depth) {
+      Predicate<NodeKey> isChild = other -> depth < MAX_DEPTH && other.isIn(place);
       // Steps first, so that a request gets its phases before a group of the same name does.
       List<Stats> children =
           take(place.name, isChild.and(other -> other.kind != Kind.PHASE), depth + 1);

@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
-import io.orcastrike.core.internal.metrics.StepOrder.Place;
+import io.orcastrike.core.internal.metrics.StepOrder.NestedStep;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,7 +19,7 @@ public final class StepNameLimit {
   private final Set<String> reserved;
   private final NameLimit steps;
   private final NameLimit phases;
-  private final FairQuota<Place> nested;
+  private final FairQuota<NestedStep> nested;
 
   public StepNameLimit(int max, Set<String> reserved) {
     this(max, 1, reserved);
@@ -34,17 +34,17 @@ public final class StepNameLimit {
   }
 
   /** Returns a step with "other" for a name over the limit, and outside of its group if need be. */
-  public Place step(int from, String group, String name) {
+  public NestedStep step(int from, String group, String name) {
     String admitted = steps.admit(from, name);
-    Place place = new Place(group.isEmpty() ? "" : steps.admit(from, group), admitted);
-    return group.isEmpty() || nested.admits(from, place, 1) ? place : new Place("", admitted);
+    NestedStep place = new NestedStep(group.isEmpty() ? "" : steps.admit(from, group), admitted);
+    return group.isEmpty() || nested.admits(from, place, 1) ? place : new NestedStep("", admitted);
   }
 
   /** Returns a phase with "other" for each name over the limit. */
-  public Place phase(int from, String request, String phase) {
+  public NestedStep phase(int from, String request, String phase) {
     String parent = steps.admit(from, request);
     String given = SeriesKey.nameOfPhase(request, phase);
-    return new Place(
+    return new NestedStep(
         parent,
         reserved.contains(given)
             ? given
@@ -53,7 +53,7 @@ public final class StepNameLimit {
 
   /** Returns a few names that were put under "other", or outside of their group. */
   public Stream<String> merged() {
-    return Stream.of(steps.merged(), phases.merged(), nested.firstRefused().map(Place::step))
+    return Stream.of(steps.merged(), phases.merged(), nested.firstRefused().map(NestedStep::step))
         .flatMap(names -> names);
   }
 }

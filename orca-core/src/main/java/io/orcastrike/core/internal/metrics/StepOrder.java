@@ -18,54 +18,54 @@ public final class StepOrder {
   /** Later places are left out, and come last. */
   public static final int MAX_PLACES = 1_000;
 
-  private final List<Place> places = new ArrayList<>();
-  private final Set<Place> known = new HashSet<>();
+  private final List<NestedStep> places = new ArrayList<>();
+  private final Set<NestedStep> known = new HashSet<>();
   private boolean hasChanged;
 
   /** A step within the group or request of that name; {@link SeriesKey} describes both. */
-  public record Place(String parent, String step) {}
+  public record NestedStep(String parent, String step) {}
 
   /**
    * Adds a step, unless it is known.
    *
    * @param previous null if it is the first of its iteration
    */
-  public synchronized void add(Place place, @Nullable Place previous) {
+  public synchronized void add(NestedStep place, @Nullable NestedStep previous) {
     if (admits(place)) {
       places.add(previous == null ? 0 : places.indexOf(previous) + 1, place);
     }
   }
 
   /** Adds a step at the end, unless it is known. */
-  public synchronized void addLast(Place place) {
+  public synchronized void addLast(NestedStep place) {
     if (admits(place)) {
       places.add(place);
     }
   }
 
   /** Adds the steps that a drone has seen, in its order. */
-  synchronized void addAll(List<Place> others) {
+  synchronized void addAll(List<NestedStep> others) {
     for (int i = 0; i < others.size(); i++) {
       add(others.get(i), i == 0 ? null : others.get(i - 1));
     }
   }
 
-  private boolean admits(Place place) {
+  private boolean admits(NestedStep place) {
     boolean isNew = known.size() < MAX_PLACES && known.add(place);
     hasChanged |= isNew;
     return isNew;
   }
 
   /** Returns all places if one was added since the last call, or else none. */
-  public synchronized List<Place> cut() {
-    List<Place> cut = hasChanged ? List.copyOf(places) : List.of();
+  public synchronized List<NestedStep> cut() {
+    List<NestedStep> cut = hasChanged ? List.copyOf(places) : List.of();
     hasChanged = false;
     return cut;
   }
 
   /** Returns the position of each step. */
-  synchronized Map<Place, Integer> positions() {
-    Map<Place, Integer> positions = new HashMap<>();
+  synchronized Map<NestedStep, Integer> positions() {
+    Map<NestedStep, Integer> positions = new HashMap<>();
     places.forEach(place -> positions.put(place, positions.size()));
     return positions;
   }

@@ -139,7 +139,7 @@ final class TeamNameLimit {
     if (key.kind() == SeriesKey.Kind.PHASE) {
       return limitedPhase(drone, key, times);
     }
-    StepOrder.Place place = steps.step(drone, key.parent(), key.step());
+    StepOrder.NestedStep place = steps.step(drone, key.parent(), key.step());
     SeriesKey kept = key.withStep(place.parent(), place.step());
     DroneStep step = new DroneStep(drone, kept.step());
     if (!overflowing.contains(step)
@@ -161,7 +161,7 @@ final class TeamNameLimit {
   }
 
   private SeriesKey limitedPhase(int drone, SeriesKey key, Distribution times) {
-    StepOrder.Place place = steps.phase(drone, key.parent(), key.label());
+    StepOrder.NestedStep place = steps.phase(drone, key.parent(), key.label());
     SeriesKey kept = key.withStep(place.parent(), place.step());
     Sum sum = new Sum(kept, kept.step());
     return fits(phases, drone, sum, times) && fits(distributions, drone, sum, times)

@@ -7,7 +7,7 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesKey.Kind;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.StepOrder;
-import io.orcastrike.core.internal.metrics.StepOrder.Place;
+import io.orcastrike.core.internal.metrics.StepOrder.NestedStep;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
@@ -54,9 +54,9 @@ public final class ScenarioRecorder {
   private @Nullable Unfinished unfinished;
 
   /** Stands for the iterations and the unnamed requests. */
-  private final Step whole = new Step(new Place("", ""));
+  private final Step whole = new Step(new NestedStep("", ""));
 
-  private final Step waiting = new Step(new Place("", Stats.WAITING));
+  private final Step waiting = new Step(new NestedStep("", Stats.WAITING));
 
   /** By the name of a group, the steps inside it. */
   private final Map<String, Map<String, Step>> steps = new ConcurrentHashMap<>();
@@ -66,12 +66,12 @@ public final class ScenarioRecorder {
 
   /** A step or phase within its parent, with the series that it has so far. */
   public final class Step {
-    private final Place place;
+    private final NestedStep place;
     private final SeriesRecorder[] cells = new SeriesRecorder[KINDS * OUTCOMES * 2];
 
     private final AtomicLong longestSuccess = new AtomicLong();
 
-    private Step(Place place) {
+    private Step(NestedStep place) {
       this.place = place;
     }
 
@@ -185,7 +185,7 @@ public final class ScenarioRecorder {
     if (known != null) {
       return known;
     }
-    Place place = recorder.stepNames().step(0, parent, name);
+    NestedStep place = recorder.stepNames().step(0, parent, name);
     return children(steps, place)
         .computeIfAbsent(
             place.step(),
@@ -203,9 +203,9 @@ public final class ScenarioRecorder {
     if (known != null) {
       return known;
     }
-    Place place = recorder.stepNames().phase(0, parent, name);
+    NestedStep place = recorder.stepNames().phase(0, parent, name);
     // Only names within the limits are keys, so that the maps stay bounded.
-    boolean isAsGiven = place.equals(new Place(parent, SeriesKey.nameOfPhase(parent, name)));
+    boolean isAsGiven = place.equals(new NestedStep(parent, SeriesKey.nameOfPhase(parent, name)));
     return children(phases, place)
         .computeIfAbsent(
             isAsGiven ? name : place.step(),
@@ -215,7 +215,7 @@ public final class ScenarioRecorder {
             });
   }
 
-  private static Map<String, Step> children(Map<String, Map<String, Step>> all, Place place) {
+  private static Map<String, Step> children(Map<String, Map<String, Step>> all, NestedStep place) {
     return all.computeIfAbsent(place.parent(), unused -> new ConcurrentHashMap<>());
   }
 
@@ -314,7 +314,7 @@ public final class ScenarioRecorder {
   }
 
   List<MetricsSnapshot.Journey> cutJourney() {
-    List<Place> places = order.cut();
+    List<NestedStep> places = order.cut();
     return places.isEmpty()
         ? List.of()
         : List.of(new MetricsSnapshot.Journey(workload, scenario, places));

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class WorkloadRecorder {
 
   /** Why an iteration that was due was not begun. */
-  public enum Cause {
+  public enum DropReason {
     /** Too many were in flight. */
     LIMIT,
     /** The drone was late for reasons of its own. */
@@ -44,15 +44,15 @@ public final class WorkloadRecorder {
   private static final class Counts {
     private final SecondCounter planned = new SecondCounter();
     private final SecondCounter started = new SecondCounter();
-    private final Map<Cause, SecondCounter> dropped = new EnumMap<>(Cause.class);
+    private final Map<DropReason, SecondCounter> dropped = new EnumMap<>(DropReason.class);
 
     Counts() {
-      for (Cause cause : Cause.values()) {
+      for (DropReason cause : DropReason.values()) {
         dropped.put(cause, new SecondCounter());
       }
     }
 
-    SecondCounter dropped(Cause cause) {
+    SecondCounter dropped(DropReason cause) {
       return Objects.requireNonNull(dropped.get(cause));
     }
   }
@@ -74,7 +74,7 @@ public final class WorkloadRecorder {
   }
 
   /** Counts iterations that were due and not begun. */
-  public void dropped(boolean warm, Cause cause, long nowNanos, long amount) {
+  public void dropped(boolean warm, DropReason cause, long nowNanos, long amount) {
     counts(warm).dropped(cause).add(MetricsRecorder.second(t0, nowNanos), amount);
   }
 
@@ -121,9 +121,9 @@ public final class WorkloadRecorder {
         cut(counts.planned, second, all),
         cut(counts.started, second, all),
         new IterationTotals.Dropped(
-            cut(counts.dropped(Cause.LIMIT), second, all),
-            cut(counts.dropped(Cause.GENERATOR), second, all),
-            cut(counts.dropped(Cause.LATE), second, all)));
+            cut(counts.dropped(DropReason.LIMIT), second, all),
+            cut(counts.dropped(DropReason.GENERATOR), second, all),
+            cut(counts.dropped(DropReason.LATE), second, all)));
   }
 
   private static long cut(SecondCounter counter, int second, boolean all) {

@@ -340,7 +340,7 @@ final class DefaultThresholds {
         ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
             .observed(1)
             .period(periods.of(new Stretch((int) hang.since().toSeconds(), end), false))
-            .faults(failure.timedOut() ? List.of(hang) : new Causes(run).of(threshold, reader, 1))
+            .faults(failure.timedOut() ? List.of(hang) : new ThresholdFaults(run).of(threshold, reader, 1))
             .build();
     return new Breach(threshold, result, false);
   }

@@ -57,7 +57,7 @@ final class Judgement {
     }
     if (!hasData()) {
       return builder(State.NO_DATA)
-          .faults(new Causes(run).ofNoData(threshold, criterion.of()))
+          .faults(new ThresholdFaults(run).ofNoData(threshold, criterion.of()))
           .remark(unknownName().orElseGet(Remark.NotMeasured::new))
           .build();
     }
@@ -135,7 +135,7 @@ final class Judgement {
     ThresholdResultDataBuilder result =
         builder(state).remark(unknownName().or(() -> remark(figure, state == State.PASSED)));
     if (state == State.FAILED) {
-      result.faults(new Causes(run).of(threshold, reader, figure.value()));
+      result.faults(new ThresholdFaults(run).of(threshold, reader, figure.value()));
       if (reader.failedOnlyBetweenRequests(run)) {
         result.words(Optional.of(MetricWords.betweenRequests(threshold, criterion.of())));
       }

@@ -77,7 +77,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   List<Fault> dropsAtDefaultLimit() {
     return run.plan().schedules().stream()
         .filter(each -> each.hasDefaultLimit() && run.totals(each).dropped().limit() > 0)
-        .map(new Causes(run)::ofDrops)
+        .map(new ThresholdFaults(run)::ofDrops)
         .toList();
   }
 

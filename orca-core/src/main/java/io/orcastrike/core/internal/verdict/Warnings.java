@@ -235,14 +235,14 @@ record Warnings(Measurements run) {
    * off and no iteration succeeded, unless the plan asked for that.
    */
   private List<Fault> interrupted() {
-    return Causes.sorted(
+    return ThresholdFaults.sorted(
         run.whole().unfinished().stream()
             .filter(
                 each ->
                     run.plan().schedule(each.workload()).hasArrivals()
                         || run.measured().scenario(each.scenario()).iterations().succeeded() == 0)
             .filter(each -> !isLimited(each) && !isDueToZeroGrace(each))
-            .map(new Causes(run)::ofInterrupted));
+            .map(new ThresholdFaults(run)::ofInterrupted));
   }
 
   private boolean isLimited(Unfinished cutOff) {
@@ -284,7 +284,7 @@ record Warnings(Measurements run) {
     return run.whole().checks().stream()
         .filter(check -> oftenFailed(check) && !oftenFailed(run.whole().check(check.name())))
         .filter(check -> !limited.contains(Metric.checkRate(check.name())))
-        .map(new Causes(run)::ofCheck)
+        .map(new ThresholdFaults(run)::ofCheck)
         .toList();
   }
 
@@ -332,7 +332,7 @@ record Warnings(Measurements run) {
           .filter(group -> !limited.contains(group.name()))
           .filter(group -> group.failed() >= uncaught + Measurements.MIN_CASES)
           .filter(group -> group.errorRate().orElse(0) > DefaultThresholds.MAX_ERRORS_OF_NAME)
-          .map(group -> Causes.withoutCause(run.place(scenario.name(), group.name()), group))
+          .map(group -> ThresholdFaults.withoutCause(run.place(scenario.name(), group.name()), group))
           .forEach(warnings::add);
     }
     return warnings;

@@ -13,7 +13,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,21 +28,21 @@ public final class AnswerWording {
   private final Deliveries deliveries;
   private final String plan;
   private final List<Breach> breaches;
-  private final Cause cause;
+  private final CauseWording cause;
   private final Trust trust;
-  private final ToldFaults faults;
+  private final ReportedFaults faults;
 
   /** The reasons for the verdict that are neither limits nor doubts. */
-  private final List<ToldFault> reasons;
+  private final List<ReportedFault> reasons;
 
-  private final List<ToldFault> warnings;
+  private final List<ReportedFault> warnings;
 
   /**
    * The rest of the first line.
    *
-   * @param told the reason or warning that it gives in full, if any
+   * @param inHeadline the reason or warning that it gives in full, if any
    */
-  public record Headline(String text, Optional<String> told) {
+  public record Headline(String text, Optional<String> inHeadline) {
     Headline(String text) {
       this(text, Optional.empty());
     }
@@ -53,9 +53,9 @@ public final class AnswerWording {
     this.deliveries = deliveries;
     plan = report.info().plan();
     breaches = Breach.all(report);
-    cause = new Cause(report);
+    cause = new CauseWording(report);
     trust = new Trust(report);
-    faults = new ToldFaults(report);
+    faults = new ReportedFaults(report);
     reasons = faults.reasons().stream().filter(each -> each.part() == Part.WHY).toList();
     warnings = faults.warnings().stream().filter(this::isWarning).toList();
   }
@@ -67,9 +67,9 @@ public final class AnswerWording {
     return new Answer(
         Formats.words(outcome) + (outcome == Verdict.PASSED ? qualifier(allWarnings) : ""),
         headline.text(),
-        without(headline.told(), reasonTexts()),
+        without(headline.inHeadline(), reasonTexts()),
         cause.lines(),
-        without(headline.told(), allWarnings),
+        without(headline.inHeadline(), allWarnings),
         trust.level(),
         trust.details(),
         outcome == report.verdict() ? next() : NextSteps.SOLVE_IT);
@@ -81,15 +81,15 @@ public final class AnswerWording {
   }
 
   /** Returns each text once, apart from the one that a headline gives. */
-  public static List<String> without(Optional<String> told, List<String> texts) {
-    return texts.stream().filter(text -> !told.equals(Optional.of(text))).distinct().toList();
+  public static List<String> without(Optional<String> inHeadline, List<String> texts) {
+    return texts.stream().filter(text -> !inHeadline.equals(Optional.of(text))).distinct().toList();
   }
 
   /** Returns the reasons that the figures do not give, with any that the headline gives. */
   public List<String> reasonTexts() {
     return Stream.of(
             deliveries.failures().stream(),
-            reasons.stream().map(ToldFault::text),
+            reasons.stream().map(ReportedFault::text),
             breaches.stream().map(Breach::explanation),
             Breach.replacements(report)
                 .filter(any -> hasOwnLimits() && report.measured().succeeded() > 0)
@@ -132,7 +132,7 @@ public final class AnswerWording {
   }
 
   private Headline because(String lead, String general) {
-    Optional<String> reason = shortFirst(reasons.stream().map(ToldFault::text).toList());
+    Optional<String> reason = shortFirst(reasons.stream().map(ReportedFault::text).toList());
     return new Headline(lead + ": " + reason.orElse(general), reason);
   }
 
@@ -161,7 +161,7 @@ public final class AnswerWording {
   }
 
   /** Leaves out what Cause and Trust say, and what only repeats a broken limit. */
-  private boolean isWarning(ToldFault warning) {
+  private boolean isWarning(ReportedFault warning) {
     Fault fault = warning.faults().getFirst();
     boolean bearsOnVerdict =
         switch (warning.part()) {
@@ -190,7 +190,7 @@ public final class AnswerWording {
         .toList();
   }
 
-  private String text(ToldFault warning) {
+  private String text(ReportedFault warning) {
     return warning.faults().getFirst() instanceof Fault.Stall stall
         ? Breach.silence(report, stall)
         : warning.text();

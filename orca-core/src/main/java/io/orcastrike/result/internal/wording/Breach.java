@@ -56,7 +56,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   /** Returns the breaches of a run. The first is the one that its first line names. */
   public static List<Breach> all(RunReport report) {
-    return Limits.breaches(report)
+    return ThresholdResults.breaches(report)
         .sorted(WORST_FIRST)
         .map(each -> new Breach(report, each))
         .toList();
@@ -103,7 +103,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
     return fault()
         .filter(it -> !(it instanceof Fault.TooSlow))
         .map(it -> !(it instanceof Fault.Hang || it instanceof Fault.Slowdown))
-        .orElseGet(new ThresholdWords(worst())::isOverall);
+        .orElseGet(new ThresholdLabels(worst())::isOverall);
   }
 
   /** Tells whether it is about errors that the test could have caused as well as the service. */
@@ -138,7 +138,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   /** Only the time of requests is examined for a wait for the test's own connections. */
   private boolean waitedForPool() {
-    Stats.Kind judged = Limits.select(worst(), report.measured()).kind();
+    Stats.Kind judged = ThresholdResults.select(worst(), report.measured()).kind();
     return fault()
             .filter(it -> it instanceof Fault.TooSlow || it instanceof Fault.Slowdown)
             .isPresent()
@@ -235,7 +235,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
   }
 
   private Optional<String> clause(Fault fault) {
-    Stats all = Limits.requests(worst(), report.measured());
+    Stats all = ThresholdResults.requests(worst(), report.measured());
     return Optional.ofNullable(
         switch (fault) {
           case Fault.StepFailed it when blamesNeither() ->
@@ -288,7 +288,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   /** Says that they failed, and how if most or all failed in the same way. */
   private String howFailed(Fault.StepFailed first, long failed) {
-    Stats all = Limits.requests(worst(), report.measured());
+    Stats all = ThresholdResults.requests(worst(), report.measured());
     if (all.timeouts() == all.failed()) {
       return "timed out";
     }
@@ -309,7 +309,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
   }
 
   public static String figure(ThresholdResult worst) {
-    if (new ThresholdWords(worst).mustSucceedOnce()) {
+    if (new ThresholdLabels(worst).mustSucceedOnce()) {
       return "%s was %s, but it must succeed once"
           .formatted(worst.description(), worst.observedText());
     }
@@ -318,10 +318,10 @@ public record Breach(RunReport report, ThresholdResult limit) {
       case LEDGER ->
           worst.bound() == 0
               ? "the number of %s was %s".formatted(worst.description(), worst.observedText())
-              : "the number of " + new ThresholdWords(worst).breach();
+              : "the number of " + new ThresholdLabels(worst).breach();
       case ERROR_RATE, LOST_CONNECTIONS, DROPPED ->
-          "the share of " + new ThresholdWords(worst).breach();
-      default -> new ThresholdWords(worst).breach();
+          "the share of " + new ThresholdLabels(worst).breach();
+      default -> new ThresholdLabels(worst).breach();
     };
   }
 
@@ -333,10 +333,10 @@ public record Breach(RunReport report, ThresholdResult limit) {
   String inFull(String explanation) {
     boolean isAtBound =
         worst().observed().equals(OptionalDouble.of(limit.bound()))
-            && !new ThresholdWords(limit).mustSucceedOnce();
+            && !new ThresholdLabels(limit).mustSucceedOnce();
     boolean namesTime = failedInPart();
     return (worst().observed().isPresent() ? doubt() : "")
-        + (namesTime && new ThresholdWords(worst()).isOverall() ? "overall, " : "")
+        + (namesTime && new ThresholdLabels(worst()).isOverall() ? "overall, " : "")
         + (worst().observed().isPresent() ? figure(worst()) : clause())
         + (isAtBound ? " (equal to the limit)" : "")
         + period()
@@ -359,7 +359,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
     boolean countsRequests =
         limit.kind() == Threshold.Kind.ERROR_RATE
             && !limit.ofIterations()
-            && !Limits.requests(limit, report.measured()).requests().isEmpty();
+            && !ThresholdResults.requests(limit, report.measured()).requests().isEmpty();
     return hasFailed() && countsRequests && fault().orElse(null) instanceof Fault.IterationsFailed
         ? limit.observedText() + " is of all requests and failures between them, not of iterations"
         : "";
@@ -416,7 +416,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
       return Stream.empty();
     }
     Stream<String> judged =
-        Limits.byRequest(limit)
+        ThresholdResults.byRequest(limit)
             .filter(each -> each.state() == State.FAILED)
             .flatMap(each -> each.step().stream());
     Stream<String> failed =
@@ -449,7 +449,7 @@ public record Breach(RunReport report, ThresholdResult limit) {
 
   /** Returns the result that decided it: for a limit on each request, that of the worst. */
   public ThresholdResult worst() {
-    return Limits.worst(limit);
+    return ThresholdResults.worst(limit);
   }
 
   Optional<Fault> fault() {

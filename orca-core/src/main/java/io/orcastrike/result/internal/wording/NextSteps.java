@@ -42,8 +42,8 @@ public record NextSteps(RunInfo info) {
     return List.of(Line.sentence(advice));
   }
 
-  static Optional<List<Line>> firstAdvice(List<ToldFault> told) {
-    return told.stream().flatMap(each -> each.advice().stream()).findFirst().map(NextSteps::say);
+  static Optional<List<Line>> firstAdvice(List<ReportedFault> reported) {
+    return reported.stream().flatMap(each -> each.advice().stream()).findFirst().map(NextSteps::say);
   }
 
   /** Returns a step, and another for those to whom the first does not apply. */

@@ -45,7 +45,7 @@ public record Period(
         .period()
         .filter(any -> limit.state() == State.FAILED)
         .flatMap(it -> of(report, it, limit))
-        .filter(it -> it.until.isEmpty() || !onlySeemsOver(report, Limits.worst(limit)));
+        .filter(it -> it.until.isEmpty() || !onlySeemsOver(report, ThresholdResults.worst(limit)));
   }
 
   /** Errors are not over if nothing ever succeeded, or if the users who got them have left. */
@@ -53,13 +53,13 @@ public record Period(
     if (limit.kind() != Threshold.Kind.ERROR_RATE) {
       return false;
     }
-    Stats judged = Limits.select(limit, report.measured());
+    Stats judged = ThresholdResults.select(limit, report.measured());
     long ofLeavers = 0;
     for (Fault each : report.faults()) {
       Fault fault = each instanceof Fault.WorkloadAbandoned it ? it.users() : each;
       if (fault instanceof Fault.UsersLeft users) {
         Stats workload = report.measured().workload(users.workload());
-        ofLeavers += Math.min(users.left(), Limits.select(limit, workload).failed());
+        ofLeavers += Math.min(users.left(), ThresholdResults.select(limit, workload).failed());
       }
     }
     return judged.succeeded() == 0 || 2 * ofLeavers > judged.failed();

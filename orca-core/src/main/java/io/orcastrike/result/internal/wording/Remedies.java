@@ -15,11 +15,11 @@ public final class Remedies {
 
   /** Returns the step against the first of some findings, if there is one. */
   public static Optional<List<Line>> of(List<Finding> findings) {
-    if (findings.size() > 1 && Cause.isContention(findings.getFirst())) {
+    if (findings.size() > 1 && CauseWording.isContention(findings.getFirst())) {
       return Optional.of(
           NextSteps.either(remedy(findings.getFirst()), "If you cannot", remedy(findings.get(1))));
     }
-    if (findings.size() > 1 && Cause.isSmallPlace(findings.getFirst())) {
+    if (findings.size() > 1 && CauseWording.isSmallPlace(findings.getFirst())) {
       return Optional.of(
           Stream.concat(
                   Stream.of(Line.text("Start with the first.")),

@@ -97,7 +97,7 @@ public final class ThresholdWording {
   }
 
   private static String bestCase(ThresholdResult result) {
-    String best = new ThresholdWords(result).bestCase();
+    String best = new ThresholdLabels(result).bestCase();
     return best.isEmpty()
         ? "the iterations that Orca never started could change this"
         : "it " + best;
@@ -223,7 +223,7 @@ public final class ThresholdWording {
     List<String> lines =
         defaults.stream()
             .filter(each -> each.kind() != Kind.LEDGER && each.kind() != Kind.FINAL_CHECK)
-            .map(each -> source(each, new ThresholdWords(each).mustSucceedOnce() ? "1" : "…"))
+            .map(each -> source(each, new ThresholdLabels(each).mustSucceedOnce() ? "1" : "…"))
             .distinct()
             .toList();
     if (lines.isEmpty()) {

@@ -99,7 +99,7 @@ public record Trust(RunReport report) {
   }
 
   /** Words one of the {@link #doubts}, without a figure that only the details have. */
-  public String text(ToldFault doubt) {
+  public String text(ReportedFault doubt) {
     return switch (doubt.fault()) {
       case Fault.TimesInflated it -> BUSY;
       case Fault.SharedMachineBusy it when wasTooBusy() -> "the service ran on Orca's machine too";
@@ -115,8 +115,8 @@ public record Trust(RunReport report) {
   /** Says what the figure of a limit might be without Orca's delays; may be empty. */
   private String bestCase() {
     return report.thresholds().stream()
-        .filter(each -> hasTimes() && !new ThresholdWords(each).bestCase().isEmpty())
-        .map(each -> each.description() + " " + new ThresholdWords(each).bestCase())
+        .filter(each -> hasTimes() && !new ThresholdLabels(each).bestCase().isEmpty())
+        .map(each -> each.description() + " " + new ThresholdLabels(each).bestCase())
         .findFirst()
         .orElse("");
   }
@@ -171,14 +171,14 @@ public record Trust(RunReport report) {
   }
 
   /** Faults with the same advice describe the same trouble, so the first stands for all. */
-  public List<ToldFault> doubts() {
+  public List<ReportedFault> doubts() {
     Set<String> seen = new HashSet<>();
     boolean isShared =
         !report.faults(Fault.SharedMachineBusy.class).isEmpty(); // a probe sees that too
 
-    ToldFaults told = new ToldFaults(report);
-    return Stream.concat(told.reasons().stream(), told.warnings().stream())
-        .filter(each -> each.part() == ToldFault.Part.TRUST)
+    ReportedFaults reported = new ReportedFaults(report);
+    return Stream.concat(reported.reasons().stream(), reported.warnings().stream())
+        .filter(each -> each.part() == ReportedFault.Part.TRUST)
         .filter(each -> hasTimes() || !(each.faults().getFirst() instanceof Fault.Lag))
         .filter(each -> !isShared || !(each.faults().getFirst() instanceof Fault.TargetMachineBusy))
         .filter(
@@ -230,8 +230,8 @@ public record Trust(RunReport report) {
     if (suspension().isPresent()) {
       return Optional.of(steps.runAgain(FaultWording.STAY_AWAKE));
     }
-    List<ToldFault> doubts = doubts();
-    List<ToldFault> limited =
+    List<ReportedFault> doubts = doubts();
+    List<ReportedFault> limited =
         doubts.stream()
             .filter(each -> each.faults().getFirst() instanceof Fault.CpuLimited)
             .toList();

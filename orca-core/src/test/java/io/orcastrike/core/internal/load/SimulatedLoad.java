@@ -8,7 +8,7 @@ import io.orcastrike.core.internal.engine.ArrivalDriver;
 import io.orcastrike.core.internal.engine.Lease;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
-import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
+import io.orcastrike.core.internal.recorder.WorkloadRecorder.DropReason;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 
@@ -83,7 +83,7 @@ public final class SimulatedLoad {
       boolean warm = due < warmUp;
       if (late) {
         settle(warm, due);
-        counts.dropped(warm, Cause.GENERATOR, now, 1);
+        counts.dropped(warm, DropReason.GENERATOR, now, 1);
       } else if (lease.holds(now)) {
         settle(warm, due);
         counts.started(warm, now);

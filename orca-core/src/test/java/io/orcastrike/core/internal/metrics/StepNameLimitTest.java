@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.core.internal.metrics.StepOrder.Place;
+import io.orcastrike.core.internal.metrics.StepOrder.NestedStep;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -12,9 +12,9 @@ class StepNameLimitTest {
   void excludesPhasesFromStepLimit() {
     StepNameLimit names = new StepNameLimit(2, Set.of());
 
-    assertThat(names.phase(0, "a", "first byte")).isEqualTo(new Place("a", "a > first byte"));
+    assertThat(names.phase(0, "a", "first byte")).isEqualTo(new NestedStep("a", "a > first byte"));
     assertThat(names.step(0, "", "a").step()).isEqualTo("a");
-    assertThat(names.step(0, "a", "b")).isEqualTo(new Place("a", "b"));
+    assertThat(names.step(0, "a", "b")).isEqualTo(new NestedStep("a", "b"));
     assertThat(names.merged()).isEmpty();
 
     assertThat(names.step(0, "", "c").step()).isEqualTo("(other)");
@@ -38,14 +38,14 @@ class StepNameLimitTest {
     StepNameLimit names = new StepNameLimit(3, Set.of());
     List<String> all = List.of("a", "b", "c");
 
-    List<Place> places =
+    List<NestedStep> places =
         all.stream()
             .flatMap(group -> all.stream().map(step -> names.step(0, group, step)))
             .toList();
 
     assertThat(places.subList(0, 6)).noneMatch(place -> place.parent().isEmpty());
     assertThat(places.subList(6, 9))
-        .containsExactly(new Place("", "a"), new Place("", "b"), new Place("", "c"));
+        .containsExactly(new NestedStep("", "a"), new NestedStep("", "b"), new NestedStep("", "c"));
   }
 
   @Test

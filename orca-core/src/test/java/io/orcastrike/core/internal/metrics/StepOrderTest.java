@@ -29,7 +29,7 @@ class StepOrderTest {
     assertThat(order.cut()).isEqualTo(places("home", "pay"));
   }
 
-  private static List<StepOrder.Place> places(String... steps) {
-    return Stream.of(steps).map(step -> new StepOrder.Place("", step)).toList();
+  private static List<StepOrder.NestedStep> places(String... steps) {
+    return Stream.of(steps).map(step -> new StepOrder.NestedStep("", step)).toList();
   }
 }

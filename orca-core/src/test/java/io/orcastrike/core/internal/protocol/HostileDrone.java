@@ -230,7 +230,7 @@ final class HostileDrone {
 
   private MetricsSnapshot.Journey journey() {
     return new MetricsSnapshot.Journey(
-        name("shoppers"), name("pay"), some(() -> new StepOrder.Place(anyName(), anyName())));
+        name("shoppers"), name("pay"), some(() -> new StepOrder.NestedStep(anyName(), anyName())));
   }
 
   private ErrorGroup.Example example() {

@@ -179,7 +179,7 @@ class MessageLimitsTest {
 
   @Test
   void rejectsImpossibleJourneys() {
-    List<StepOrder.Place> tooMany = Collections.nCopies(1_001, new StepOrder.Place("", "card"));
+    List<StepOrder.NestedStep> tooMany = Collections.nCopies(1_001, new StepOrder.NestedStep("", "card"));
     assertRejected(
         journey(new MetricsSnapshot.Journey("shoppers", "pay", tooMany)), "steps of a journey");
     assertRejected(

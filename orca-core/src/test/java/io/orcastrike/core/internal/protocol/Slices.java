@@ -110,7 +110,7 @@ final class Slices {
 
   static MetricsSnapshot.Journey journey(String step) {
     return new MetricsSnapshot.Journey(
-        "shoppers", "pay", List.of(new StepOrder.Place("checkout", step)));
+        "shoppers", "pay", List.of(new StepOrder.NestedStep("checkout", step)));
   }
 
   /** Writes to the ledger "orders"; each two bounds are a range. */

@@ -10,7 +10,7 @@ import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
-import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
+import io.orcastrike.core.internal.recorder.WorkloadRecorder.DropReason;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
@@ -58,7 +58,7 @@ class MetricsRecorderTest {
   void movesLateRecordsToNextSlice() {
     cut(1);
     scenario.ended(new Call(new IOException(), at(998), at(999), millis(1)), false, 0);
-    load.dropped(false, Cause.LIMIT, at(999), 3);
+    load.dropped(false, DropReason.LIMIT, at(999), 3);
     MetricsSnapshot next = cut(2);
 
     assertThat(next.from()).isEqualTo(1);
@@ -95,9 +95,9 @@ class MetricsRecorderTest {
 
   @Test
   void countsDropsByCause() {
-    load.dropped(false, Cause.LIMIT, at(0), 1);
-    load.dropped(false, Cause.GENERATOR, at(0), 2);
-    load.dropped(true, Cause.LATE, at(0), 3);
+    load.dropped(false, DropReason.LIMIT, at(0), 1);
+    load.dropped(false, DropReason.GENERATOR, at(0), 2);
+    load.dropped(true, DropReason.LATE, at(0), 3);
 
     assertThat(cut(1).workloads())
         .containsExactlyInAnyOrder(

@@ -40,9 +40,9 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +94,7 @@ class DefaultThresholdsTest {
       RunReport report = with(thresholds).report();
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(PASSED);
       assertThat(report.thresholds()).hasSize(thresholds.length);
-      assertThat(new ToldFaults(report).warnings())
+      assertThat(new ReportedFaults(report).warnings())
           .noneMatch(each -> each.part() == Part.DEFAULT_WARNING);
     }
 
@@ -104,7 +104,7 @@ class DefaultThresholdsTest {
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(FAILED);
       assertThat(report.thresholds().subList(0, thresholds.length))
           .allMatch(each -> each.state() == State.PASSED);
-      assertThat(notices(report)).singleElement().returns(Part.LIMIT, ToldFault::part);
+      assertThat(notices(report)).singleElement().returns(Part.LIMIT, ReportedFault::part);
       return report.reasons().getFirst();
     }
 
@@ -114,9 +114,9 @@ class DefaultThresholdsTest {
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(PASSED);
       assertThat(report.thresholds()).hasSize(thresholds.length);
       assertThat(notices(report))
-          .isEqualTo(new ToldFaults(report).warnings())
+          .isEqualTo(new ReportedFaults(report).warnings())
           .singleElement()
-          .returns(Part.DEFAULT_WARNING, ToldFault::part);
+          .returns(Part.DEFAULT_WARNING, ReportedFault::part);
       return report.warnings().getFirst();
     }
 
@@ -567,9 +567,9 @@ class DefaultThresholdsTest {
         payments(4, 6).with(errorRate().below(0.1), max().below(Duration.ofMillis(1))).report();
 
     assertThat(report.verdict()).isEqualTo(FAILED);
-    assertThat(new ToldFaults(report).warnings())
+    assertThat(new ReportedFaults(report).warnings())
         .singleElement()
-        .returns(Part.DEFAULT_WARNING, ToldFault::part)
+        .returns(Part.DEFAULT_WARNING, ReportedFault::part)
         .asString()
         .endsWith("failed requests of \"pay\" in \"a\" was 60%, limit 30% by default");
   }

@@ -12,9 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import org.junit.jupiter.api.Test;
 
 /** Each fault is told once, by its cause, however many thresholds it broke. */
@@ -39,7 +39,7 @@ class FaultsTest {
         .hasToString(
             "the share of failed requests was 8.29%, limit 1%, all through the run: \"pay\" failed"
                 + " 15 of 15 times with status 500");
-    assertThat(new ToldFaults(report).warnings())
+    assertThat(new ReportedFaults(report).warnings())
         .noneMatch(each -> each.part() == Part.DEFAULT_WARNING);
   }
 
@@ -78,7 +78,7 @@ class FaultsTest {
                         .error("pay", 15));
 
     assertThat(notices(run.report()))
-        .extracting(ToldFault::text)
+        .extracting(ReportedFault::text)
         .containsExactly(
             "the share of failed requests of scenario \"a\" was 74%, limit 5% by default, all"
                 + " through the run: \"home\" failed 90 of 100 times with status 503; so did"
@@ -94,7 +94,7 @@ class FaultsTest {
             .second(s -> s.iterations(15, 0, 5).requests("say", 0, 15, 1).error("say", 1006, 15));
 
     assertThat(notices(run.report()))
-        .extracting(ToldFault::text)
+        .extracting(ReportedFault::text)
         .containsExactly(
             "the share of failed requests of scenario \"a\" was 100%, limit 5% by default, all"
                 + " through the run: \"say\" failed 15 of 15 times: broken");
@@ -112,7 +112,7 @@ class FaultsTest {
                         .error("pay", 5));
 
     assertThat(notices(run.report()))
-        .extracting(ToldFault::text)
+        .extracting(ReportedFault::text)
         .containsExactly(
             "the share of failed requests of scenario \"a\" was 100%, limit 5% by default, all"
                 + " through the run: \"pay\" failed 15 of 15 times, 10 of them with status 500");

@@ -13,7 +13,7 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.ConnectionResult.Reason;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ReportedFault;
 import org.junit.jupiter.api.Test;
 
 class LostConnectionsTest {
@@ -42,7 +42,7 @@ class LostConnectionsTest {
                     s.opened("b", "websocket", 9_000).lost("a", "websocket", 1, "close code 1011"));
 
     assertThat(notices(run.report()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly(
             "overall, the share of lost connections of scenario \"a\" was 80%, limit 5% by default;"
                 + " it failed from 00:03 (200 arrivals a second) to the end: scenario \"a\" lost 8"
@@ -122,7 +122,7 @@ class LostConnectionsTest {
             .second(s -> s.interrupted(10, 5));
 
     assertThat(notices(run.report()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .satisfiesExactly(
             first -> assertThat(first).contains("lost connections of scenario \"a\" was 100%"),
             second -> assertThat(second).contains("call hold()"));

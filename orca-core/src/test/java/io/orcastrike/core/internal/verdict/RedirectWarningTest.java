@@ -8,8 +8,8 @@ import io.orcastrike.result.RedirectResult;
 import io.orcastrike.result.RedirectResult.Destination;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class RedirectWarningTest {
   }
 
   private static List<String> warnings(Slices... drones) {
-    return new ToldFaults(run(drones).report()).warnings().stream().map(ToldFault::text).toList();
+    return new ReportedFaults(run(drones).report()).warnings().stream().map(ReportedFault::text).toList();
   }
 
   @Test
@@ -82,7 +82,7 @@ class RedirectWarningTest {
   void ignoresRedirectsToAPathWithAnIdButReportsThem() {
     RunReport report = run(cart(100, 0).redirected("cart", "/items/{id}", false, 50)).report();
 
-    assertThat(new ToldFaults(report).warnings()).isEmpty();
+    assertThat(new ReportedFaults(report).warnings()).isEmpty();
     assertThat(report.redirects()).map(RedirectResult::redirected).containsExactly(50L);
   }
 
@@ -122,6 +122,6 @@ class RedirectWarningTest {
         .flatMap(RedirectResult::destinations)
         .hasSize(22)
         .startsWith(new Destination(Stats.OTHER, 380, 380), new Destination("/login", 9, 9));
-    assertThat(new ToldFaults(report).warnings()).isEmpty();
+    assertThat(new ReportedFaults(report).warnings()).isEmpty();
   }
 }

@@ -29,7 +29,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
-import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ReportedFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -196,11 +196,11 @@ final class ScriptedRun {
 
   /** Returns the reasons of the verdict, as a user reads them. */
   List<String> notices() {
-    return notices(report()).stream().map(ToldFault::toString).toList();
+    return notices(report()).stream().map(ReportedFault::toString).toList();
   }
 
   /** Returns the reasons and warnings, but none about the scenarios that a script leaves out. */
-  static List<ToldFault> notices(RunReport report) {
+  static List<ReportedFault> notices(RunReport report) {
     return ReportFaults.notices(report).stream()
         .filter(each -> each.faults().stream().noneMatch(Fault.ScenarioNotRun.class::isInstance))
         .toList();

@@ -15,8 +15,8 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.wording.ThresholdWords;
-import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
+import io.orcastrike.result.internal.wording.ReportedFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -40,7 +40,7 @@ class ThresholdsTest {
 
     assertThat(result.expression()).isEqualTo("throughput >= 500000/h");
     assertThat(result.observed()).hasValue(100);
-    assertThat(new ThresholdWords(result).breach())
+    assertThat(new ThresholdLabels(result).breach())
         .isEqualTo("throughput was 360,000/h, minimum 500,000/h");
   }
 
@@ -57,7 +57,7 @@ class ThresholdsTest {
     assertThat(ScriptedRun.of(rate).second(s -> s.succeeded(101, 1)).state())
         .isEqualTo(State.PASSED);
     assertThat(notices(ScriptedRun.of(rate).second(GOOD).report()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly("throughput was 100/s, minimum 100/s (equal to the limit)");
   }
 

@@ -13,7 +13,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
-import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ReportedFault;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +75,7 @@ class UnfinishedIterationsTest {
 
     assertThat(report.verdict()).isEqualTo(verdict);
     assertThat(notices(report))
-        .map(ToldFault::text)
+        .map(ReportedFault::text)
         .singleElement()
         .asString()
         .endsWith(
@@ -112,7 +112,7 @@ class UnfinishedIterationsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly(
             "only 40 of 100 iterations of workload \"load\" started within its maximum duration;"
                 + " raise maxDuration(...), or add users");

@@ -16,8 +16,8 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,11 +48,11 @@ class ValidityCheckTest {
   }
 
   private List<String> reasons() {
-    return new ToldFaults(run().report())
+    return new ReportedFaults(run().report())
         .reasons().stream()
             .filter(
                 each -> each.faults().stream().anyMatch(Fault.LoadNotGenerated.class::isInstance))
-            .map(ToldFault::toString)
+            .map(ReportedFault::toString)
             .toList();
   }
 
@@ -122,7 +122,7 @@ class ValidityCheckTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(notices(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .singleElement()
         .asString()
         .isEqualTo(

@@ -30,8 +30,8 @@ import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +151,7 @@ class VerdictRulesTest {
 
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(judgement()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .contains(NO_FILES)
         .anyMatch(reason -> reason.startsWith("the number of lost writes of \"orders\" was 2"));
   }
@@ -167,7 +167,7 @@ class VerdictRulesTest {
             Verdict.NOT_COMPLETED)) {
       ends(verdict);
       assertThat(judgement().verdict()).isEqualTo(verdict);
-      assertThat(notices(judgement())).map(ToldFault::toString).startsWith("why it ended");
+      assertThat(notices(judgement())).map(ReportedFault::toString).startsWith("why it ended");
     }
   }
 
@@ -176,7 +176,7 @@ class VerdictRulesTest {
     everythingIsWrong();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(judgement()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .startsWith("drone north was lost")
         .contains("3 iterations of workload \"shoppers\" did not stop when interrupted");
   }
@@ -193,7 +193,7 @@ class VerdictRulesTest {
     complete = false;
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(judgement()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly("data from a drone is missing");
   }
 
@@ -210,7 +210,7 @@ class VerdictRulesTest {
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(judgement()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .singleElement()
         .asString()
         .contains("do not balance");
@@ -229,7 +229,7 @@ class VerdictRulesTest {
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(notices(judgement()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .singleElement()
         .asString()
         .contains("do not balance");
@@ -274,7 +274,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     ends(Verdict.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(notices(judgement())).map(ToldFault::toString).contains(NO_FILES);
+    assertThat(notices(judgement())).map(ReportedFault::toString).contains(NO_FILES);
   }
 
   /** Missing samples do not excuse what failed for certain. */
@@ -291,7 +291,7 @@ class VerdictRulesTest {
     thresholds(State.PASSED, State.INCONCLUSIVE);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(notices(judgement()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly("p95 of all requests is uncertain: because");
   }
 
@@ -300,7 +300,7 @@ class VerdictRulesTest {
     thresholds(State.UNDECIDED, State.PASSED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     assertThat(notices(judgement()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly(
             "p95 of all requests is uncertain: it might pass without Orca's own delays",
             "Orca's machine was too busy; give Orca more free CPU, or lower" + " the load");
@@ -313,7 +313,7 @@ class VerdictRulesTest {
     measured = 0;
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(judgement()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly("nothing was measured: no request began and ended after the warm-up");
   }
 
@@ -322,7 +322,7 @@ class VerdictRulesTest {
     thresholds(State.NO_DATA);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(notices(judgement()))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly("p95 of all requests has no data: because");
   }
 
@@ -337,7 +337,7 @@ class VerdictRulesTest {
     lacksFiles = true;
 
     assertThat(notices(judgement()))
-        .extracting(ToldFault::part, ToldFault::toString)
+        .extracting(ReportedFault::part, ReportedFault::toString)
         .containsExactly(tuple(Part.TRUST, NO_FILES));
   }
 
@@ -348,7 +348,7 @@ class VerdictRulesTest {
     thresholds(State.FAILED);
 
     assertThat(notices(judgement()))
-        .extracting(ToldFault::part, ToldFault::toString)
+        .extracting(ReportedFault::part, ReportedFault::toString)
         .containsExactly(
             tuple(Part.WHY, "why it ended"),
             tuple(Part.TRUST, "data from a drone is missing"),

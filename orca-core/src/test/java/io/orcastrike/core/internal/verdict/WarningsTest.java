@@ -12,8 +12,8 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -79,8 +79,8 @@ class WarningsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(notices(report))
-        .isEqualTo(new ToldFaults(report).warnings())
-        .map(ToldFault::toString)
+        .isEqualTo(new ReportedFaults(report).warnings())
+        .map(ReportedFault::toString)
         .containsExactly(
             "the target ended 3 of 60 grpc connections that the test was holding; look in the"
                 + " service's log for why it ended the connections");
@@ -98,7 +98,7 @@ class WarningsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(notices(report))
-        .map(ToldFault::toString)
+        .map(ReportedFault::toString)
         .containsExactly(
             "1 duplicate reply arrived; check whether the service" + " handled a request twice");
   }
@@ -121,8 +121,8 @@ class WarningsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(notices(report))
-        .isEqualTo(new ToldFaults(report).warnings())
-        .map(ToldFault::toString)
+        .isEqualTo(new ReportedFaults(report).warnings())
+        .map(ReportedFault::toString)
         .containsExactly(
             "workload \"load\" stalled: nothing finished for 6 s from 00:10, while \"get\" waited"
                 + " for a response");

@@ -8,7 +8,7 @@ import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PostgresProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import io.orcastrike.result.Finding;
-import io.orcastrike.result.Profile.Place;
+import io.orcastrike.result.Profile.CodePlace;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
@@ -146,7 +146,7 @@ final class Judge {
     } else {
       outcome = Outcome.of(fault, fault.site(draw.site()), finding.get());
     }
-    List<Place> places = report.profiles().stream().flatMap(jvm -> jvm.places().stream()).toList();
+    List<CodePlace> places = report.profiles().stream().flatMap(jvm -> jvm.places().stream()).toList();
     int row = Outcome.row(fault.site(draw.site()), places);
     if (outcome != Outcome.NOT_SLOW && !WITHOUT_LINE.contains(fault)) {
       rows.add(row);

@@ -20,7 +20,7 @@ import static io.orcastrike.result.Finding.Kind.THREAD_POOL;
 
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Finding.Kind;
-import io.orcastrike.result.Profile.Place;
+import io.orcastrike.result.Profile.CodePlace;
 import io.orcastrike.samples.diagnosis.app.BoxOffice;
 import io.orcastrike.samples.diagnosis.faults.Fault;
 import io.orcastrike.samples.diagnosis.faults.Site;
@@ -124,10 +124,10 @@ enum Outcome {
   }
 
   /** Returns the first row, from 1, that has the planted line as place or holder; 0 if none has. */
-  static int row(Site site, List<Place> places) throws IOException {
+  static int row(Site site, List<CodePlace> places) throws IOException {
     String label = site + " (line " + (site == Site.SETTLE ? "" : plantedLine(site) + ")");
     for (int i = 0; i < places.size(); i++) {
-      Place place = places.get(i);
+      CodePlace place = places.get(i);
       if (place.label().startsWith(label) || place.holder().orElse("").startsWith(label)) {
         return i + 1;
       }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.cli.doctor.CheckList;
-import io.orcastrike.cli.doctor.Diagnosis;
+import io.orcastrike.cli.doctor.CheckOutcome;
 import io.orcastrike.cli.option.AddressArgument;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.LoadOptions;
@@ -99,9 +99,9 @@ public final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CliException, InterruptedException {
     LogbackSetup.verbose(common.verbose);
-    List<Diagnosis> found = checks().run();
+    List<CheckOutcome> found = checks().run();
     boolean trouble =
-        found.stream().anyMatch(diagnosis -> diagnosis.level() == Diagnosis.Level.TROUBLE);
+        found.stream().anyMatch(diagnosis -> diagnosis.level() == CheckOutcome.Level.TROUBLE);
     console.printSummary(
         json
             ? document(found, trouble) + System.lineSeparator()
@@ -155,10 +155,10 @@ public final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  private static String document(List<Diagnosis> found, boolean trouble) {
+  private static String document(List<CheckOutcome> found, boolean trouble) {
     ObjectNode document = new ObjectMapper().createObjectNode().put("ok", !trouble);
     ArrayNode checks = document.putArray("checks");
-    for (Diagnosis diagnosis : found) {
+    for (CheckOutcome diagnosis : found) {
       checks
           .addObject()
           .put("check", diagnosis.check())

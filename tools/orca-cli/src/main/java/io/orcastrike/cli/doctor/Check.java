@@ -10,5 +10,5 @@ public interface Check {
    * Runs the check. Problems are returned as diagnoses, not thrown. Called once, on any thread;
    * blocks for seconds at most.
    */
-  List<Diagnosis> run() throws InterruptedException;
+  List<CheckOutcome> run() throws InterruptedException;
 }

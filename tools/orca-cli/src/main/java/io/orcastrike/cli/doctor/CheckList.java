@@ -103,8 +103,8 @@ public final class CheckList {
   }
 
   /** Runs all checks in order. */
-  public List<Diagnosis> run() throws InterruptedException {
-    List<Diagnosis> found = new ArrayList<>();
+  public List<CheckOutcome> run() throws InterruptedException {
+    List<CheckOutcome> found = new ArrayList<>();
     for (Check check : all) {
       found.addAll(check.run());
     }

@@ -18,7 +18,7 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
       Set.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.GROUP_READ);
 
   @Override
-  public List<Diagnosis> run() {
+  public List<CheckOutcome> run() {
     String check = secret ? "signing key" : "trusted key";
     try {
       String kind =
@@ -27,14 +27,14 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
               + file;
       return List.of(
           secret && isOpen()
-              ? Diagnosis.warning(
+              ? CheckOutcome.warning(
                   check,
                   kind + " is readable by other users",
                   "chmod 600 " + file + ", or generate a new key pair")
-              : Diagnosis.ok(check, kind));
+              : CheckOutcome.ok(check, kind));
     } catch (IOException e) {
       return List.of(
-          Diagnosis.trouble(
+          CheckOutcome.trouble(
               check, String.valueOf(e.getMessage()), "generate a key pair with orca keys leader"));
     }
   }
@@ -51,20 +51,20 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
   record PolicyCheck(Path allowed) implements Check {
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       try {
         return List.of(
             Files.getPosixFilePermissions(allowed).contains(PosixFilePermission.OTHERS_WRITE)
-                ? Diagnosis.warning(
+                ? CheckOutcome.warning(
                     "allowed tests",
                     allowed + " is world-writable",
                     "anyone could make the drone run their code: chmod o-w " + allowed)
-                : Diagnosis.ok("allowed tests", allowed.toString()));
+                : CheckOutcome.ok("allowed tests", allowed.toString()));
       } catch (UnsupportedOperationException e) {
-        return List.of(Diagnosis.ok("allowed tests", allowed.toString()));
+        return List.of(CheckOutcome.ok("allowed tests", allowed.toString()));
       } catch (IOException e) {
         return List.of(
-            Diagnosis.trouble(
+            CheckOutcome.trouble(
                 "allowed tests", allowed + " is not accessible", "ls -ld " + allowed));
       }
     }

@@ -23,18 +23,18 @@ record MachineChecks(long heap, long memory) implements Check {
   private static final double MAX_SHARE = 0.9;
 
   @Override
-  public List<Diagnosis> run() {
+  public List<CheckOutcome> run() {
     String figure =
         String.format(Locale.ROOT, "%,d MB, max heap %,d MB", memory / MEGABYTE, heap / MEGABYTE);
     if (heap < MIN_HEAP) {
       return List.of(
-          Diagnosis.warning(
+          CheckOutcome.warning(
               "memory", figure, "add memory, or raise the heap size with ORCA_JAVA_OPTS=-Xmx…"));
     }
     return List.of(
         heap <= memory * MAX_SHARE
-            ? Diagnosis.ok("memory", figure)
-            : Diagnosis.warning(
+            ? CheckOutcome.ok("memory", figure)
+            : CheckOutcome.warning(
                 "memory", figure, "leave 10% for sockets and stacks: ORCA_JAVA_OPTS=-Xmx…"));
   }
 
@@ -48,11 +48,11 @@ record MachineChecks(long heap, long memory) implements Check {
     private static final int ADVISED = 25;
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       return List.of(
           feature >= ADVISED
-              ? Diagnosis.ok("java", version)
-              : Diagnosis.warning(
+              ? CheckOutcome.ok("java", version)
+              : CheckOutcome.warning(
                   "java",
                   version,
                   "Java 25 is recommended: before Java 24, blocking in synchronized code pins"
@@ -75,18 +75,18 @@ record MachineChecks(long heap, long memory) implements Check {
             + " nofile=65536 for a container";
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       if (limit < 0) {
-        return List.of(Diagnosis.ok("open files", "unknown on this system"));
+        return List.of(CheckOutcome.ok("open files", "unknown on this system"));
       }
       String figure = String.format(Locale.ROOT, "limit %,d", limit);
       if (limit >= ENOUGH) {
-        return List.of(Diagnosis.ok("open files", figure));
+        return List.of(CheckOutcome.ok("open files", figure));
       }
       return List.of(
           limit < MIN_FILES
-              ? Diagnosis.trouble("open files", figure, REMEDY)
-              : Diagnosis.warning("open files", figure, REMEDY));
+              ? CheckOutcome.trouble("open files", figure, REMEDY)
+              : CheckOutcome.warning("open files", figure, REMEDY));
     }
   }
 
@@ -99,17 +99,17 @@ record MachineChecks(long heap, long memory) implements Check {
     private static final int ENOUGH = 20_000;
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       String[] ends = range.orElse("").strip().split("\\s+", -1);
       if (ends.length != 2 || !ends[0].matches("\\d{1,5}") || !ends[1].matches("\\d{1,5}")) {
-        return List.of(Diagnosis.ok("ports", "unknown on this system"));
+        return List.of(CheckOutcome.ok("ports", "unknown on this system"));
       }
       int count = Integer.parseInt(ends[1]) - Integer.parseInt(ends[0]) + 1;
       String figure = String.format(Locale.ROOT, "%,d per target address", count);
       return List.of(
           count >= ENOUGH
-              ? Diagnosis.ok("ports", figure)
-              : Diagnosis.warning(
+              ? CheckOutcome.ok("ports", figure)
+              : CheckOutcome.warning(
                   "ports",
                   figure,
                   "a closed connection holds its port for a minute: sysctl -w"
@@ -126,13 +126,13 @@ record MachineChecks(long heap, long memory) implements Check {
   record ProcessorsCheck(int processors, OptionalDouble quota) implements Check {
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       String figure =
           processors
               + (quota.isPresent() ? ", CPU quota " + Formats.exact(quota.getAsDouble()) : "");
       if (quota.orElse(processors) < processors) {
         return List.of(
-            Diagnosis.warning(
+            CheckOutcome.warning(
                 "processors",
                 figure,
                 "CPU throttling pauses all threads and delays the load: assign whole CPUs, or use a"
@@ -140,8 +140,8 @@ record MachineChecks(long heap, long memory) implements Check {
       }
       return List.of(
           processors > 1
-              ? Diagnosis.ok("processors", figure)
-              : Diagnosis.warning(
+              ? CheckOutcome.ok("processors", figure)
+              : CheckOutcome.warning(
                   "processors",
                   figure,
                   "use at least two CPUs per drone: with one, garbage collection delays the load"));
@@ -159,27 +159,27 @@ record MachineChecks(long heap, long memory) implements Check {
         "choose another folder with ORCA_JAVA_OPTS=-Djava.io.tmpdir=…";
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       try {
         Path file = Files.createTempFile(folder, "orca-doctor", "");
         Files.delete(file);
         return List.of(found(Files.getFileStore(folder).getUsableSpace()));
       } catch (IOException e) {
         return List.of(
-            Diagnosis.trouble("temporary files", "cannot write to " + folder, ELSEWHERE));
+            CheckOutcome.trouble("temporary files", "cannot write to " + folder, ELSEWHERE));
       }
     }
 
-    Diagnosis found(long free) {
+    CheckOutcome found(long free) {
       String figure = String.format(Locale.ROOT, "%s, %,d MB free", folder, free >> 20);
       if (free >= ENOUGH) {
-        return Diagnosis.ok("temporary files", figure);
+        return CheckOutcome.ok("temporary files", figure);
       }
       String remedy =
           "tests and their libraries are unpacked there: free up space, or " + ELSEWHERE;
       return free < MIN_BYTES
-          ? Diagnosis.trouble("temporary files", figure, remedy)
-          : Diagnosis.warning("temporary files", figure, remedy);
+          ? CheckOutcome.trouble("temporary files", figure, remedy)
+          : CheckOutcome.warning("temporary files", figure, remedy);
     }
   }
 }

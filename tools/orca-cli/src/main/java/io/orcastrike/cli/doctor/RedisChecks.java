@@ -20,10 +20,10 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   private static final int CLOCKS = 5;
 
   @Override
-  public List<Diagnosis> run() {
-    List<Diagnosis> found = new ArrayList<>();
+  public List<CheckOutcome> run() {
+    List<CheckOutcome> found = new ArrayList<>();
     try (RedisProbe probe = RedisProbe.connect(address)) {
-      found.add(Diagnosis.ok("redis", "%s, version %s".formatted(address, probe.version())));
+      found.add(CheckOutcome.ok("redis", "%s, version %s".formatted(address, probe.version())));
       found.addAll(new RoundTripCheck(probe.roundTrips(PINGS)).run());
       found.addAll(new RightsCheck(role, namespace, probe.forbidden(role, namespace)).run());
       found.addAll(new ClockCheck(probe.clock(CLOCKS)).run());
@@ -31,7 +31,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       found.addAll(new BufferCheck(probe.setting("client-output-buffer-limit")).run());
     } catch (IOException e) {
       found.add(
-          Diagnosis.trouble(
+          CheckOutcome.trouble(
               "redis",
               String.valueOf(e.getMessage()),
               address.diagnosticCommand()
@@ -52,11 +52,11 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
     private static final long ENOUGH = 32L << 20;
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       Matcher parts = PUBSUB.matcher(limits.orElse(""));
       if (!parts.find()) {
         return List.of(
-            Diagnosis.ok("buffers", "unknown (no permission for CONFIG); the default is 32 MB"));
+            CheckOutcome.ok("buffers", "unknown (no permission for CONFIG); the default is 32 MB"));
       }
       long hard = Long.parseLong(parts.group(1));
       String figure =
@@ -64,8 +64,8 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
               .formatted(size(hard), size(Long.parseLong(parts.group(2))), parts.group(3));
       return List.of(
           hard == 0 || hard >= ENOUGH
-              ? Diagnosis.ok("buffers", figure)
-              : Diagnosis.warning(
+              ? CheckOutcome.ok("buffers", figure)
+              : CheckOutcome.warning(
                   "buffers",
                   figure,
                   "CONFIG SET client-output-buffer-limit \"pubsub 128mb 32mb 60\""));
@@ -88,9 +88,9 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
         "synchronize the clocks of both machines: chronyc tracking";
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       if (clock.isEmpty()) {
-        return List.of(Diagnosis.ok("clock", "unknown (no permission for TIME)"));
+        return List.of(CheckOutcome.ok("clock", "unknown (no permission for TIME)"));
       }
       Duration off = clock.get().ahead().abs();
       String figure =
@@ -101,10 +101,10 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
                   Formats.millis(clock.get().within().toNanos() / 1e3));
       Duration surely = off.minus(clock.get().within());
       if (surely.compareTo(VISIBLE) <= 0) {
-        return List.of(Diagnosis.ok("clock", figure));
+        return List.of(CheckOutcome.ok("clock", figure));
       }
       return List.of(
-          Diagnosis.warning("clock", figure, REMEDY + "; timestamps in results will be off"));
+          CheckOutcome.warning("clock", figure, REMEDY + "; timestamps in results will be off"));
     }
   }
 
@@ -117,10 +117,10 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   record PersistenceCheck(Optional<List<String>> info, Optional<String> save) implements Check {
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       if (info.isEmpty()) {
         return List.of(
-            Diagnosis.ok(
+            CheckOutcome.ok(
                 "persistence",
                 "unknown (no permission for INFO); should be off, see docs/operating/redis.md"));
       }
@@ -128,14 +128,14 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       boolean snapshots = save.filter(times -> !times.isBlank()).isPresent();
       if (!appends && !snapshots) {
         return List.of(
-            Diagnosis.ok(
+            CheckOutcome.ok(
                 "persistence",
                 save.isPresent()
                     ? "off"
                     : "no append-only file; no permission to read the save setting"));
       }
       return List.of(
-          Diagnosis.warning(
+          CheckOutcome.warning(
               "persistence",
               appends ? "append-only file" : "snapshots, save " + save.orElse(""),
               "disable it unless other clients need it: CONFIG SET save \"\" and appendonly no; a"
@@ -152,15 +152,15 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       implements Check {
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       String name = role.name().toLowerCase(Locale.ROOT);
       if (forbidden.isEmpty()) {
         return List.of(
-            Diagnosis.ok(
+            CheckOutcome.ok(
                 "rights", "sufficient for a %s in namespace \"%s\"".formatted(name, namespace)));
       }
       return List.of(
-          Diagnosis.trouble(
+          CheckOutcome.trouble(
               "rights",
               "this user may not " + String.join(", ", forbidden),
               "orca acl --role %s --namespace %s prints the required rule"
@@ -177,7 +177,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
     private static final Duration STALLED = Duration.ofMillis(500);
 
     @Override
-    public List<Diagnosis> run() {
+    public List<CheckOutcome> run() {
       List<Duration> sorted = times.stream().sorted().toList();
       Duration median = sorted.get(sorted.size() / 2);
       Duration max = sorted.getLast();
@@ -188,10 +188,10 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
                   Formats.millis(max.toNanos() / 1e3),
                   sorted.size());
       if (median.compareTo(SLOW) <= 0 && max.compareTo(STALLED) <= 0) {
-        return List.of(Diagnosis.ok("round trip", figure));
+        return List.of(CheckOutcome.ok("round trip", figure));
       }
       return List.of(
-          Diagnosis.warning(
+          CheckOutcome.warning(
               "round trip",
               figure,
               "use a closer or less busy Redis: redis-cli --latency, SLOWLOG GET"));

@@ -16,13 +16,13 @@ record RepositoryCheck(String id, URI url) implements Check {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   @Override
-  public List<Diagnosis> run() throws InterruptedException {
+  public List<CheckOutcome> run() throws InterruptedException {
     String check = "repository " + id;
     if ("file".equals(url.getScheme())) {
       return List.of(
           Files.isDirectory(Path.of(url))
-              ? Diagnosis.ok(check, "local folder " + Path.of(url))
-              : Diagnosis.trouble(check, "folder not found: " + Path.of(url), "check the URL"));
+              ? CheckOutcome.ok(check, "local folder " + Path.of(url))
+              : CheckOutcome.trouble(check, "folder not found: " + Path.of(url), "check the URL"));
     }
     try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
       HttpRequest request =
@@ -36,21 +36,21 @@ record RepositoryCheck(String id, URI url) implements Check {
       String reason =
           ConnectionError.of(e).map(ConnectionError::text).orElse(e.getClass().getSimpleName());
       return List.of(
-          Diagnosis.trouble(
+          CheckOutcome.trouble(
               check,
               "%s cannot be reached (%s)".formatted(url, reason),
               "check the URL and the network, or configure a mirror in settings.xml"));
     }
   }
 
-  private Diagnosis found(String check, int status) {
+  private CheckOutcome found(String check, int status) {
     String figure = "%s returned %s".formatted(url, status);
     if (status >= 500) {
-      return Diagnosis.trouble(check, figure, "check the repository's log");
+      return CheckOutcome.trouble(check, figure, "check the repository's log");
     }
     return status == 401 || status == 403
-        ? Diagnosis.warning(
+        ? CheckOutcome.warning(
             check, figure, "authentication required: add a <server> to settings.xml with id " + id)
-        : Diagnosis.ok(check, figure);
+        : CheckOutcome.ok(check, figure);
   }
 }

@@ -12,18 +12,18 @@ import java.util.List;
 record SinkCheck(String address, ResultSink sink) implements Check {
 
   @Override
-  public List<Diagnosis> run() throws InterruptedException {
+  public List<CheckOutcome> run() throws InterruptedException {
     try (sink) {
       if (!(sink instanceof IntervalSink checkable)) {
-        return List.of(Diagnosis.ok("sink", address + " is loaded; it has no connection test"));
+        return List.of(CheckOutcome.ok("sink", address + " is loaded; it has no connection test"));
       }
       checkable.check();
-      return List.of(Diagnosis.ok("sink", address + " is set up and accessible"));
+      return List.of(CheckOutcome.ok("sink", address + " is set up and accessible"));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
       return List.of(
-          Diagnosis.trouble(
+          CheckOutcome.trouble(
               "sink",
               String.valueOf(e.getMessage()),
               "check the address, and the credentials and their privileges"));

@@ -14,18 +14,18 @@ import java.util.concurrent.TimeoutException;
 record TimeLimitedCheck(String name, Duration max, Check check) implements Check {
 
   @Override
-  public List<Diagnosis> run() throws InterruptedException {
+  public List<CheckOutcome> run() throws InterruptedException {
     try {
       return TimeLimit.call(
           Thread.ofPlatform().daemon().name("orca-doctor-" + name), max, check::run);
     } catch (TimeoutException e) {
       return List.of(
-          Diagnosis.trouble(
+          CheckOutcome.trouble(
               name,
               "timed out after %s s".formatted(max.toSeconds()),
               "check the network and the server's load"));
     } catch (ExecutionException e) {
-      return List.of(Diagnosis.trouble(name, String.valueOf(e.getCause()), "report this as a bug"));
+      return List.of(CheckOutcome.trouble(name, String.valueOf(e.getCause()), "report this as a bug"));
     }
   }
 }

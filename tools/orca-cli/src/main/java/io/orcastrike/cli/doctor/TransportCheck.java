@@ -10,13 +10,13 @@ import java.util.List;
 record TransportCheck(Endpoint<Transport> endpoint, PluginSettings settings) implements Check {
 
   @Override
-  public List<Diagnosis> run() throws InterruptedException {
+  public List<CheckOutcome> run() throws InterruptedException {
     try {
       endpoint.open(settings).close();
-      return List.of(Diagnosis.ok("transport", "connected to " + endpoint));
+      return List.of(CheckOutcome.ok("transport", "connected to " + endpoint));
     } catch (IOException | IllegalArgumentException e) {
       return List.of(
-          Diagnosis.trouble(
+          CheckOutcome.trouble(
               "transport",
               endpoint + ": " + e.getMessage(),
               "check the address and the credentials, and that the server is running"));

@@ -1,6 +1,6 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.cli.doctor.Diagnosis;
+import io.orcastrike.cli.doctor.CheckOutcome;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
@@ -17,9 +17,9 @@ public final class DiagnosisText {
 
   private DiagnosisText() {}
 
-  public static List<String> lines(List<Diagnosis> diagnoses, TerminalCapabilities capabilities) {
+  public static List<String> lines(List<CheckOutcome> diagnoses, TerminalCapabilities capabilities) {
     List<String> lines = new ArrayList<>();
-    for (Diagnosis diagnosis : diagnoses) {
+    for (CheckOutcome diagnosis : diagnoses) {
       String level = diagnosis.level().name().toLowerCase(Locale.ROOT);
       String head =
           "  "
@@ -57,7 +57,7 @@ public final class DiagnosisText {
     return text + " ".repeat(Math.max(1, CHECK - TerminalText.columns(text)));
   }
 
-  private static TextStyle paint(Diagnosis.Level level) {
+  private static TextStyle paint(CheckOutcome.Level level) {
     return switch (level) {
       case OK -> TextStyle.GOOD;
       case WARNING -> TextStyle.DOUBTFUL;

@@ -19,7 +19,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.Period;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -232,7 +232,7 @@ public final class LiveBlock {
 
   /** If the line is too short, it loses the period first, and then the end of the name. */
   private String limit(TerminalLine line, ThresholdResult limit, int others) {
-    ThresholdWords words = new ThresholdWords(limit);
+    ThresholdLabels words = new ThresholdLabels(limit);
     StatusStyle status = LimitFigures.status(limit);
     String figures =
         "  %s  %s"

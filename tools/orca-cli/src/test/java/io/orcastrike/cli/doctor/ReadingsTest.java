@@ -3,7 +3,7 @@ package io.orcastrike.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.orcastrike.cli.doctor.Diagnosis.Level;
+import io.orcastrike.cli.doctor.CheckOutcome.Level;
 import io.orcastrike.cli.doctor.FilePermissionChecks.PolicyCheck;
 import io.orcastrike.cli.doctor.MachineChecks.JavaCheck;
 import io.orcastrike.cli.doctor.MachineChecks.OpenFilesCheck;
@@ -89,7 +89,7 @@ class ReadingsTest {
   void checksTemporaryFolder() throws Exception {
     assertThat(new TemporaryFolderCheck(folder).run())
         .singleElement()
-        .extracting(Diagnosis::level)
+        .extracting(CheckOutcome::level)
         .isNotEqualTo(Level.TROUBLE);
     assertThat(folder).isEmptyDirectory();
     found(new TemporaryFolderCheck(folder.resolve("gone")), Level.TROUBLE, "cannot write");

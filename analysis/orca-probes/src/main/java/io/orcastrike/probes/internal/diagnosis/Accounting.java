@@ -13,7 +13,7 @@ import java.util.Optional;
  * show, or in a call to another service. The remainder was not seen.
  *
  * <p>Each suspect accounts for a share of these requests. If the number of busy threads has a
- * {@link Limit}, they also account for the requests that had no thread.
+ * {@link Bottleneck}, they also account for the requests that had no thread.
  */
 final class Accounting {
   static final double HALF = 0.5;
@@ -95,7 +95,7 @@ final class Accounting {
   }
 
   /** Returns the places among threads and queues at which requests were delayed. */
-  List<Suspect> places() {
+  List<CandidateFinding> places() {
     // A queue for connections is a cause of its own. Any other may be the queue of a limit.
     boolean hasLimit = lines.hasLimit() || pool.filter(each -> each.limit() > 0).isPresent();
     Optional<Queues.Queue> ofLimit = queue.filter(each -> hasLimit && !each.isForConnections());
@@ -108,7 +108,7 @@ final class Accounting {
     Link rest =
         ofLimit.map(Queues.Queue::link).orElse(new Link.Threadless(behind, lines.stoodStill()));
 
-    List<Suspect> suspects = new ArrayList<>(lines.suspects());
+    List<CandidateFinding> suspects = new ArrayList<>(lines.suspects());
     lines.atLimit(behind).ifPresent(it -> suspects.add(it.delaying(rest)));
     pool.map(it -> lines.follow(it, workers() + behind))
         .ifPresent(it -> suspects.add(hasLimit ? it.delaying(rest) : it));
@@ -122,7 +122,7 @@ final class Accounting {
   }
 
   /** The threads that wait for a pool say more than its queue, so they take its requests. */
-  private static void addQueue(Suspect queue, List<Suspect> suspects) {
+  private static void addQueue(CandidateFinding queue, List<CandidateFinding> suspects) {
     String pool = queue.blame().resource();
     suspects.stream()
         .filter(each -> !pool.isEmpty() && each.blame().resource().equals(pool))
@@ -133,7 +133,7 @@ final class Accounting {
   }
 
   /** Returns the calls to another service, with any notable queue. */
-  Optional<Suspect> slowCalls() {
+  Optional<CandidateFinding> slowCalls() {
     Optional<Link> before =
         queue.filter(any -> queued >= NOTABLE * delayed).map(Queues.Queue::link);
     return calls

@@ -15,7 +15,7 @@ final class Advice {
 
   private Advice() {}
 
-  static Optional<String> of(Suspect suspect) {
+  static Optional<String> of(CandidateFinding suspect) {
     return suspect
         .shortage()
         .map(it -> against(it, suspect))
@@ -24,7 +24,7 @@ final class Advice {
   }
 
   /** Points at a heavy statement that could not be tied to the place. */
-  private static Optional<String> ofHeaviest(Link.Heaviest heaviest, Suspect suspect) {
+  private static Optional<String> ofHeaviest(Link.Heaviest heaviest, CandidateFinding suspect) {
     // Without a flaw, a statement behind a full pool may be as fast as it can be.
     return heaviest
         .likeliest()
@@ -38,7 +38,7 @@ final class Advice {
                         ofStatement(it).orElse("read its plan with explain analyze")));
   }
 
-  private static String against(Link.Measured shortage, Suspect suspect) {
+  private static String against(Link.Measured shortage, CandidateFinding suspect) {
     String cheaper =
         suspect.blame().site().isPresent()
             ? "make the named method cheaper"
@@ -51,7 +51,7 @@ final class Advice {
     };
   }
 
-  private static Optional<String> ofEnd(Suspect suspect) {
+  private static Optional<String> ofEnd(CandidateFinding suspect) {
     return switch (suspect.chain().getLast()) {
       case Link.Statement it -> ofStatement(it);
       case Link.OfThreads it when it.threads().resource().equals(SampledThread.LOG_QUEUE) ->
@@ -128,7 +128,7 @@ final class Advice {
     };
   }
 
-  private static boolean notes(Suspect suspect, Link.Flaw flaw) {
+  private static boolean notes(CandidateFinding suspect, Link.Flaw flaw) {
     return Stream.concat(
             suspect.context().stream(),
             suspect.heaviest().stream().flatMap(it -> it.all().limit(1)))
@@ -141,7 +141,7 @@ final class Advice {
         && threads.peer().map(Peer::isSqlDatabase).orElse(true);
   }
 
-  private static String ofConnections(Link.Holding holding, Suspect suspect) {
+  private static String ofConnections(Link.Holding holding, CandidateFinding suspect) {
     if (holding.wantsSecondConnection()) {
       return "do not ask for a connection while holding one, as REQUIRES_NEW does inside a"
           + " transaction, or in a listener that runs after its commit";

@@ -41,7 +41,7 @@ record BusyPool(String source, String pool, long limit, Threads threads) {
               DoubleStream busy =
                   now.stream().mapToDouble(pool -> average(List.of(pool), 1).count());
               long limit =
-                  Limit.steadyLevel(
+                  Bottleneck.steadyLevel(
                       DoubleStream.concat(busy, DoubleStream.generate(() -> 0)).limit(slow.size()));
               Threads threads = average(now, slow.size());
               double then = average(before.getOrDefault(name, List.of()), usual.size()).count();

@@ -43,17 +43,17 @@ final class Conditions {
    * Returns the finding for the slow seconds, if there is one. The highest figure comes first, but
    * other processes come last, since they are no fault of the target.
    */
-  static Optional<Suspect> of(
+  static Optional<CandidateFinding> of(
       List<TargetSeries> series, List<Evidence> evidence, SlowSeconds seconds) {
-    Stream<Suspect> measured =
+    Stream<CandidateFinding> measured =
         evidence.stream()
             .filter(one -> includes(one.metric()) && matters(one, seconds))
             .map(one -> suspect(one, evidence));
     Set<Kind> mentioned = EnumSet.noneOf(Kind.class);
-    List<Suspect> all =
+    List<CandidateFinding> all =
         Stream.concat(measured, fullHeap(series, seconds).stream())
             .sorted(
-                Comparator.comparing((Suspect one) -> one.blame().kind() == Kind.CPU_CONTENTION)
+                Comparator.comparing((CandidateFinding one) -> one.blame().kind() == Kind.CPU_CONTENTION)
                     .thenComparingDouble(one -> -one.share()))
             .filter(one -> mentioned.add(one.blame().kind()))
             .toList();
@@ -64,8 +64,8 @@ final class Conditions {
    * Notes a lack of memory behind a full pool or queue, or a lack of processors unless the chain
    * ends at threads that need none.
    */
-  static Suspect withShortage(
-      Suspect cause, List<TargetSeries> series, List<Evidence> evidence, SlowSeconds seconds) {
+  static CandidateFinding withShortage(
+      CandidateFinding cause, List<TargetSeries> series, List<Evidence> evidence, SlowSeconds seconds) {
     if (!cause.isPoolOrQueue()) {
       return cause;
     }
@@ -100,7 +100,7 @@ final class Conditions {
   /**
    * Returns the heaps of a cause's sources, or the only heap, which another probe may have read.
    */
-  private static List<TargetSeries> heapsBehind(Suspect cause, List<TargetSeries> series) {
+  private static List<TargetSeries> heapsBehind(CandidateFinding cause, List<TargetSeries> series) {
     List<TargetSeries> heaps = series.stream().filter(Conditions::isHeap).toList();
     List<String> own =
         cause.sources().isEmpty() ? List.of(cause.metric().source()) : cause.sources();
@@ -110,7 +110,7 @@ final class Conditions {
   }
 
   /** What slows down all code also spreads threads over a handler, which is then not to blame. */
-  static boolean explains(Suspect condition, Suspect cause) {
+  static boolean explains(CandidateFinding condition, CandidateFinding cause) {
     return cause.chain().getLast() instanceof Link.InParts it
         && it.breakdown().spansMethods()
         && it.threads().activity() == Activity.RUNNING
@@ -118,12 +118,12 @@ final class Conditions {
   }
 
   /** Tells whether the target's own lack of memory or processors could explain the slowness. */
-  static boolean isSevere(Suspect condition) {
+  static boolean isSevere(CandidateFinding condition) {
     return condition.blame().kind() != Kind.CPU_CONTENTION && !isMildThrottling(condition);
   }
 
   /** Tells whether a finding is about throttling that explains too little of the slowness. */
-  static boolean isMildThrottling(Suspect finding) {
+  static boolean isMildThrottling(CandidateFinding finding) {
     return finding.blame().kind() == Kind.CPU_THROTTLING && finding.share() < Accounting.NOTABLE;
   }
 
@@ -138,9 +138,9 @@ final class Conditions {
     };
   }
 
-  private static Suspect suspect(Evidence one, List<Evidence> all) {
+  private static CandidateFinding suspect(Evidence one, List<Evidence> all) {
     return one.metric().cause() == Kind.CPU_CONTENTION
-        ? new Suspect(new Link.Measured(one.metric(), one.slow()), one.slow())
+        ? new CandidateFinding(new Link.Measured(one.metric(), one.slow()), one.slow())
         : one.suspect(Math.min(1, one.slow()), all);
   }
 
@@ -170,7 +170,7 @@ final class Conditions {
    * Reports a heap that was full at its last reading up to the end of the slow seconds. That
    * reading may be older than they are, since a JVM that is out of memory stops answering.
    */
-  private static Optional<Suspect> fullHeap(List<TargetSeries> series, SlowSeconds seconds) {
+  private static Optional<CandidateFinding> fullHeap(List<TargetSeries> series, SlowSeconds seconds) {
     int end = seconds.slow().getLast().slot().toSecond();
     List<TargetSeries> heaps = series.stream().filter(Conditions::isHeap).toList();
     Map<String, Double> bySource = new HashMap<>();
@@ -182,8 +182,8 @@ final class Conditions {
             heap -> {
               double used = fullness(heap, end);
               Link full = new Link.Measured(heap.metric(), used);
-              Suspect.Blame blame = new Suspect.Blame(Kind.HEAP, "");
-              return new Suspect(heap.metric(), List.of(full), used, blame).on(bySource);
+              CandidateFinding.Blame blame = new CandidateFinding.Blame(Kind.HEAP, "");
+              return new CandidateFinding(heap.metric(), List.of(full), used, blame).on(bySource);
             });
   }
 

@@ -3,7 +3,7 @@ package io.orcastrike.probes.internal.diagnosis;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
 
-import io.orcastrike.probes.internal.diagnosis.Suspect.Blame;
+import io.orcastrike.probes.internal.diagnosis.CandidateFinding.Blame;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
@@ -84,14 +84,14 @@ final class DatabaseFindings {
   }
 
   /** Returns the suspects with what the databases add to them, the most important first. */
-  List<Suspect> addTo(List<Suspect> others) {
-    List<Suspect> all = new ArrayList<>(others);
+  List<CandidateFinding> addTo(List<CandidateFinding> others) {
+    List<CandidateFinding> all = new ArrayList<>(others);
     // If statements occupy most connections, those connections have not leaked.
     all.removeIf(
         each ->
             each.blame().kind() == Kind.CONNECTION_LEAK
                 && busiest.filter(Cause::fillsPool).isPresent());
-    List<Suspect> symptoms = all.stream().filter(this::leadsToDatabase).toList();
+    List<CandidateFinding> symptoms = all.stream().filter(this::leadsToDatabase).toList();
     if (symptoms.isEmpty()) {
       busiest
           .filter(it -> it.isNotable && it.share >= Accounting.HALF)
@@ -105,7 +105,7 @@ final class DatabaseFindings {
                       || all.stream().noneMatch(DatabaseFindings::isUsedBy))
           .ifPresent(it -> addAlone(it, all));
     } else {
-      Suspect start = Collections.min(symptoms, comparing(each -> each.blame().site().isEmpty()));
+      CandidateFinding start = Collections.min(symptoms, comparing(each -> each.blame().site().isEmpty()));
       int place = all.indexOf(symptoms.getFirst());
       all.remove(start);
       all.add(place, continued(start, end(start).orElseThrow()));
@@ -122,7 +122,7 @@ final class DatabaseFindings {
    * Ranks a statement below any method in which most requests were seen, since it may be another
    * client's.
    */
-  private static void addAlone(Cause cause, List<Suspect> all) {
+  private static void addAlone(Cause cause, List<CandidateFinding> all) {
     long place =
         all.stream()
             .takeWhile(
@@ -131,18 +131,18 @@ final class DatabaseFindings {
                         || each.share() >= cause.share)
             .count();
     TargetMetric metric = DatabaseHistory.metric(cause.source, cause.sessions.usual().state());
-    all.add((int) place, new Suspect(metric, List.of(cause.end), cause.share, blame(cause.end)));
+    all.add((int) place, new CandidateFinding(metric, List.of(cause.end), cause.share, blame(cause.end)));
   }
 
   /** The share of a small place is not that of a statement, so only a lock continues its chain. */
-  private boolean leadsToDatabase(Suspect place) {
+  private boolean leadsToDatabase(CandidateFinding place) {
     return end(place)
         .filter(it -> place.isDominant() || blame(it).kind() == Kind.DATABASE_LOCK)
         .isPresent();
   }
 
   /** Returns what a chain leads to in the database, if anything. */
-  private Optional<Link> end(Suspect start) {
+  private Optional<Link> end(CandidateFinding start) {
     Optional<Threads> threads = start.lastThreads();
     if (threads.isEmpty()) {
       return busiest
@@ -174,7 +174,7 @@ final class DatabaseFindings {
         .map(Cause::end);
   }
 
-  private Link heaviest(Suspect place) {
+  private Link heaviest(CandidateFinding place) {
     List<Link.Statement> byTime =
         databases.stream()
             .flatMap(this::heavy)
@@ -241,7 +241,7 @@ final class DatabaseFindings {
    * Returns a database's statements as places, if its busy or its additional sessions could explain
    * the delay.
    */
-  List<Suspect> asPlaces(DatabaseHistory database) {
+  List<CandidateFinding> asPlaces(DatabaseHistory database) {
     Map<String, Double> more = additional(database, seconds);
     double busy = sum(busyWith(database, seconds.isSlow()));
     if (!(couldExplain(sum(more), seconds) || couldExplain(busy, seconds))
@@ -254,7 +254,7 @@ final class DatabaseFindings {
         .filter(each -> !mayServeOthers(each, more.getOrDefault(each.text(), 0.0), seconds))
         .map(
             each ->
-                new Suspect(
+                new CandidateFinding(
                     metric,
                     List.of(each),
                     more.getOrDefault(each.text(), 0.0) / whole,
@@ -301,7 +301,7 @@ final class DatabaseFindings {
             && thread.frames().stream().anyMatch(at -> CLIENT.matcher(at.type()).lookingAt()));
   }
 
-  private static boolean isUsedBy(Suspect place) {
+  private static boolean isUsedBy(CandidateFinding place) {
     return place.blame().kind() == Kind.STATEMENT
         || place
             .lastThreads()
@@ -317,7 +317,7 @@ final class DatabaseFindings {
     return isUsedBy(running) && running.count() > (1 - Accounting.NOTABLE) * threads.count();
   }
 
-  private Suspect continued(Suspect start, Link end) {
+  private CandidateFinding continued(CandidateFinding start, Link end) {
     Blame own = blame(end);
     return own.kind() == Kind.DATABASE_LOCK || takesBlame(end, start)
         ? start.leadingTo(
@@ -330,7 +330,7 @@ final class DatabaseFindings {
    * A pool that is simply too small is also full of statements, so only one with a flaw takes its
    * blame.
    */
-  private boolean takesBlame(Link end, Suspect start) {
+  private boolean takesBlame(Link end, CandidateFinding start) {
     Kind kind = start.blame().kind();
     if (!start.isPoolOrQueue() && kind != Kind.CPU) {
       return kind == Kind.NETWORK_IO;
@@ -350,7 +350,7 @@ final class DatabaseFindings {
   /**
    * A statement may need all that it reads, as a sum does, so it must also take most of the time.
    */
-  private static boolean occupiesMostOf(Suspect start, Cause cause) {
+  private static boolean occupiesMostOf(CandidateFinding start, Cause cause) {
     return start
         .lastThreads()
         .map(threads -> cause.sessions.count() >= Accounting.HALF * threads.count())
@@ -369,7 +369,7 @@ final class DatabaseFindings {
   }
 
   /** Returns the sessions that waste most connections of a pool whose holders are unknown. */
-  private Optional<Link> idleTransactions(Suspect pool) {
+  private Optional<Link> idleTransactions(CandidateFinding pool) {
     if (pool.blame().kind() != Kind.CONNECTION_POOL || pool.blame().site().isPresent()) {
       return Optional.empty();
     }

@@ -83,7 +83,7 @@ record Diagnosis(
             dumps.stream()
                 .flatMap(one -> RequestLines.deadlock(one).stream())
                 .limit(MAX_DEADLOCKS)
-                .map(Suspect::finding)
+                .map(CandidateFinding::finding)
                 .toList());
     List<Fault> warnings = new ArrayList<>();
     Leaks.of(seconds.load(), series)
@@ -93,14 +93,14 @@ record Diagnosis(
     }
 
     SlownessCauses causes = new SlownessCauses(seconds, evidence, queues, dumps, databases);
-    Optional<Suspect> conditions = Conditions.of(series, evidence, seconds);
-    List<Suspect> ranked =
+    Optional<CandidateFinding> conditions = Conditions.of(series, evidence, seconds);
+    List<CandidateFinding> ranked =
         causes.list().stream()
             .filter(cause -> conditions.filter(it -> Conditions.explains(it, cause)).isEmpty())
             .toList();
     int first = found.size();
-    for (Suspect cause : ranked) {
-      Suspect noted = Conditions.withShortage(cause, series, evidence, seconds);
+    for (CandidateFinding cause : ranked) {
+      CandidateFinding noted = Conditions.withShortage(cause, series, evidence, seconds);
       found.add(
           causes.isMinor(cause)
               ? noted.findingWithShare(seconds.when())

@@ -53,8 +53,8 @@ record Evidence(
     boolean isMedian = series.metric().kind() == Kind.SHARE || isCalls(series.metric());
     double level = isMedian ? median(slow, value) : mean(slow, value);
     boolean standsStill =
-        Limit.steadyLevel(slow.stream().mapToDouble(value)) > 0
-            && Limit.steadyLevel(slow.stream().mapToDouble(Second::waiting)) == 0;
+        Bottleneck.steadyLevel(slow.stream().mapToDouble(value)) > 0
+            && Bottleneck.steadyLevel(slow.stream().mapToDouble(Second::waiting)) == 0;
     return Optional.of(
         new Evidence(
             series.metric(),
@@ -95,8 +95,8 @@ record Evidence(
   }
 
   /** Returns a suspect that quotes this series, and names its source if there are several. */
-  Suspect suspect(double share, List<Evidence> all) {
-    return new Suspect(new Link.Measured(metric, slow), share)
+  CandidateFinding suspect(double share, List<Evidence> all) {
+    return new CandidateFinding(new Link.Measured(metric, slow), share)
         .on(inAllSources(all, Evidence::slow));
   }
 

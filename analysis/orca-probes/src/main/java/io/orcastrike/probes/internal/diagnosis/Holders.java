@@ -44,7 +44,7 @@ record Holders(Threads all, int dumps, boolean areInferred, boolean areJobs) {
     }
     double shown = holders.count();
     // A pool for which threads wait has lent all that it has, so its users' number stands still.
-    double lent = inUse > 0 ? inUse : Limit.steadyLevel(seen.stream().mapToDouble(Users::count));
+    double lent = inUse > 0 ? inUse : Bottleneck.steadyLevel(seen.stream().mapToDouble(Users::count));
     boolean fits =
         lent > 0
             ? past.count() > Accounting.HALF * (lent - shown)

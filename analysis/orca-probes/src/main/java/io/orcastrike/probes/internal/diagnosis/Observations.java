@@ -42,7 +42,7 @@ public class Observations implements Analysis {
         diagnosis.locations(),
         diagnosis.profiles(),
         Statements.of(watched, run),
-        Suspect.concat(diagnosis.disturbances(), diagnosis.warnings()));
+        CandidateFinding.concat(diagnosis.disturbances(), diagnosis.warnings()));
   }
 
   /** Returns the recorder for the dumps of a JVM. */

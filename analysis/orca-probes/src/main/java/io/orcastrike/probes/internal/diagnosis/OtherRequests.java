@@ -124,7 +124,7 @@ final class OtherRequests {
             .sorted(Comparator.reverseOrder())
             .toList();
     Threads taken = new Threads();
-    for (double requests : Suspect.concat(steps, List.of(inOthers))) {
+    for (double requests : CandidateFinding.concat(steps, List.of(inOthers))) {
       handlers.stream()
           .filter(each -> fits(each, requests, failed) && each.only(taken::contains).count() == 0)
           .min(comparingDouble(each -> distance(each, requests)))

@@ -2,7 +2,7 @@ package io.orcastrike.probes.internal.diagnosis;
 
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.ThreadDump;
-import io.orcastrike.result.Profile.Place;
+import io.orcastrike.result.Profile.CodePlace;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ final class Places {
   private Places() {}
 
   /** Returns the places with the most threads in the slow dumps of one JVM, the fullest first. */
-  static List<Place> of(
+  static List<CodePlace> of(
       List<ThreadDump> slow, List<ThreadDump> fast, List<ThreadDump> beforeLoad, Queues queues) {
     Map<Key, Threads> usual = byPlace(fast);
     Map<Key, Threads> idle = byPlace(beforeLoad);
@@ -62,12 +62,12 @@ final class Places {
         : waiting.blockers();
   }
 
-  private static Place place(Key key, Threads threads, Threads holders, Map<Key, Threads> usual) {
+  private static CodePlace place(Key key, Threads threads, Threads holders, Map<Key, Threads> usual) {
     Optional<String> holder =
         holders.count() > 0 && !holders.site().label().equals(threads.site().label())
             ? Optional.of(holders.site().label())
             : Optional.empty();
-    return new Place(
+    return new CodePlace(
         key.label,
         Optional.of(key.pool).filter(name -> !name.isEmpty()),
         key.activity,

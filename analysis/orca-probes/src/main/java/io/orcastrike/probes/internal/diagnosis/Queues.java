@@ -164,7 +164,7 @@ final class Queues {
             && number.slow() <= MAX_OF_REQUESTS * seconds.waiting());
   }
 
-  Suspect suspect(Queue queue, double share) {
+  CandidateFinding suspect(Queue queue, double share) {
     TargetMetric metric = queue.fullest.metric();
     OptionalDouble users =
         evidence.stream()
@@ -172,7 +172,7 @@ final class Queues {
             .filter(each -> each.metric().source().equals(metric.source()))
             .mapToDouble(Evidence::slow)
             .findFirst();
-    return new Suspect(new Link.Measured(metric, queue.length, users), share).on(queue.bySource);
+    return new CandidateFinding(new Link.Measured(metric, queue.length, users), share).on(queue.bySource);
   }
 
   /**

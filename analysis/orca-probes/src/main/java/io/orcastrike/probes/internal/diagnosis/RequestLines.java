@@ -3,8 +3,8 @@ package io.orcastrike.probes.internal.diagnosis;
 import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
 import static io.orcastrike.probes.internal.diagnosis.Accounting.MIN_SAMPLES;
 
-import io.orcastrike.probes.internal.diagnosis.Suspect.Blame;
-import io.orcastrike.probes.internal.diagnosis.Trails.Trail;
+import io.orcastrike.probes.internal.diagnosis.CandidateFinding.Blame;
+import io.orcastrike.probes.internal.diagnosis.WaitChains.Trail;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.probes.internal.profile.SampledThread;
@@ -37,7 +37,7 @@ final class RequestLines {
   private static final int OVERLOAD = 5;
 
   private final SlowSeconds seconds;
-  private final Trails trails;
+  private final WaitChains trails;
   private final List<ThreadDump> slowDumps = new ArrayList<>();
   private final Map<String, Threads> bySource = new LinkedHashMap<>();
   private final Threads slow = new Threads();
@@ -45,7 +45,7 @@ final class RequestLines {
   /** The threads of the JVMs that were at a limit. Their number could not rise, so all count. */
   private final Threads limited = new Threads();
 
-  private Optional<Limit> limit = Optional.empty();
+  private Optional<Bottleneck> limit = Optional.empty();
 
   /** The increase of all other threads, including those at lines too rare to be blamed. */
   private final double totalIncrease;
@@ -71,7 +71,7 @@ final class RequestLines {
 
   RequestLines(List<DumpHistory> histories, SlowSeconds seconds, Queues queues) {
     this.seconds = seconds;
-    this.trails = new Trails(queues);
+    this.trails = new WaitChains(queues);
     Map<DumpHistory, List<ThreadDump>> jvms = new LinkedHashMap<>();
     histories.stream()
         .filter(DumpHistory::sawLoad)
@@ -94,8 +94,8 @@ final class RequestLines {
           List<ThreadDump> calm = history.of(seconds.isFast());
           bySource.put(history.source(), threads);
           trails.add(history, dumps, calm);
-          Optional<Limit> own =
-              Limit.of(dumps, calm, selected, mostHaveNoThread)
+          Optional<Bottleneck> own =
+              Bottleneck.of(dumps, calm, selected, mostHaveNoThread)
                   .filter(
                       it ->
                           it.kind() != Kind.THREAD_POOL
@@ -272,35 +272,35 @@ final class RequestLines {
    * Returns a suspect for each cause. The threads that hold a lock or a connection and those that
    * wait for them are one cause, which the larger group describes.
    */
-  List<Suspect> suspects() {
-    Map<Object, Suspect> byMethod = new LinkedHashMap<>();
+  List<CandidateFinding> suspects() {
+    Map<Object, CandidateFinding> byMethod = new LinkedHashMap<>();
     for (Group group : groups) {
       if (group.threads.only(SampledThread::isStuck).count() == 0) {
-        Suspect next = suspect(group);
+        CandidateFinding next = suspect(group);
         Object blamed =
             next.blame()
                 .site()
                 .<Object>map(site -> List.of(site.method(), site.handler()))
                 .orElse(group);
-        byMethod.merge(blamed, next, Suspect::plus);
+        byMethod.merge(blamed, next, CandidateFinding::plus);
       }
     }
     return List.copyOf(byMethod.values());
   }
 
   /** Returns the suspect for the threads at a limit, and the requests that wait for them. */
-  Optional<Suspect> atLimit(double waiting) {
+  Optional<CandidateFinding> atLimit(double waiting) {
     return limit.map(any -> suspect(limited.usual(causes()), limited.count() + waiting, limit));
   }
 
-  Suspect follow(BusyPool pool, double requests) {
+  CandidateFinding follow(BusyPool pool, double requests) {
     Trail trail = trails.follow(pool);
     Map<String, Double> sources = new HashMap<>();
     bySource
         .keySet()
         .forEach(source -> sources.put(source, source.equals(pool.source()) ? 1.0 : 0));
     Blame blame = new Blame(trail.kind(), trail.resource(), trail.site(), "");
-    return new Suspect(
+    return new CandidateFinding(
             ThreadDump.Pool.metric(pool.source()),
             trail.links(),
             requests / seconds.delayed(),
@@ -308,7 +308,7 @@ final class RequestLines {
         .on(sources);
   }
 
-  private Suspect suspect(Group group) {
+  private CandidateFinding suspect(Group group) {
     Breakdown inside = Breakdown.of(group.cause, group.threads);
     Threads lead = group.threads.usual(SampledThread::activity);
     if (!inside.threads().isMostOf(group.threads)
@@ -324,7 +324,7 @@ final class RequestLines {
     return suspect(inside.threads(), group.increase, List.of(new Link.InParts(inside)), blame);
   }
 
-  private Suspect suspect(Threads threads, double requests, Optional<Limit> reached) {
+  private CandidateFinding suspect(Threads threads, double requests, Optional<Bottleneck> reached) {
     Threads lead = threads.usual(SampledThread::activity);
     Trail trail = trails.follow(lead);
     boolean endsHere = trail.links().isEmpty();
@@ -332,12 +332,12 @@ final class RequestLines {
         endsHere
             ? new Link.AtLine(threads, trail.site().orElseThrow(), reached)
             : trails.waiting(lead, reached);
-    List<Link> chain = Suspect.concat(List.of(first), trail.links());
+    List<Link> chain = CandidateFinding.concat(List.of(first), trail.links());
     // More threads do not help if the processors are the limit.
     Kind kind =
         reached
             .filter(any -> endsHere && trail.kind() != Kind.CPU)
-            .map(Limit::kind)
+            .map(Bottleneck::kind)
             .orElse(trail.kind());
     // A leak, or a lack of carriers, holds up every handler alike.
     boolean holdsUpAll = kind == Kind.CONNECTION_LEAK || lead.activity() == Activity.CARRIER;
@@ -345,16 +345,16 @@ final class RequestLines {
     return suspect(threads, requests, chain, blame);
   }
 
-  private Suspect suspect(Threads threads, double requests, List<Link> chain, Blame blame) {
+  private CandidateFinding suspect(Threads threads, double requests, List<Link> chain, Blame blame) {
     Map<String, Double> sources = new LinkedHashMap<>();
     bySource.forEach((source, all) -> sources.put(source, all.only(threads::contains).count()));
     String fullest = Collections.max(sources.entrySet(), Map.Entry.comparingByValue()).getKey();
-    return new Suspect(threads.activity().metric(fullest), chain, requests / whole, blame)
+    return new CandidateFinding(threads.activity().metric(fullest), chain, requests / whole, blame)
         .on(sources);
   }
 
   /** Returns the threads that were deadlocked at the end, however fast the other requests were. */
-  static Optional<Suspect> deadlock(DumpHistory history) {
+  static Optional<CandidateFinding> deadlock(DumpHistory history) {
     List<ThreadDump> dumps = history.of(second -> true);
     Threads last = Threads.of(dumps.subList(Math.max(0, dumps.size() - 1), dumps.size()));
     Threads stuck = last.only(SampledThread::isStuck);
@@ -363,7 +363,7 @@ final class RequestLines {
     }
     Site site = stuck.usual(thread -> thread.root().site()).any().root().site();
     return Optional.of(
-        new Suspect(
+        new CandidateFinding(
             Activity.DEADLOCK.metric(history.source()),
             List.of(new Link.Deadlocked(stuck)),
             stuck.count() / last.count(),

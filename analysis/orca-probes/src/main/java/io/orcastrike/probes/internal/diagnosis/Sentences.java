@@ -1,6 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.Suspect.concat;
+import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Formats;
@@ -31,7 +31,7 @@ final class Sentences {
   private Sentences() {}
 
   /** Returns the clauses of a finding, the culprit first. */
-  static List<String> of(Suspect suspect) {
+  static List<String> of(CandidateFinding suspect) {
     List<String> clauses = new ArrayList<>();
     concat(suspect.chain().reversed(), suspect.context()).forEach(link -> clauses.addAll(of(link)));
     clauses.set(0, clauses.getFirst() + where(suspect.sources()));
@@ -39,7 +39,7 @@ final class Sentences {
   }
 
   /** The same, with a first clause that has the share of the delay, and suits a list of places. */
-  static List<String> withShare(Suspect suspect) {
+  static List<String> withShare(CandidateFinding suspect) {
     String share = Math.round(100 * suspect.share()) + "% of the delay";
     List<String> clauses = of(suspect);
     if (suspect.chain().getLast() instanceof Link.AtLine end && end.limit().isEmpty()) {
@@ -64,7 +64,7 @@ final class Sentences {
   /**
    * Returns a clause for each of the heaviest statements that a suspect's other clauses leave out.
    */
-  static List<String> of(Link.Heaviest heaviest, Suspect suspect) {
+  static List<String> of(Link.Heaviest heaviest, CandidateFinding suspect) {
     return heaviest
         .all()
         .filter(each -> !suspect.mentions(each))
@@ -151,7 +151,7 @@ final class Sentences {
         : ", which had %s in use".formatted(Formats.count(Math.round(number.getAsDouble())));
   }
 
-  private static String limit(Limit limit) {
+  private static String limit(Bottleneck limit) {
     return switch (limit.kind()) {
       case EVENT_LOOP -> "an event loop was blocked";
       case CARRIER_THREAD -> "all carrier threads were busy";

@@ -67,7 +67,7 @@ record SeparateCauses(
     return Optional.of(
         new Diagnosis(
             findings(labeled(listener.get(), late), ofOthers.findings(), slow),
-            sum(Suspect.concat(ofWaits.locations(), ofOthers.locations())),
+            sum(CandidateFinding.concat(ofWaits.locations(), ofOthers.locations())),
             together.profiles(),
             ofOthers.warnings().stream().map(each -> labeled(each, slow)).toList(),
             together.disturbances()));

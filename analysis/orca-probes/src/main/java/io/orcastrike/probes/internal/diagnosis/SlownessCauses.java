@@ -28,9 +28,9 @@ final class SlownessCauses {
   private final List<DumpHistory> dumps;
   private final List<Evidence> evidence;
   private final Accounting accounting;
-  private final Optional<Suspect> pause;
-  private final List<Suspect> places;
-  private final Optional<Suspect> capacity;
+  private final Optional<CandidateFinding> pause;
+  private final List<CandidateFinding> places;
+  private final Optional<CandidateFinding> capacity;
 
   SlownessCauses(
       SlowSeconds seconds,
@@ -43,8 +43,8 @@ final class SlownessCauses {
     this.evidence = evidence;
     accounting = new Accounting(seconds, queues, dumps);
     pause = pause();
-    List<Suspect> found = new ArrayList<>(accounting.places());
-    boolean isExplained = pause.isPresent() || found.stream().anyMatch(Suspect::isDominant);
+    List<CandidateFinding> found = new ArrayList<>(accounting.places());
+    boolean isExplained = pause.isPresent() || found.stream().anyMatch(CandidateFinding::isDominant);
     // Calls also look slow if the service lacks the capacity to read their responses.
     capacity = isExplained ? Optional.empty() : fullCapacity();
     if (!isExplained) {
@@ -54,7 +54,7 @@ final class SlownessCauses {
     boolean mayRank = !seconds.wereTolerated() && pause.isEmpty();
     found.removeIf(each -> !each.isDominant() && !(mayRank && accounting.unseenShare() < HALF));
     DatabaseFindings inDatabases = new DatabaseFindings(accounting.threads(), seconds, databases);
-    List<Suspect> seen = inDatabases.addTo(largest(found));
+    List<CandidateFinding> seen = inDatabases.addTo(largest(found));
     places =
         seen.isEmpty() && mayRank
             ? largest(
@@ -62,8 +62,8 @@ final class SlownessCauses {
             : seen.stream().limit(MAX_PLACES).toList();
   }
 
-  private static List<Suspect> largest(List<Suspect> found) {
-    List<Suspect> ranked = found.stream().sorted(comparingDouble(each -> -each.share())).toList();
+  private static List<CandidateFinding> largest(List<CandidateFinding> found) {
+    List<CandidateFinding> ranked = found.stream().sorted(comparingDouble(each -> -each.share())).toList();
     return ranked.stream()
         .filter(each -> matters(each, ranked.getFirst()))
         .limit(MAX_PLACES)
@@ -73,7 +73,7 @@ final class SlownessCauses {
   /**
    * Beside a dominant place, a smaller one matters only if it is large, and delays another handler.
    */
-  private static boolean matters(Suspect place, Suspect largest) {
+  private static boolean matters(CandidateFinding place, CandidateFinding largest) {
     if (place.isDominant() || !largest.isDominant()) {
       return place.share() >= MIN_SHARE;
     }
@@ -81,7 +81,7 @@ final class SlownessCauses {
   }
 
   /** Tells whether a cause is running code whose threads may only have waited for a processor. */
-  boolean lacksProcessors(Suspect cause) {
+  boolean lacksProcessors(CandidateFinding cause) {
     // Each source counts for itself, since a busy replica is another process to its neighbor.
     String source = cause.metric().source();
     return cause.blame().kind() == Finding.Kind.CPU
@@ -94,13 +94,13 @@ final class SlownessCauses {
    * Returns the causes, the most important first. A full capacity says less than lines or
    * statements that have half of the delay.
    */
-  List<Suspect> list() {
-    List<Suspect> all = new ArrayList<>(pause.stream().toList());
+  List<CandidateFinding> list() {
+    List<CandidateFinding> all = new ArrayList<>(pause.stream().toList());
     all.addAll(places);
     double atLines =
         places.stream()
             .filter(each -> !(each.chain().getLast() instanceof Link.Measured))
-            .mapToDouble(Suspect::share)
+            .mapToDouble(CandidateFinding::share)
             .sum();
     capacity
         .filter(it -> !lacksProcessors(it))
@@ -109,7 +109,7 @@ final class SlownessCauses {
   }
 
   /** Tells whether a cause is a place with less than half of the delay. */
-  boolean isMinor(Suspect cause) {
+  boolean isMinor(CandidateFinding cause) {
     return places.contains(cause) && !cause.isDominant();
   }
 
@@ -118,7 +118,7 @@ final class SlownessCauses {
   }
 
   /** A pause holds up all requests, wherever they are. */
-  private Optional<Suspect> pause() {
+  private Optional<CandidateFinding> pause() {
     return ofKind(Kind.PAUSED)
         .filter(one -> seconds.explainedByPauses(one.excess()) >= HALF)
         .max(comparingDouble(Evidence::excess))
@@ -126,7 +126,7 @@ final class SlownessCauses {
   }
 
   /** Adds to a pause by pinned threads where they were pinned longest, if that is known. */
-  private Suspect withPinningCode(Suspect pause) {
+  private CandidateFinding withPinningCode(CandidateFinding pause) {
     Threads pinned = new Threads();
     dumps.stream()
         .filter(history -> history.source().equals(pause.metric().source()))
@@ -137,14 +137,14 @@ final class SlownessCauses {
     Threads usual = pinned.inUsualMethod();
     return pause.leadingTo(
         new Link.Pinned(usual),
-        new Suspect.Blame(
+        new CandidateFinding.Blame(
             Finding.Kind.CARRIER_THREAD, "", Optional.of(usual.site()), usual.handler()));
   }
 
   /**
    * Returns the fullest capacity, if it was used up in the slow seconds only. It is a limit too.
    */
-  private Optional<Suspect> fullCapacity() {
+  private Optional<CandidateFinding> fullCapacity() {
     return ofKind(Kind.SHARE)
         .filter(use -> use.slow() >= Conditions.FULL && use.slow() - use.before() >= NOTABLE)
         .max(comparingDouble(Evidence::excess))

@@ -38,33 +38,33 @@ public final class JmxTarget {
   private static final Pattern URL = Pattern.compile("(?i)(https?|grpc)://.*");
 
   /** Where the JVM is. */
-  private sealed interface Place {}
+  private sealed interface Location {}
 
-  private record Jmx(JmxHost host, int port, boolean hasReplicas) implements Place {}
+  private record Jmx(JmxHost host, int port, boolean hasReplicas) implements Location {}
 
-  private record Pid(long id) implements Place {}
+  private record Pid(long id) implements Location {}
 
-  private record Service(Target address) implements Place {}
+  private record Service(Target address) implements Location {}
 
-  private final Place place;
+  private final Location location;
   private final List<String> login;
   private final boolean requiresTls;
 
   /** An open connection. */
   record Connection(MBeanServerConnection server, Closeable connector) {}
 
-  private JmxTarget(Place place, List<String> login, boolean requiresTls) {
-    this.place = place;
+  private JmxTarget(Location location, List<String> login, boolean requiresTls) {
+    this.location = location;
     this.login = login;
     this.requiresTls = requiresTls;
   }
 
   /** Parses the URL of a service, {@code [dns+]HOST:PORT} of JMX, or a process id. */
   public static JmxTarget parse(String text) {
-    return new JmxTarget(place(text), List.of(), false);
+    return new JmxTarget(location(text), List.of(), false);
   }
 
-  private static Place place(String text) {
+  private static Location location(String text) {
     if (PID.matcher(text).matches()) {
       return new Pid(Long.parseLong(text));
     }
@@ -87,36 +87,36 @@ public final class JmxTarget {
 
   /** Returns a copy that logs in. */
   public JmxTarget withLogin(String user, String password) {
-    return new JmxTarget(place, List.of(user, password), requiresTls);
+    return new JmxTarget(location, List.of(user, password), requiresTls);
   }
 
   /** Returns a copy that refuses a port without TLS. */
   public JmxTarget withTls() {
-    if (!(place instanceof Jmx)) {
+    if (!(location instanceof Jmx)) {
       throw new IllegalArgumentException(
           "cannot require TLS of %s, since the local agent has none; name its JMX port as HOST:PORT"
               .formatted(name()));
     }
-    return new JmxTarget(place, login, true);
+    return new JmxTarget(location, login, true);
   }
 
   /** Returns the host of a JMX port, if all its replicas were asked for. */
   public Optional<String> replicatedHost() {
-    return place instanceof Jmx jmx && jmx.hasReplicas()
+    return location instanceof Jmx jmx && jmx.hasReplicas()
         ? Optional.of(jmx.host().name())
         : Optional.empty();
   }
 
   /** Returns a copy for one address of the {@link #replicatedHost}. */
   public JmxTarget at(InetAddress replica) {
-    Jmx all = (Jmx) place;
+    Jmx all = (Jmx) location;
     JmxHost one = new JmxHost(all.host().name(), Optional.of(replica));
     return new JmxTarget(new Jmx(one, all.port(), false), login, requiresTls);
   }
 
   /** Returns {@code shop:9010} or {@code pid 4711}. A service has the host and port of its URL. */
   public String name() {
-    return switch (place) {
+    return switch (location) {
       case Jmx jmx -> jmx.host().shown() + ":" + jmx.port();
       case Pid(long id) -> "pid " + id;
       case Service(Target address) -> address.toString();
@@ -134,7 +134,7 @@ public final class JmxTarget {
    * @param remedy told before each step what to do if that step fails or hangs
    */
   Connection connect(Consumer<String> remedy) throws IOException {
-    return switch (place) {
+    return switch (location) {
       case Jmx jmx -> open(find(jmx.host(), jmx.port(), remedy), login);
       case Pid(long id) -> openProcess(id, remedy);
       case Service(Target address) -> openProcess(listener(address, remedy), remedy);

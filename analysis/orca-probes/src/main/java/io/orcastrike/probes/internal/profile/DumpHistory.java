@@ -203,7 +203,7 @@ public final class DumpHistory {
    * @param places the fullest ones in these seconds
    */
   public Profile profile(
-      IntPredicate slowSeconds, IntPredicate fastSeconds, int end, List<Profile.Place> places) {
+      IntPredicate slowSeconds, IntPredicate fastSeconds, int end, List<Profile.CodePlace> places) {
     List<ThreadDump> slow = of(slowSeconds);
     List<ThreadDump> fast = of(fastSeconds);
     Map<List<?>, Stack> merged = new LinkedHashMap<>();

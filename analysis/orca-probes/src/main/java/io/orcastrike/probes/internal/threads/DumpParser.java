@@ -36,7 +36,7 @@ final class DumpParser {
   private static final String STATE = "java.lang.Thread.State: ";
 
   private final List<String> packages;
-  private final Map<String, Optional<Call>> calls = new HashMap<>();
+  private final Map<String, Optional<ClassifiedFrame>> calls = new HashMap<>();
 
   DumpParser(List<String> packages) {
     this.packages = packages;
@@ -100,19 +100,19 @@ final class DumpParser {
       if (calls.size() >= MAX_CACHED) {
         calls.clear();
       }
-      Optional<Call> call = calls.computeIfAbsent(line, this::frame);
+      Optional<ClassifiedFrame> call = calls.computeIfAbsent(line, this::frame);
       call.ifPresent(thread.calls::add);
       thread.isCarrying |= call.isPresent() && call.get().is(Role.CARRIER);
     }
   }
 
-  private Optional<Call> frame(String line) {
+  private Optional<ClassifiedFrame> frame(String line) {
     Matcher frame = FRAME.matcher(line);
-    if (!frame.matches() || Call.isGenerated(frame.group(1))) {
+    if (!frame.matches() || ClassifiedFrame.isGenerated(frame.group(1))) {
       return Optional.empty();
     }
     int number = frame.group(3) == null ? 0 : Integer.parseInt(frame.group(3));
-    return Optional.of(Call.of(frame.group(1), frame.group(2), number, packages));
+    return Optional.of(ClassifiedFrame.of(frame.group(1), frame.group(2), number, packages));
   }
 
   /** A thread in {@code Object.wait} lists the monitor that it has released as locked. */
@@ -130,7 +130,7 @@ final class DumpParser {
     }
     if (verb.equals("waiting to lock") || verb.startsWith("waiting to re-lock")) {
       String type = monitor.group(4) == null ? monitor.group(3) : monitor.group(4);
-      thread.monitorType = type.startsWith("[") ? "array" : Call.clipped(Call.simpleName(type));
+      thread.monitorType = type.startsWith("[") ? "array" : ClassifiedFrame.clipped(ClassifiedFrame.simpleName(type));
     }
   }
 }

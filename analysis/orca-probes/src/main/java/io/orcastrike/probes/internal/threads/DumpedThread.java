@@ -14,7 +14,7 @@ final class DumpedThread {
 
   final long id;
   final String name;
-  final List<Call> calls = new ArrayList<>();
+  final List<ClassifiedFrame> calls = new ArrayList<>();
   final Stack stack = new Stack(calls);
   final Set<String> heldMonitors = new HashSet<>();
   boolean isVirtual;
@@ -40,7 +40,7 @@ final class DumpedThread {
 
   boolean handlesRequest() {
     return stack.has(Role.DISPATCHER)
-        || (stack.has(Role.NETTY_READ) && calls.stream().anyMatch(Call::isApplication));
+        || (stack.has(Role.NETTY_READ) && calls.stream().anyMatch(ClassifiedFrame::isApplication));
   }
 
   /** The JDK starts each of these threads when a virtual thread first needs it. */
@@ -63,7 +63,7 @@ final class DumpedThread {
     }
     Matcher consumer = KAFKA_CONSUMER.matcher(name);
     if (consumer.find()) {
-      return Call.clipped(name.substring(0, consumer.start()));
+      return ClassifiedFrame.clipped(name.substring(0, consumer.start()));
     }
     int end = name.length();
     while (end > 0 && Character.isDigit(name.charAt(end - 1))) {
@@ -72,6 +72,6 @@ final class DumpedThread {
     while (end > 0 && "-_ #".indexOf(name.charAt(end - 1)) >= 0) {
       end--;
     }
-    return end == 0 ? "an unnamed pool" : Call.clipped(name.substring(0, end));
+    return end == 0 ? "an unnamed pool" : ClassifiedFrame.clipped(name.substring(0, end));
   }
 }

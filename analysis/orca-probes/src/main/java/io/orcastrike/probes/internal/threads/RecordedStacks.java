@@ -19,7 +19,7 @@ public final class RecordedStacks {
   private static final int MAX_CACHED = 20_000;
 
   private final List<String> packages;
-  private final Map<List<?>, Optional<Call>> calls = new HashMap<>();
+  private final Map<List<?>, Optional<ClassifiedFrame>> calls = new HashMap<>();
 
   // The events of a chunk share their stack traces.
   private final Map<RecordedStackTrace, Stack> stacks = new WeakHashMap<>();
@@ -58,7 +58,7 @@ public final class RecordedStacks {
         any -> new Stack(trace.getFrames().stream().flatMap(at -> call(at).stream()).toList()));
   }
 
-  private Optional<Call> call(RecordedFrame frame) {
+  private Optional<ClassifiedFrame> call(RecordedFrame frame) {
     RecordedMethod method = frame.getMethod();
     if (method == null || method.getType() == null) {
       return Optional.empty();
@@ -69,8 +69,8 @@ public final class RecordedStacks {
     return calls.computeIfAbsent(
         List.of(type, name, line),
         key ->
-            Call.isGenerated(type)
+            ClassifiedFrame.isGenerated(type)
                 ? Optional.empty()
-                : Optional.of(Call.of(type, name, line, packages)));
+                : Optional.of(ClassifiedFrame.of(type, name, line, packages)));
   }
 }

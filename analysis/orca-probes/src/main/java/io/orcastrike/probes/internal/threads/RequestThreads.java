@@ -48,7 +48,7 @@ final class RequestThreads {
   private final List<DumpedThread> requests;
   private final String hikariPool;
   private final Map<String, DumpedThread> owners = new HashMap<>();
-  private final Map<DumpedThread, Doing> activities = new HashMap<>();
+  private final Map<DumpedThread, ThreadActivity> activities = new HashMap<>();
 
   /** The threads that use each pool for which others wait, by its name. */
   private final Map<String, Candidates> users = new HashMap<>();
@@ -93,11 +93,11 @@ final class RequestThreads {
    * is taken to hold it in its later lines.
    */
   private List<DumpedThread> borrowers() {
-    Set<Call> asking =
+    Set<ClassifiedFrame> asking =
         all.stream()
             .filter(this::waitsForConnection)
             .flatMap(thread -> thread.stack.outsideDataSource().calls().stream().limit(1))
-            .filter(Call::isApplication)
+            .filter(ClassifiedFrame::isApplication)
             .collect(toSet());
     return all.stream()
         .filter(
@@ -128,7 +128,7 @@ final class RequestThreads {
    * Finds the threads that may use a pool or a semaphore. Stacks show only a database's
    * connections.
    */
-  private Candidates candidates(Doing wait) {
+  private Candidates candidates(ThreadActivity wait) {
     boolean isDatabase = wait.activity() == Activity.POOL;
     List<DumpedThread> shown = isDatabase ? borrowers() : List.of();
     Set<DumpedThread> others = new LinkedHashSet<>(all);
@@ -152,11 +152,11 @@ final class RequestThreads {
    * line may be in a helper, so its callers count. Beyond the first caller, only a later line does,
    * because unrelated requests may share the line.
    */
-  private static List<DumpedThread> pastTheWait(List<Call> asking, Set<DumpedThread> others) {
+  private static List<DumpedThread> pastTheWait(List<ClassifiedFrame> asking, Set<DumpedThread> others) {
     List<DumpedThread> found = List.of();
     for (int depth = 0; depth < asking.size() && found.isEmpty(); depth++) {
-      Call line = asking.get(depth);
-      Predicate<Call> isPast = depth < 2 ? call -> call.isAtOrAfter(line) : line::isBefore;
+      ClassifiedFrame line = asking.get(depth);
+      Predicate<ClassifiedFrame> isPast = depth < 2 ? call -> call.isAtOrAfter(line) : line::isBefore;
       found = others.stream().filter(thread -> thread.calls.stream().anyMatch(isPast)).toList();
     }
     return found;
@@ -173,7 +173,7 @@ final class RequestThreads {
         threads.stream()
             .map(thread -> HOUSEKEEPER.matcher(thread.name))
             .filter(Matcher::matches)
-            .map(name -> Call.clipped(name.group(1)))
+            .map(name -> ClassifiedFrame.clipped(name.group(1)))
             .toList();
     return names.size() == 1 ? names.getFirst() : HIKARI;
   }
@@ -203,7 +203,7 @@ final class RequestThreads {
   }
 
   private List<DumpedThread> furtherOn(DumpedThread waiter) {
-    Call locking =
+    ClassifiedFrame locking =
         waiter.calls.get(
             Math.min(waiter.stack.insideJdk().calls().size(), waiter.calls.size() - 1));
     return requests.stream()
@@ -253,7 +253,7 @@ final class RequestThreads {
     Stack jdk = stack.insideJdk();
     // An idle listener is a task too, which waits for the broker.
     boolean hasTask = stack.has(Role.TASK) && !thread.isListener();
-    return (hasTask || thread.calls.stream().anyMatch(Call::isApplication))
+    return (hasTask || thread.calls.stream().anyMatch(ClassifiedFrame::isApplication))
         && jdk.calls().size() < thread.calls.size()
         && !(jdk.has(Role.TAKES_WORK) && doing(thread).activity() == Activity.THREAD)
         && !stack.has(Role.BACKGROUND)
@@ -267,7 +267,7 @@ final class RequestThreads {
   }
 
   private SampledThread sample(DumpedThread thread, int depth) {
-    Doing doing = doing(thread);
+    ThreadActivity doing = doing(thread);
     DumpedThread blocker = depth < MAX_CHAIN ? blocker(thread, doing) : null;
     return new SampledThread(
         thread.stack.folded(),
@@ -299,14 +299,14 @@ final class RequestThreads {
    * carriers are busy, that is assumed unless its state says otherwise. On a socket the state says
    * nothing, because the JDK's pollers need a carrier too.
    */
-  private Doing doing(DumpedThread thread) {
+  private ThreadActivity doing(DumpedThread thread) {
     return thread.stack.topIs(Role.UNMOUNTED) && isReady(thread)
-        ? new Doing(Activity.CARRIER)
+        ? new ThreadActivity(Activity.CARRIER)
         : onStack(thread);
   }
 
-  private Doing onStack(DumpedThread thread) {
-    return activities.computeIfAbsent(thread, any -> Doing.of(thread, hikariPool));
+  private ThreadActivity onStack(DumpedThread thread) {
+    return activities.computeIfAbsent(thread, any -> ThreadActivity.of(thread, hikariPool));
   }
 
   private boolean isReady(DumpedThread thread) {
@@ -314,7 +314,7 @@ final class RequestThreads {
     return thread.state.equals("RUNNABLE") || (isUnknown && areCarriersBusy);
   }
 
-  private @Nullable DumpedThread blocker(DumpedThread thread, Doing doing) {
+  private @Nullable DumpedThread blocker(DumpedThread thread, ThreadActivity doing) {
     return switch (doing.activity()) {
       case LOCK -> owners.get(thread.awaited);
       case POOL, PERMIT ->

@@ -12,14 +12,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** A thread's stack, innermost frame first. */
-record Stack(List<Call> calls) {
+record Stack(List<ClassifiedFrame> calls) {
   private static final int MAX_FOLDED = 64;
 
   boolean has(Role role) {
     return first(role).isPresent();
   }
 
-  Optional<Call> first(Role role) {
+  Optional<ClassifiedFrame> first(Role role) {
     return calls.stream().filter(call -> call.is(role)).findFirst();
   }
 
@@ -59,16 +59,16 @@ record Stack(List<Call> calls) {
     return outside(call -> call.is(Role.LOGGER));
   }
 
-  private Stack outside(Predicate<Call> outermost) {
+  private Stack outside(Predicate<ClassifiedFrame> outermost) {
     return new Stack(calls.reversed().stream().takeWhile(outermost.negate()).toList().reversed());
   }
 
   /** Returns the application's frames, without filters and aspects that only pass a request on. */
-  List<Call> ownCalls() {
-    List<Call> own = new ArrayList<>();
+  List<ClassifiedFrame> ownCalls() {
+    List<ClassifiedFrame> own = new ArrayList<>();
     int insideAspect = -1;
     for (int at = 0; at < calls.size(); at++) {
-      Call call = calls.get(at);
+      ClassifiedFrame call = calls.get(at);
       if (call.isApplication()) {
         if (at == 0 || !calls.get(at - 1).is(Role.PROCEED)) {
           own.add(call);
@@ -102,11 +102,11 @@ record Stack(List<Call> calls) {
    * library.
    */
   Site site() {
-    List<Call> own = ownCalls();
+    List<ClassifiedFrame> own = ownCalls();
     if (own.isEmpty()) {
       return filter().or(this::calledByLibrary).orElseGet(this::library);
     }
-    return Site.of(withoutMiddle(own.reversed().stream().map(Call::frame).toList()));
+    return Site.of(withoutMiddle(own.reversed().stream().map(ClassifiedFrame::frame).toList()));
   }
 
   /** Returns the innermost method of the filter that the innermost chain called. */
@@ -115,7 +115,7 @@ record Stack(List<Call> calls) {
         .takeWhile(call -> call.is(Role.FILTER))
         .reduce((outer, inner) -> inner)
         .filter(any -> has(Role.CHAIN))
-        .map(Call::asSite);
+        .map(ClassifiedFrame::asSite);
   }
 
   /**
@@ -123,12 +123,12 @@ record Stack(List<Call> calls) {
    * request, as a template engine does to encode a link.
    */
   private Optional<Site> calledByLibrary() {
-    List<Call> handling =
+    List<ClassifiedFrame> handling =
         calls.stream()
             .takeWhile(call -> !call.is(Role.CHAIN))
             .filter(call -> !call.is(Role.JDK))
             .toList();
-    List<Call> server = handling.stream().takeWhile(call -> call.is(Role.SERVER)).toList();
+    List<ClassifiedFrame> server = handling.stream().takeWhile(call -> call.is(Role.SERVER)).toList();
     return has(Role.CHAIN)
             && server.size() < handling.size()
             && new Stack(server).has(Role.DISPATCHER)
@@ -138,15 +138,15 @@ record Stack(List<Call> calls) {
 
   /** Returns the library that the server called, such as a template engine, or else the server. */
   private Site library() {
-    List<Call> others =
+    List<ClassifiedFrame> others =
         calls.stream().filter(call -> !call.is(Role.JDK) && !call.isApplication()).toList();
-    List<Call> called = others.stream().takeWhile(call -> !call.is(Role.DISPATCHER)).toList();
+    List<ClassifiedFrame> called = others.stream().takeWhile(call -> !call.is(Role.DISPATCHER)).toList();
     String name =
         called.reversed().stream()
             .filter(call -> !call.is(Role.SERVER))
             .findFirst()
             .or(() -> others.stream().findFirst())
-            .map(Call::library)
+            .map(ClassifiedFrame::library)
             .orElse("the JDK");
     return new Site(name, name);
   }
@@ -156,7 +156,7 @@ record Stack(List<Call> calls) {
    * carry out a wait are left out, so that the last one is the method that decided to wait.
    */
   List<String> libraryMethods(Activity activity) {
-    List<Call> inside = insideLibraries().calls;
+    List<ClassifiedFrame> inside = insideLibraries().calls;
     boolean isInClient =
         (activity == Activity.HTTP || activity == Activity.SOCKET)
             && inside.stream().anyMatch(call -> call.peer().isPresent());
@@ -177,19 +177,19 @@ record Stack(List<Call> calls) {
    * others only their entry and the {@link #site}. Of a very deep stack, the middle is left out.
    */
   List<Frame> folded() {
-    List<Call> inside =
+    List<ClassifiedFrame> inside =
         insideLibraries().calls.stream().filter(call -> !call.is(Role.BASIC)).toList();
     Set<Frame> innermost =
         inside.stream()
             .takeWhile(call -> call.library().equals(inside.getFirst().library()))
-            .map(Call::frame)
+            .map(ClassifiedFrame::frame)
             .collect(Collectors.toCollection(HashSet::new));
     List<Frame> frames = new ArrayList<>();
     Set<String> entered = new HashSet<>();
     int depth = insideLibraries().calls.size();
     String site = site().method();
     for (int at = calls.size() - 1; at >= 0; at--) {
-      Call call = calls.get(at);
+      ClassifiedFrame call = calls.get(at);
       if (call.isApplication()) {
         entered.clear();
       }

@@ -88,7 +88,7 @@ class DatabaseFindingsTest {
 
   @Test
   void explainsPoolOnlyIfItsConnectionsWereBusy() {
-    Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
+    CandidateFinding pool = suspect(Kind.CONNECTION_POOL, "main");
 
     assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(pool.finding());
     assertThat(join(Map.of(WAITER, 9, HOLDER, 1), pool))
@@ -113,7 +113,7 @@ class DatabaseFindingsTest {
   @Test
   void namesStatementThatTakesMostOfTheDatabasesTimeOnFewConnections() {
     Map<Session, Integer> sessions = Map.of(SCAN, 2, HOLDER, 8);
-    Suspect heldElsewhere = suspect(Kind.CONNECTION_POOL, "main");
+    CandidateFinding heldElsewhere = suspect(Kind.CONNECTION_POOL, "main");
 
     assertThat(join(sessions, barePool()))
         .singleElement()
@@ -169,7 +169,7 @@ class DatabaseFindingsTest {
 
   @Test
   void saysHowOftenAStatementInALoopRan() {
-    Suspect waiting = suspect(Kind.NETWORK_IO, "PostgreSQL");
+    CandidateFinding waiting = suspect(Kind.NETWORK_IO, "PostgreSQL");
 
     assertThat(join(Map.of(IDLE, 1), new Usage(30_000, 0, 0, 100), waiting).getFirst().text())
         .startsWith("the database ran \"select a from t\" about 300 times for each iteration");
@@ -211,7 +211,7 @@ class DatabaseFindingsTest {
             3,
             new Session(State.RUNNING, "select d", null),
             3);
-    Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
+    CandidateFinding pool = suspect(Kind.CONNECTION_POOL, "main");
     Usage loop = new Usage(2_500, 2_500, 0, 10);
 
     assertThat(join(sessions, loop, pool))
@@ -223,7 +223,7 @@ class DatabaseFindingsTest {
   @Test
   void blamesLoopRatherThanItsCommits() {
     Map<Session, Integer> sessions = Map.of(new Session(State.RUNNING, "COMMIT …", null), 9);
-    Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
+    CandidateFinding pool = suspect(Kind.CONNECTION_POOL, "main");
 
     assertThat(join(sessions, new Usage(2_500, 2_500, 0, 10), pool).getFirst().resource())
         .contains(SCAN.statement());
@@ -242,7 +242,7 @@ class DatabaseFindingsTest {
   void doesNotAssumeThatAnAggregateLacksAnIndex() {
     Link sum =
         new Link.Statement("select sum(a) from t", Link.Flaw.READS_TOO_MUCH, 1, 1, 90, 1, 4_000);
-    Suspect suspect = barePool().leadingTo(sum, new Suspect.Blame(Kind.STATEMENT, ""));
+    CandidateFinding suspect = barePool().leadingTo(sum, new CandidateFinding.Blame(Kind.STATEMENT, ""));
 
     assertThat(suspect.finding().remedy().orElseThrow()).contains("cache the result");
   }
@@ -324,8 +324,8 @@ class DatabaseFindingsTest {
         List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 0, 100, 1)), List.of(), Map.of());
   }
 
-  private static Suspect barePool() {
-    return suspect(new Suspect.Blame(Kind.CONNECTION_POOL, "main"));
+  private static CandidateFinding barePool() {
+    return suspect(new CandidateFinding.Blame(Kind.CONNECTION_POOL, "main"));
   }
 
   private static TargetModel spike() {
@@ -337,12 +337,12 @@ class DatabaseFindingsTest {
   }
 
   /** Adds the sessions to other findings, for a run in which 100 requests always waited. */
-  private static List<Finding> join(Map<Session, Integer> sessions, Suspect... others) {
+  private static List<Finding> join(Map<Session, Integer> sessions, CandidateFinding... others) {
     return join(sessions, Usage.NONE, others);
   }
 
   /** The same, with what the scan used in each second. */
-  private static List<Finding> join(Map<Session, Integer> sessions, Usage scan, Suspect... others) {
+  private static List<Finding> join(Map<Session, Integer> sessions, Usage scan, CandidateFinding... others) {
     DatabaseHistory database = new DatabaseHistory("db", text -> text);
     IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
     IntStream.range(0, 10).forEach(s -> database.add(s, s + 1, Map.of(SCAN.statement(), scan)));
@@ -357,12 +357,12 @@ class DatabaseFindingsTest {
         .addTo(List.of(others)).stream().map(each -> each.finding()).toList();
   }
 
-  private static Suspect suspect(Kind kind, String resource) {
+  private static CandidateFinding suspect(Kind kind, String resource) {
     return suspect(
-        new Suspect.Blame(kind, resource, Optional.of(new Site("Pets.find", "Pets.find")), ""));
+        new CandidateFinding.Blame(kind, resource, Optional.of(new Site("Pets.find", "Pets.find")), ""));
   }
 
-  private static Suspect suspect(Suspect.Blame blame) {
+  private static CandidateFinding suspect(CandidateFinding.Blame blame) {
     TargetMetric metric = new TargetMetric("jvm", "waits", TargetMetric.Kind.WAITING, "waiting");
     Threads threads = new Threads();
     blame
@@ -383,6 +383,6 @@ class DatabaseFindingsTest {
             .site()
             .<Link>map(site -> new Link.AtLine(threads, site, Optional.empty()))
             .orElse(new Link.Measured(metric, 90));
-    return new Suspect(metric, List.of(link), 0.9, blame);
+    return new CandidateFinding(metric, List.of(link), 0.9, blame);
   }
 }

@@ -13,7 +13,7 @@ import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.probes.internal.profile.ThreadDump;
-import io.orcastrike.result.Profile.Place;
+import io.orcastrike.result.Profile.CodePlace;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class PlacesTest {
   private final TargetModel target = slowInSecondHalf();
 
-  private List<Place> places() {
+  private List<CodePlace> places() {
     return target.diagnosis(true).profiles().getFirst().places();
   }
 
@@ -43,7 +43,7 @@ class PlacesTest {
     Optional<String> none = Optional.empty();
     assertThat(places())
         .containsExactly(
-            new Place(
+            new CodePlace(
                 "Cart.add (line 88)",
                 none,
                 "waiting for a database connection",
@@ -51,8 +51,8 @@ class PlacesTest {
                 Optional.of("Billing.reserve (line 88)"),
                 40,
                 0),
-            new Place("Job.run (line 88)", Optional.of("mailer"), "sleeping", none, none, 2, 0),
-            new Place(
+            new CodePlace("Job.run (line 88)", Optional.of("mailer"), "sleeping", none, none, 2, 0),
+            new CodePlace(
                 "Orders.list (line 88)", none, "waiting for the network", none, none, 1, 0.5));
   }
 
@@ -157,7 +157,7 @@ class PlacesTest {
             new ThreadDump(
                 Map.of(LIST, 50, RESERVE, s < 15 ? 1 : 2), false, false, Map.of(), pollers));
 
-    assertThat(places()).extracting(Place::label).containsExactly("Billing.reserve (line 88)");
+    assertThat(places()).extracting(CodePlace::label).containsExactly("Billing.reserve (line 88)");
   }
 
   @Test

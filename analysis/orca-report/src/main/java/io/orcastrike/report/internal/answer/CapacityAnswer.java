@@ -15,7 +15,7 @@ import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.Cause;
+import io.orcastrike.result.internal.wording.CauseWording;
 import io.orcastrike.result.internal.wording.Texts;
 import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public final class CapacityAnswer {
   private StyledAnswer answer() {
     List<Line> cause =
         runs.lowestFailure()
-            .map(run -> Cause.ofTrial(run.report()).linesAt(run.trial().offered()))
+            .map(run -> CauseWording.ofTrial(run.report()).linesAt(run.trial().offered()))
             .orElse(List.of());
     return new StyledAnswer(
         style(),

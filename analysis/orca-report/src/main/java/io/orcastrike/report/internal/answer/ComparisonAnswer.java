@@ -52,7 +52,7 @@ public final class ComparisonAnswer {
         words(outcome, comparison.accepted()),
         comparison.exitCode() == 0,
         headline.text(),
-        headline.told(),
+        headline.inHeadline(),
         tested(run),
         tables(run),
         reasons(run, headline),

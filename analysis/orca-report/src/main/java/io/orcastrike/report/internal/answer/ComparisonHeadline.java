@@ -7,7 +7,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.AnswerWording;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.Limits;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.Optional;
 
 /**
@@ -35,7 +35,7 @@ record ComparisonHeadline(
   }
 
   /** Returns the reason that the headline gives in full, if any. */
-  Optional<String> told() {
+  Optional<String> inHeadline() {
     return comparison.outcome() == Outcome.NOT_COMPARABLE
         ? Optional.of(obstacle())
         : Optional.empty();
@@ -81,7 +81,7 @@ record ComparisonHeadline(
         .sorted(Breach.WORST_FIRST)
         .flatMap(
             is ->
-                Limits.formerPass(before, is).stream()
+                ThresholdResults.formerPass(before, is).stream()
                     .map(
                         was ->
                             "%s (before: %s)"

@@ -92,7 +92,7 @@ public record ConclusionAnswer(Conclusion run) {
       answer
           .baseStyle(StatusStyle.of(Verdict.NOT_COMPLETED))
           .baseOutcome(Formats.words(Verdict.NOT_COMPLETED))
-          .told(Optional.empty())
+          .inHeadline(Optional.empty())
           .headline(lead + "its baseline cannot be written")
           .next(
               List.of(
@@ -101,7 +101,7 @@ public record ConclusionAnswer(Conclusion run) {
     } else if (result.isUnreadable() && !result.accepted()) {
       answer
           .baseOutcome(Formats.words(Outcome.NOT_COMPARABLE))
-          .told(Optional.empty())
+          .inHeadline(Optional.empty())
           .headline(lead + "its baseline cannot be read");
     } else {
       answer

@@ -12,10 +12,10 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.Limits;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import io.orcastrike.result.internal.wording.Period;
 import io.orcastrike.result.internal.wording.Repetitions;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
 import io.orcastrike.result.internal.wording.Trust;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +37,7 @@ public record LimitFigures(RunReport report) {
     Stream<ThresholdResult> shown =
         report.thresholds().stream()
             .filter(each -> each.origin() == Origin.PLAN || distinct.contains(each.expression()))
-            .filter(any -> report.measured().count() > 0 || Limits.isBreach(report, any));
+            .filter(any -> report.measured().count() > 0 || ThresholdResults.isBreach(report, any));
     return limits
         .figures(shown, MAX_ROWS, limits::wasJudged)
         .noting(Breach.all(report).stream().findFirst().map(Breach::note).orElse(""));
@@ -48,7 +48,7 @@ public record LimitFigures(RunReport report) {
     Stream<ThresholdResult> all =
         report.thresholds().stream()
             .filter(each -> each.origin() == Origin.PLAN || each.state() != State.PASSED)
-            .flatMap(Limits::byRequest);
+            .flatMap(ThresholdResults::byRequest);
     return figures(all, max, any -> true);
   }
 
@@ -60,13 +60,13 @@ public record LimitFigures(RunReport report) {
 
   private static String soFar(ThresholdResult limit) {
     return limit.state() == State.UNDECIDED
-        ? new ThresholdWords(limit).bestCase()
+        ? new ThresholdLabels(limit).bestCase()
         : limit.period().map(it -> Period.soFar(it).textWithLoad("now")).orElse("");
   }
 
   /** Without the planned load, a limit that held proves nothing, and neither does a slow time. */
   public boolean wasJudged(ThresholdResult limit) {
-    return Limits.isBreach(report, limit)
+    return ThresholdResults.isBreach(report, limit)
         || (new Trust(report).isUsable() && report.faults(Fault.LoadNotGenerated.class).isEmpty());
   }
 
@@ -93,7 +93,7 @@ public record LimitFigures(RunReport report) {
     Function<ThresholdResult, String> measured =
         each ->
             failedInPart.test(each)
-                ? new ThresholdWords(each).observedBesidePeriod()
+                ? new ThresholdLabels(each).observedBesidePeriod()
                 : measured(each);
     List<ThresholdResult> all =
         limits
@@ -104,7 +104,7 @@ public record LimitFigures(RunReport report) {
     List<ThresholdResult> shown = all.stream().limit(max).toList();
     Table<ThresholdResult> table =
         Table.of(shown)
-            .name("limit on", each -> new ThresholdWords(each).figure())
+            .name("limit on", each -> new ThresholdLabels(each).figure())
             .column(
                 "measured",
                 Column.Kind.NUMBER,
@@ -113,7 +113,7 @@ public record LimitFigures(RunReport report) {
             .column(
                 "limit",
                 Column.Kind.NUMBER,
-                each -> new Cell.Figure(new ThresholdWords(each).limitCell(), 0));
+                each -> new Cell.Figure(new ThresholdLabels(each).limitCell(), 0));
 
     if (shown.stream().anyMatch(each -> !when.apply(each).isEmpty())) {
       table.text("when", when);

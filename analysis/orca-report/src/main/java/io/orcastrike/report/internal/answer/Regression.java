@@ -10,7 +10,7 @@ import io.orcastrike.report.compare.Comparison.StatementChange;
 import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.wording.Cause;
+import io.orcastrike.result.internal.wording.CauseWording;
 import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.result.internal.wording.Remedies;
@@ -25,7 +25,7 @@ public record Regression(RunReport after, Comparison comparison) {
   /** Returns the methods and statements that grew, and then what the later run found. */
   List<Line> cause() {
     List<Line> grown = grown(comparison).stream().map(Line::sentence).toList();
-    boolean saysMore = !Cause.findings(after).isEmpty() || isWorse(Change.Kind.ERRORS);
+    boolean saysMore = !CauseWording.findings(after).isEmpty() || isWorse(Change.Kind.ERRORS);
     return grown.isEmpty() || saysMore
         ? Stream.concat(grown.stream(), found().stream()).toList()
         : grown;
@@ -33,7 +33,7 @@ public record Regression(RunReport after, Comparison comparison) {
 
   /** A run within its limits names no cause by itself. */
   private List<Line> found() {
-    Cause cause = new Cause(after);
+    CauseWording cause = new CauseWording(after);
     List<Line> lines = cause.lines();
     if (!lines.isEmpty()) {
       return lines;
@@ -84,7 +84,7 @@ public record Regression(RunReport after, Comparison comparison) {
     if (!grown(comparison).isEmpty()) {
       return Optional.of(NextSteps.say("look at what changed in the code that the cause names"));
     }
-    return Remedies.of(Cause.findings(after)).filter(any -> isSlower());
+    return Remedies.of(CauseWording.findings(after)).filter(any -> isSlower());
   }
 
   /** Returns the step that finds the cause. */

@@ -11,8 +11,8 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.Limits;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdResults;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -56,8 +56,8 @@ final class RequestFigures {
             .toList();
     beyondLimit =
         report.thresholds().stream()
-            .flatMap(Limits::byRequest)
-            .filter(each -> hasTimes && Limits.isBeyondBound(each))
+            .flatMap(ThresholdResults::byRequest)
+            .filter(each -> hasTimes && ThresholdResults.isBeyondBound(each))
             .flatMap(each -> each.step().stream())
             .toList();
     tightest =
@@ -158,7 +158,7 @@ final class RequestFigures {
   private String title() {
     return "p"
         + Formats.exact(percent())
-        + windows().stream().findFirst().map(each -> new ThresholdWords(each).window()).orElse("");
+        + windows().stream().findFirst().map(each -> new ThresholdLabels(each).window()).orElse("");
   }
 
   private double percent() {
@@ -180,7 +180,7 @@ final class RequestFigures {
     return tightest
         .filter(
             each ->
-                each.coversAllRequests() && Limits.worst(each.threshold()).windowEnd().isPresent())
+                each.coversAllRequests() && ThresholdResults.worst(each.threshold()).windowEnd().isPresent())
         .map(each -> each.threshold().requests())
         .orElse(List.of());
   }

@@ -17,7 +17,7 @@ import io.orcastrike.result.internal.wording.AnswerWording;
 import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.result.internal.wording.Period;
 import io.orcastrike.result.internal.wording.Texts;
-import io.orcastrike.result.internal.wording.ToldFault;
+import io.orcastrike.result.internal.wording.ReportedFault;
 import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ public final class RunAnswer {
         Formats.words(outcome),
         outcome == Verdict.PASSED,
         plain.headline(),
-        words.headline().told(),
+        words.headline().inHeadline(),
         tested(),
         figures(),
         words.reasonTexts(),
@@ -103,7 +103,7 @@ public final class RunAnswer {
       lines.add(SelectionWords.of(info.only()));
     }
     for (Fault omitted : report.faults(Fault.ThresholdsOmitted.class)) {
-      lines.add(new ToldFault(report, omitted).text());
+      lines.add(new ReportedFault(report, omitted).text());
     }
     if (info.pauseScale() != 1) {
       lines.add("with all pauses multiplied by " + Formats.exact(info.pauseScale()));

@@ -12,7 +12,7 @@ import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.wording.Cause;
+import io.orcastrike.result.internal.wording.CauseWording;
 import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.result.internal.wording.Trust;
@@ -68,7 +68,7 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
   }
 
   private static List<Line> remedy(TrialRun failure) {
-    return Cause.ofTrial(failure.report())
+    return CauseWording.ofTrial(failure.report())
         .remedyInSearch()
         .orElse(NextSteps.say("profile the service at " + failure.trial().offered()));
   }

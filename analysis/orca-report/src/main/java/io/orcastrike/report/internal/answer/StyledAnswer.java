@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param baseOutcome the first words, such as {@code FAILED}, were there no warnings
  * @param isPass whether the outcome is a pass, which a warning qualifies
  * @param headline the rest of the first line, which would do as the subject of an e-mail
- * @param told the reason or warning that the headline gives in full, if any
+ * @param inHeadline the reason or warning that the headline gives in full, if any
  * @param tested the service and the load
  * @param allReasons the reasons for the outcome that the figures do not give
  * @param cause a finding with its evidence, the server's own words, or that it is not known
@@ -35,7 +35,7 @@ public record StyledAnswer(
     String baseOutcome,
     boolean isPass,
     String headline,
-    Optional<String> told,
+    Optional<String> inHeadline,
     List<String> tested,
     List<Figures<?>> figures,
     List<String> allReasons,
@@ -70,12 +70,12 @@ public record StyledAnswer(
 
   /** Returns the reasons that the headline does not give. */
   public List<String> why() {
-    return AnswerWording.without(told, allReasons);
+    return AnswerWording.without(inHeadline, allReasons);
   }
 
   /** Returns the warnings that the headline does not give. */
   public List<String> warnings() {
-    return AnswerWording.without(told, allWarnings);
+    return AnswerWording.without(inHeadline, allWarnings);
   }
 
   /** Returns the level of trust in one word, and then its sentences. */

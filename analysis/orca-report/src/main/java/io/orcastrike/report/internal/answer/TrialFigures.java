@@ -12,8 +12,8 @@ import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.Limits;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdResults;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,8 +38,8 @@ public final class TrialFigures {
 
   /** Trials with the same load and outcome. The one with the worst figure stands for all. */
   private record Row(Trial trial, int count, Optional<ThresholdResult> limit) {
-    String words(Function<ThresholdWords, String> part) {
-      return limit.map(it -> part.apply(new ThresholdWords(Limits.worst(it)))).orElse("");
+    String words(Function<ThresholdLabels, String> part) {
+      return limit.map(it -> part.apply(new ThresholdLabels(ThresholdResults.worst(it)))).orElse("");
     }
   }
 
@@ -66,7 +66,7 @@ public final class TrialFigures {
           case INVALID -> "could not be judged";
         };
     String why =
-        tightest(trial).map(it -> Breach.figure(Limits.worst(it))).orElse(otherReasons(trial));
+        tightest(trial).map(it -> Breach.figure(ThresholdResults.worst(it))).orElse(otherReasons(trial));
     return "Trial %s %s at %s%s"
         .formatted(
             number,
@@ -125,7 +125,7 @@ public final class TrialFigures {
                 Column.Kind.NUMBER,
                 row -> figure(row.limit.map(LimitFigures::measured).orElse("")))
             .column(
-                "limit", Column.Kind.NUMBER, row -> figure(row.words(ThresholdWords::limitCell)));
+                "limit", Column.Kind.NUMBER, row -> figure(row.words(ThresholdLabels::limitCell)));
     return new Figures<>(
         "trials", table, row -> Optional.of(status(row.trial)), note(shown, all.size()), false);
   }
@@ -154,7 +154,7 @@ public final class TrialFigures {
 
   private static String subject(Row row) {
     if (row.limit.isPresent()) {
-      return row.words(ThresholdWords::figure);
+      return row.words(ThresholdLabels::figure);
     }
     return row.trial.outcome() == Outcome.INVALID ? "not judged" : "keeping up with the load";
   }
@@ -183,7 +183,7 @@ public final class TrialFigures {
                     shown.stream()
                         .flatMap(row -> row.limit.stream())
                         .noneMatch(it -> isSame(it, each)))
-            .map(each -> new ThresholdWords(each).rule())
+            .map(each -> new ThresholdLabels(each).rule())
             .toList();
     StringJoiner note = new StringJoiner("; ");
     if (others.size() > MAX_OTHER_LIMITS) {

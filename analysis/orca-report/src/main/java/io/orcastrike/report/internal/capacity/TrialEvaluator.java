@@ -22,10 +22,10 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.WorkloadResult;
-import io.orcastrike.result.internal.wording.Limits;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
-import io.orcastrike.result.internal.wording.ToldFaults;
+import io.orcastrike.result.internal.wording.ThresholdResults;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,11 +76,11 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   /** Returns the trial at a load, or empty if the run did not take place as planned. */
   public Optional<Trial> of(double load, RunReport report) {
-    List<ToldFault> behind =
+    List<ReportedFault> behind =
         Stream.concat(dropsAtLimit(report), report.faults().stream().filter(this::isShortfall))
-            .map(each -> new ToldFault(report, each))
+            .map(each -> new ReportedFault(report, each))
             .toList();
-    List<ToldFault> reasons = new ToldFaults(report).reasons();
+    List<ReportedFault> reasons = new ReportedFaults(report).reasons();
     return switch (report.verdict()) {
       case PASSED ->
           Optional.of(
@@ -168,7 +168,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .map(ThresholdResult::kind);
   }
 
-  private Trial trial(double load, RunReport report, Outcome outcome, List<ToldFault> reasons) {
+  private Trial trial(double load, RunReport report, Outcome outcome, List<ReportedFault> reasons) {
     Distribution successes = report.measured().timesMicros();
     return TrialDataBuilder.builder()
         .load(load)
@@ -184,7 +184,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .reasons(
             reasons.stream()
                 .filter(each -> each.part() != Part.LIMIT && each.part() != Part.TESTED)
-                .map(ToldFault::text)
+                .map(ReportedFault::text)
                 .toList())
         .faults(reasons.stream().flatMap(each -> each.faults().stream()).distinct().toList())
         .runId(report.info().runId())
@@ -225,7 +225,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
     return report.thresholds().stream()
         .filter(
-            each -> each.origin() == ThresholdResult.Origin.PLAN || Limits.isBreach(report, each))
+            each -> each.origin() == ThresholdResult.Origin.PLAN || ThresholdResults.isBreach(report, each))
         .toList();
   }
 

@@ -9,8 +9,8 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.wording.Limits;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdResults;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -56,8 +56,8 @@ public record FigureOverTime(
 
   /** Returns the figure that a limit judges, unless a result does not keep it over time. */
   public static Optional<FigureOverTime> of(RunReport report, ThresholdResult judged) {
-    ThresholdResult limit = Limits.worst(judged);
-    UnaryOperator<Stats> part = run -> Limits.select(limit, run);
+    ThresholdResult limit = ThresholdResults.worst(judged);
+    UnaryOperator<Stats> part = run -> ThresholdResults.select(limit, run);
     Optional<FigureOverTime> drawn =
         switch (limit.kind()) {
           case LATENCY -> ChartedLimit.of(judged).map(it -> times(report, part, it.statistic()));
@@ -66,7 +66,7 @@ public record FigureOverTime(
               Optional.of(failures(report, part))
                   .filter(any -> limit.faults().stream().noneMatch(Fault.Hang.class::isInstance));
           case THROUGHPUT ->
-              Optional.of(successes(report, part, new ThresholdWords(limit).rateUnit()));
+              Optional.of(successes(report, part, new ThresholdLabels(limit).rateUnit()));
           case TARGET -> ofTarget(report, limit);
           default -> Optional.empty();
         };
@@ -185,7 +185,7 @@ public record FigureOverTime(
   }
 
   private FigureOverTime judgedBy(ThresholdResult result) {
-    ThresholdWords words = new ThresholdWords(result);
+    ThresholdLabels words = new ThresholdLabels(result);
     String span = words.span().map(" for any "::concat).orElse(" overall");
     Optional<Limit> line =
         Optional.of(new Limit(words.inRateUnit(result.bound()), words.limit() + span))

@@ -2,7 +2,7 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Profile;
-import io.orcastrike.result.Profile.Place;
+import io.orcastrike.result.Profile.CodePlace;
 import io.orcastrike.result.RunReport;
 import java.util.List;
 
@@ -21,15 +21,15 @@ public record PlaceTable(Profile profile) {
   }
 
   /** Returns the table, without columns that would be empty. */
-  public Table<Place> table() {
-    Table<Place> table =
+  public Table<CodePlace> table() {
+    Table<CodePlace> table =
         Table.of(profile.places())
             .text("place", at -> at.label() + at.pool().map(pool -> " in " + pool).orElse(""))
             .text("activity", PlaceTable::activity);
     table.number(
-        profile.fastDumps() > 0 ? "slow" : "threads", Place::slowThreads, PlaceTable::threads);
+        profile.fastDumps() > 0 ? "slow" : "threads", CodePlace::slowThreads, PlaceTable::threads);
     if (profile.fastDumps() > 0) {
-      table.number("fast", Place::fastThreads, PlaceTable::threads);
+      table.number("fast", CodePlace::fastThreads, PlaceTable::threads);
     }
     return table;
   }
@@ -40,7 +40,7 @@ public record PlaceTable(Profile profile) {
   }
 
   /** Names the holder if there is one, which says more than the method in which threads wait. */
-  private static String activity(Place place) {
+  private static String activity(CodePlace place) {
     return place.activity()
         + place
             .holder()

@@ -344,7 +344,7 @@ class RunAnswerTest {
   @Test
   void saysWhereTheThreadsWereIfThereIsNoFinding() {
     Optional<String> none = Optional.empty();
-    Profile.Place place = new Profile.Place("Mail.send", none, "sleeping", none, none, 6.7, 0);
+    Profile.CodePlace place = new Profile.CodePlace("Mail.send", none, "sleeping", none, none, 6.7, 0);
     Profile profile = new ProfileData("shop", 2, 1, 0, Duration.ZERO, List.of(place), List.of());
 
     Fault unknown = new Fault.CauseUnknown("70% were not seen");

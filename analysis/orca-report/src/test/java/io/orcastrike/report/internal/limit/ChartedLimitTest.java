@@ -7,7 +7,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.wording.ThresholdWords;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +30,7 @@ class ChartedLimitTest {
 
   @Test
   void labelsTheExactBound() {
-    assertThat(new ThresholdWords(result("p95 < 1234 ms")).limit()).isEqualTo("limit 1.234 s");
+    assertThat(new ThresholdLabels(result("p95 < 1234 ms")).limit()).isEqualTo("limit 1.234 s");
   }
 
   private static ThresholdResult result(String rule) {

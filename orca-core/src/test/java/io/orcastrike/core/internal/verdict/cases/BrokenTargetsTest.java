@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 

@@ -18,8 +18,8 @@ import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -111,7 +111,7 @@ abstract class Cases {
   /** Asserts that the run passes, with just these kinds of warnings. */
   RunReport assertPasses(int drones, Part... warnings) throws Exception {
     RunReport report = assertVerdict(drones, Verdict.PASSED);
-    assertThat(notices(report).stream().map(ToldFault::part).distinct())
+    assertThat(notices(report).stream().map(ReportedFault::part).distinct())
         .as("%s", report.warnings())
         .containsExactlyInAnyOrder(warnings);
     return report;
@@ -120,13 +120,13 @@ abstract class Cases {
   RunReport assertFails(int drones, Kind threshold) throws Exception {
     RunReport report = assertVerdict(drones, Verdict.FAILED);
     assertThat(failed(report)).extracting(ThresholdResult::kind).contains(threshold);
-    assertThat(notices(report)).extracting(ToldFault::part).contains(Part.LIMIT);
+    assertThat(notices(report)).extracting(ReportedFault::part).contains(Part.LIMIT);
     return report;
   }
 
   void assertFailsOrWarns(int drones) throws Exception {
     assertThat(notices(assertVerdict(drones, Verdict.PASSED, Verdict.FAILED)))
-        .extracting(ToldFault::part)
+        .extracting(ReportedFault::part)
         .containsAnyOf(Part.LIMIT, Part.DEFAULT_WARNING, Part.SERVICE_WARNING);
   }
 

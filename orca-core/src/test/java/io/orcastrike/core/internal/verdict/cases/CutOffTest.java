@@ -8,7 +8,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.time.Duration;
 import java.util.List;
 

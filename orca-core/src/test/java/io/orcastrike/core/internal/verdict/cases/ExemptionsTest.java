@@ -13,7 +13,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

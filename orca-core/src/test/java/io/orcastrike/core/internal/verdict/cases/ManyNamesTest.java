@@ -14,7 +14,7 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Tag;

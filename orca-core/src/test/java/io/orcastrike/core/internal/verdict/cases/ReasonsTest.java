@@ -19,8 +19,8 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.ThresholdWords;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.util.List;
 
 /** The names and figures beside a verdict are true. */
@@ -42,7 +42,7 @@ class ReasonsTest extends Cases {
     assertThat(near.observedTime().orElseThrow()).isBetween(ofMillis(235), ofMillis(262));
     assertThat(near.bestCaseTime().orElseThrow()).isBetween(ofMillis(150), ofMillis(220));
     assertThat(near.explanation())
-        .contains(new ThresholdWords(near).value(near.bestCase().orElseThrow()));
+        .contains(new ThresholdLabels(near).value(near.bestCase().orElseThrow()));
     assertThat(report.validity()).isEqualTo(Validity.UNDECIDED);
     assertThat(new Breach(report, near).inFull())
         .startsWith("undecided: ")

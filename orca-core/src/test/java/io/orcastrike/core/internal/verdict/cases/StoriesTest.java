@@ -19,7 +19,7 @@ import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -6,8 +6,8 @@ import io.orcastrike.core.internal.verdict.model.Truth.Grade;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ToldFault;
-import io.orcastrike.result.internal.wording.ToldFault.Part;
+import io.orcastrike.result.internal.wording.ReportedFault;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +82,7 @@ public final class Judge {
       best = Collections.min(List.of(best, run.undisturbedTruth().mild().grade()));
       worst = run.hasFault() ? Collections.max(List.of(worst, idle.grade())) : idle.grade();
     }
-    List<Part> kinds = notices(report).stream().map(ToldFault::part).toList();
+    List<Part> kinds = notices(report).stream().map(ReportedFault::part).toList();
     boolean isWarned =
         notices(report).stream().anyMatch(each -> each.fault() instanceof Fault.DefaultExceeded);
     boolean isClear = (best == Grade.FAILED) == (worst == Grade.FAILED);
@@ -95,7 +95,7 @@ public final class Judge {
           default -> false;
         };
     String notices =
-        notices(report).stream().map(ToldFault::toString).collect(Collectors.joining("\n"));
+        notices(report).stream().map(ReportedFault::toString).collect(Collectors.joining("\n"));
     boolean isNoticed = isWarned || kinds.contains(Part.SERVICE_WARNING);
     boolean hasPassed = report.verdict() == Verdict.PASSED;
     Optional<String> problem;

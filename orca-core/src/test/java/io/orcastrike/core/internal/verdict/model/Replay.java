@@ -9,7 +9,7 @@ import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.StuckException;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
-import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
+import io.orcastrike.core.internal.recorder.WorkloadRecorder.DropReason;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.Verified;
@@ -217,7 +217,7 @@ final class Replay {
     private void schedule(History.Drop drop) {
       boolean warm = drop.due() < drop.load().warmUpEnd();
       WorkloadRecorder counts = recorder.workload(drop.load().name());
-      Cause cause = drop.isAtLimit() ? Cause.LIMIT : Cause.GENERATOR;
+      DropReason cause = drop.isAtLimit() ? DropReason.LIMIT : DropReason.GENERATOR;
       events.add(new Event(drop.time(), () -> counts.planned(warm, nanos(drop.due()))));
       events.add(new Event(drop.time(), () -> counts.dropped(warm, cause, nanos(drop.time()), 1)));
     }

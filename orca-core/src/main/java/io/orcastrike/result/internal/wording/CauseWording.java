@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says why the limits of a run failed, and what to do about it. */
-public final class Cause {
+public final class CauseWording {
   private static final int MAX_ERRORS = 2;
   private static final int MAX_QUOTE = 400;
   private static final String ANSWERS_WITHOUT_LOAD =
@@ -65,16 +65,16 @@ public final class Cause {
   /** Whether it is a trial that kept its limits, but not the pace of its load. */
   private final boolean fellBehind;
 
-  public Cause(RunReport report) {
+  public CauseWording(RunReport report) {
     this(report, false);
   }
 
   /** Returns the cause of a trial that failed, although its run may have passed. */
-  public static Cause ofTrial(RunReport run) {
-    return new Cause(run, run.verdict() == Verdict.PASSED && !onlyLostUsers(run));
+  public static CauseWording ofTrial(RunReport run) {
+    return new CauseWording(run, run.verdict() == Verdict.PASSED && !onlyLostUsers(run));
   }
 
-  private Cause(RunReport report, boolean fellBehind) {
+  private CauseWording(RunReport report, boolean fellBehind) {
     this.report = report;
     this.fellBehind = fellBehind;
     failed = Breach.all(report).stream().filter(Breach::hasFailed).toList();
@@ -171,7 +171,7 @@ public final class Cause {
         || report.workloads().values().stream().anyMatch(it -> it.plannedUsers().isPresent())) {
       return false;
     }
-    Stats judged = Limits.select(limit, report.measured());
+    Stats judged = ThresholdResults.select(limit, report.measured());
     double sent = judged.count() / Durations.seconds(judged.loadTime());
     return sent <= limit.bound()
         && Math.abs(limit.observed().orElse(0) - sent) < RATE_TOLERANCE * sent;
@@ -196,12 +196,12 @@ public final class Cause {
   /** Returns the commonest error of a page's resources, if the answer mentions their check. */
   private Optional<ErrorGroup> missingResources() {
     boolean isMentioned =
-        failed.stream().anyMatch(Cause::isOfResources) || !warnings(Cause::isOfResources).isEmpty();
+        failed.stream().anyMatch(CauseWording::isOfResources) || !warnings(CauseWording::isOfResources).isEmpty();
     return afterWarmUp().filter(each -> isMentioned && Failures.isOfResources(each)).findFirst();
   }
 
   private static boolean isOfResources(Breach breach) {
-    return breach.worst().faults().stream().anyMatch(Cause::isOfResources);
+    return breach.worst().faults().stream().anyMatch(CauseWording::isOfResources);
   }
 
   private static boolean isOfResources(Fault fault) {
@@ -294,7 +294,7 @@ public final class Cause {
         report.requestLocations().stream().mapToDouble(RequestLocation::requests).sum();
     return report.profiles().stream()
         .flatMap(each -> each.places().stream())
-        .max(Comparator.comparingDouble(Profile.Place::slowThreads))
+        .max(Comparator.comparingDouble(Profile.CodePlace::slowThreads))
         .filter(it -> it.slowThreads() >= Math.max(1, Math.max(2 * it.fastThreads(), delayed / 4)))
         .map(
             it ->
@@ -303,17 +303,17 @@ public final class Cause {
   }
 
   private List<Line> knownSlowness() {
-    List<ToldFault> pool = warnings(Fault.PoolWait.class::isInstance);
+    List<ReportedFault> pool = warnings(Fault.PoolWait.class::isInstance);
     if (!pool.isEmpty()) {
       return List.of(Line.sentence(pool.getFirst().text()));
     }
     List<Finding> findings = findings(report);
     List<Line> lines = new ArrayList<>();
     findings.stream()
-        .takeWhile(Cause::isContention)
+        .takeWhile(CauseWording::isContention)
         .forEach(each -> lines.add(Line.sentence(each.culprit())));
-    List<Finding> causes = findings.stream().dropWhile(Cause::isContention).toList();
-    if (causes.stream().limit(1).anyMatch(Cause::isSmallPlace)) {
+    List<Finding> causes = findings.stream().dropWhile(CauseWording::isContention).toList();
+    if (causes.stream().limit(1).anyMatch(CauseWording::isSmallPlace)) {
       causes.forEach(each -> lines.add(Line.sentence(each.culprit())));
     } else if (!causes.isEmpty()) {
       lines.addAll(evidence(causes.getFirst()));
@@ -330,7 +330,7 @@ public final class Cause {
    * cause.
    */
   public static List<Finding> findings(RunReport report) {
-    return report.findings().reversed().stream().dropWhile(Cause::isContention).toList().reversed();
+    return report.findings().reversed().stream().dropWhile(CauseWording::isContention).toList().reversed();
   }
 
   /** The share of a pause or a capacity is no share of the delay. */
@@ -375,7 +375,7 @@ public final class Cause {
       return againstDepartures();
     }
     if (failed.isEmpty()) {
-      return Breach.all(report).stream().findFirst().map(Cause::againstNoData);
+      return Breach.all(report).stream().findFirst().map(CauseWording::againstNoData);
     }
     Breach worst = failed.getFirst();
     Optional<List<Line>> known = knownRemedy();
@@ -510,7 +510,7 @@ public final class Cause {
   }
 
   private boolean wasMostlyFast(ThresholdResult limit) {
-    Optional<Duration> median = Limits.select(limit, report.measured()).p50();
+    Optional<Duration> median = ThresholdResults.select(limit, report.measured()).p50();
     return !hasErrors()
         && limit
             .boundTime()
@@ -588,8 +588,8 @@ public final class Cause {
     };
   }
 
-  private List<ToldFault> warnings(Predicate<Fault> selected) {
-    return new ToldFaults(report)
+  private List<ReportedFault> warnings(Predicate<Fault> selected) {
+    return new ReportedFaults(report)
         .warnings().stream().filter(each -> each.faults().stream().anyMatch(selected)).toList();
   }
 }

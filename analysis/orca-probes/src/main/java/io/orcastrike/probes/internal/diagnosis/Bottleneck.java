@@ -13,7 +13,7 @@ import java.util.stream.DoubleStream;
  *
  * @param threads the number at which the busy threads stood still; 0 for other limits
  */
-record Limit(Kind kind, long threads) {
+record Bottleneck(Kind kind, long threads) {
   /**
    * A number stands still if this share of its samples is within {@link #TOLERANCE} of the median.
    */
@@ -31,7 +31,7 @@ record Limit(Kind kind, long threads) {
    * @param mostHaveNoThread whether most requests had no thread. Otherwise only an event loop is a
    *     limit
    */
-  static Optional<Limit> of(
+  static Optional<Bottleneck> of(
       List<ThreadDump> dumps,
       List<ThreadDump> fast,
       Predicate<SampledThread> selected,
@@ -41,20 +41,20 @@ record Limit(Kind kind, long threads) {
     }
 
     if (holdsIn(dumps, ThreadDump::blocksEventLoop, BLOCKED)) {
-      return Optional.of(new Limit(Kind.EVENT_LOOP, 0));
+      return Optional.of(new Bottleneck(Kind.EVENT_LOOP, 0));
     }
     if (!mostHaveNoThread) {
       return Optional.empty();
     }
     if (holdsIn(dumps, ThreadDump::blocksCarriers, Accounting.HALF)) {
-      return Optional.of(new Limit(Kind.CARRIER_THREAD, 0));
+      return Optional.of(new Bottleneck(Kind.CARRIER_THREAD, 0));
     }
     long level =
         steadyLevel(
             dumps.stream().mapToDouble(dump -> Threads.of(List.of(dump)).only(selected).count()));
     boolean wasHigher = Threads.of(fast).only(selected).count() > (1 + TOLERANCE) * level;
     return level > 0 && !wasHigher
-        ? Optional.of(new Limit(Kind.THREAD_POOL, level))
+        ? Optional.of(new Bottleneck(Kind.THREAD_POOL, level))
         : Optional.empty();
   }
 

@@ -11,7 +11,7 @@ import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 
 /** A threshold and its limit, as every output words them. */
-public record ThresholdWords(ThresholdResult result) {
+public record ThresholdLabels(ThresholdResult result) {
   private static final int MAX_DIGITS = 9;
 
   /** Returns the figure that is limited, with its window. */

@@ -11,12 +11,12 @@ import java.util.Map;
  *
  * @param elapsed the time of the push, from the start of the load
  */
-record Baseline(
+record LastPush(
     Duration elapsed,
     Map<Series, Long> sums,
     Map<Series, Distribution> times,
     Map<Series, CustomValues> distributions) {
-  static final Baseline START = new Baseline(Duration.ZERO, Map.of(), Map.of(), Map.of());
+  static final LastPush START = new LastPush(Duration.ZERO, Map.of(), Map.of(), Map.of());
 
   record Series(String name, Attributes attributes) {}
 }

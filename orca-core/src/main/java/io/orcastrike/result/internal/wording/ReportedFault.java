@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param faults what the sentence tells: the causes of a limit, or else the fault itself
  */
-public record ToldFault(RunReport report, Fault fault, List<Fault> faults) {
+public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
   /** The part of an answer that a fault belongs in. */
   public enum Part {
     /** The headline and the table of limits. */
@@ -82,7 +82,7 @@ public record ToldFault(RunReport report, Fault fault, List<Fault> faults) {
     }
   }
 
-  public ToldFault(RunReport report, Fault fault) {
+  public ReportedFault(RunReport report, Fault fault) {
     this(report, fault, List.of(fault));
   }
 

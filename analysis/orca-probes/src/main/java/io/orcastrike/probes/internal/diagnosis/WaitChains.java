@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
-import static io.orcastrike.probes.internal.diagnosis.Suspect.concat;
+import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
 
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Follows waits to other threads: the owner of a lock, a pool's users, or its workers. */
-final class Trails {
+final class WaitChains {
   private final Queues queues;
   private final List<BusyPool> pools = new ArrayList<>();
 
@@ -39,7 +39,7 @@ final class Trails {
    */
   record Trail(List<Link> links, Kind kind, String resource, Optional<Site> site) {}
 
-  Trails(Queues queues) {
+  WaitChains(Queues queues) {
     this.queues = queues;
   }
 
@@ -53,7 +53,7 @@ final class Trails {
   }
 
   /** Returns the link for threads whose wait leads to other threads. */
-  Link waiting(Threads threads, Optional<Limit> limit) {
+  Link waiting(Threads threads, Optional<Bottleneck> limit) {
     double users = threads.activity().waitsForPool() ? users(threads).all().count() : 0;
     return new Link.Waiting(threads, queue(threads), users, limit);
   }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Questions about the result of a limit. */
-public final class Limits {
-  private Limits() {}
+public final class ThresholdResults {
+  private ThresholdResults() {}
 
   /** Returns the result that decided a limit: for one on each request, that of the worst. */
   public static ThresholdResult worst(ThresholdResult limit) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param library such as {@code org.hibernate}, or {@code the JDK}
  */
-record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
+record ClassifiedFrame(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
   private static final int MAX_NAME = 200;
   private static final Pattern LAMBDA = Pattern.compile("lambda\\$(\\w+)\\$.*");
   private static final Pattern LIBRARY =
@@ -30,7 +30,7 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
    *
    * @param packages the application's; if empty, all but the JDK and well-known libraries
    */
-  static Call of(String fullType, String fullMethod, int line, List<String> packages) {
+  static ClassifiedFrame of(String fullType, String fullMethod, int line, List<String> packages) {
     String type = clipped(fullType);
     String method = clipped(fullMethod);
     String name = type + "." + method;
@@ -44,7 +44,7 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
             : packages.stream().anyMatch(own -> type.startsWith(own + "."));
     Matcher lambda = LAMBDA.matcher(method);
     Matcher library = LIBRARY.matcher(type);
-    return new Call(
+    return new ClassifiedFrame(
         new Frame(
             type,
             lambda.matches() ? lambda.group(1) : method,
@@ -90,14 +90,14 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
   }
 
   /** Tells whether it is in the same method, and not at an earlier line. */
-  boolean isAtOrAfter(Call other) {
+  boolean isAtOrAfter(ClassifiedFrame other) {
     return frame.line() >= other.frame.line()
         && frame.method().equals(other.frame.method())
         && frame.type().equals(other.frame.type());
   }
 
   /** Tells whether it is in the same method, at an earlier line. */
-  boolean isBefore(Call other) {
+  boolean isBefore(ClassifiedFrame other) {
     return frame.line() < other.frame.line() && other.isAtOrAfter(this);
   }
 

@@ -32,7 +32,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 /** Findings that follow a wait to the holder of a lock, a connection or a carrier. */
-class TrailsTest {
+class WaitChainsTest {
   private static final TargetMetric IN_USE =
       new TargetMetric("metrics", "", NUMBER, "")
           .withCause(Finding.Kind.CONNECTION_POOL)

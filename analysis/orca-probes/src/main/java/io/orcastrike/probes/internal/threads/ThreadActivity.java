@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a thread is doing, as far as its own stack tells. */
-record Doing(Activity activity, String description, String resource, Optional<Peer> peer) {
-  Doing(Activity activity, String description, String resource) {
+record ThreadActivity(Activity activity, String description, String resource, Optional<Peer> peer) {
+  ThreadActivity(Activity activity, String description, String resource) {
     this(activity, description, resource, Optional.empty());
   }
 
-  Doing(Activity activity) {
+  ThreadActivity(Activity activity) {
     this(activity, activity.description(), "");
   }
 
@@ -22,25 +22,25 @@ record Doing(Activity activity, String description, String resource, Optional<Pe
    *
    * @param hikariPool the name of the JVM's pool of that kind
    */
-  static Doing of(DumpedThread thread, String hikariPool) {
+  static ThreadActivity of(DumpedThread thread, String hikariPool) {
     if (thread.isDeadlocked) {
-      return new Doing(Activity.DEADLOCK);
+      return new ThreadActivity(Activity.DEADLOCK);
     }
-    Doing doing = innermost(thread, hikariPool);
+    ThreadActivity doing = innermost(thread, hikariPool);
     if (!thread.stack.has(Role.LOGGER)) {
       return doing;
     }
     if (doing.activity != Activity.RUNNING && thread.stack.has(Role.LOG_QUEUE)) {
-      return new Doing(
+      return new ThreadActivity(
           Activity.LOGGING,
           "waiting for room in " + SampledThread.LOG_QUEUE,
           SampledThread.LOG_QUEUE);
     }
     String detail = doing.activity == Activity.RUNNING ? "" : ", " + doing.description;
-    return new Doing(Activity.LOGGING, "logging" + detail, "the log");
+    return new ThreadActivity(Activity.LOGGING, "logging" + detail, "the log");
   }
 
-  private static Doing innermost(DumpedThread thread, String hikariPool) {
+  private static ThreadActivity innermost(DumpedThread thread, String hikariPool) {
     Stack stack = thread.stack;
     if (!thread.monitorType.isEmpty()) {
       return lock(thread.monitorType);
@@ -51,57 +51,57 @@ record Doing(Activity activity, String description, String resource, Optional<Pe
     // Java 17 writes to a socket with its code for files.
     if (stack.topIs(Role.SOCKET)
         || (stack.topIs(Role.FILE) && stack.insideJdk().has(Role.SOCKET))) {
-      return ofPeer(stack).orElse(new Doing(Activity.SOCKET));
+      return ofPeer(stack).orElse(new ThreadActivity(Activity.SOCKET));
     }
     if (stack.topIs(Role.FILE)) {
-      return new Doing(Activity.FILE);
+      return new ThreadActivity(Activity.FILE);
     }
     return stack.insideJdk().has(Role.EXCEPTION)
-        ? new Doing(Activity.RUNNING, "creating exceptions", "")
-        : new Doing(Activity.RUNNING);
+        ? new ThreadActivity(Activity.RUNNING, "creating exceptions", "")
+        : new ThreadActivity(Activity.RUNNING);
   }
 
-  private static Doing parked(Stack stack, String hikariPool) {
+  private static ThreadActivity parked(Stack stack, String hikariPool) {
     Stack jdk = stack.insideJdk();
-    Optional<Call> lock = jdk.first(Role.LOCK);
+    Optional<ClassifiedFrame> lock = jdk.first(Role.LOCK);
     // The application's innermost frame may be a pool of its own.
     int inside = Math.min(stack.calls().size(), stack.insideLibraries().calls().size() + 1);
-    Optional<Call> pool = new Stack(stack.calls().subList(0, inside)).first(Role.POOL);
+    Optional<ClassifiedFrame> pool = new Stack(stack.calls().subList(0, inside)).first(Role.POOL);
     if (jdk.has(Role.SLEEP) && pool.isEmpty()) { // some pools wait by polling
-      return new Doing(Activity.SLEEP);
+      return new ThreadActivity(Activity.SLEEP);
     }
     if (lock.isPresent() && !jdk.has(Role.SIGNAL)) {
-      return lock(Call.simpleName(Site.topLevelType(lock.get().frame())));
+      return lock(ClassifiedFrame.simpleName(Site.topLevelType(lock.get().frame())));
     }
     if (jdk.has(Role.SOCKET)) {
-      return ofPeer(stack).orElse(new Doing(Activity.SOCKET));
+      return ofPeer(stack).orElse(new ThreadActivity(Activity.SOCKET));
     }
 
     if (pool.isPresent()) {
       return pool(stack, pool.get(), hikariPool);
     }
     if (jdk.has(Role.SEMAPHORE)) {
-      return ofPeer(stack).orElse(new Doing(Activity.PERMIT, "waiting for a Semaphore", ""));
+      return ofPeer(stack).orElse(new ThreadActivity(Activity.PERMIT, "waiting for a Semaphore", ""));
     }
     return ofPeer(stack)
-        .orElse(new Doing(jdk.has(Role.FULL_QUEUE) ? Activity.QUEUE : Activity.THREAD));
+        .orElse(new ThreadActivity(jdk.has(Role.FULL_QUEUE) ? Activity.QUEUE : Activity.THREAD));
   }
 
-  private static Doing lock(String type) {
-    return new Doing(Activity.LOCK, "waiting for a lock (" + type + ")", type);
+  private static ThreadActivity lock(String type) {
+    return new ThreadActivity(Activity.LOCK, "waiting for a lock (" + type + ")", type);
   }
 
-  private static Doing pool(Stack stack, Call pool, String hikariPool) {
+  private static ThreadActivity pool(Stack stack, ClassifiedFrame pool, String hikariPool) {
     boolean isDatabase = stack.insideLibraries().has(Role.DATA_SOURCE);
     String name =
-        Stream.of(Call.simpleName(pool.frame().type()).split("\\$"))
+        Stream.of(ClassifiedFrame.simpleName(pool.frame().type()).split("\\$"))
             .filter(part -> part.contains("Pool"))
             .findFirst()
             .map(type -> type.equals(RequestThreads.HIKARI) ? hikariPool : type)
             .orElse("a pool");
     String connection =
         pool.peer().equals(Optional.of(Peer.HTTP)) ? "an HTTP connection" : "a connection";
-    return new Doing(
+    return new ThreadActivity(
         isDatabase ? Activity.POOL : Activity.PERMIT,
         "waiting for %s from %s"
             .formatted(
@@ -110,12 +110,12 @@ record Doing(Activity activity, String description, String resource, Optional<Pe
         name);
   }
 
-  private static Optional<Doing> ofPeer(Stack stack) {
+  private static Optional<ThreadActivity> ofPeer(Stack stack) {
     return stack.insideLibraries().calls().stream()
         .flatMap(call -> call.peer().stream())
         .findFirst()
         .map(
             peer ->
-                new Doing(peer.activity(), peer.description(), peer.resource(), Optional.of(peer)));
+                new ThreadActivity(peer.activity(), peer.description(), peer.resource(), Optional.of(peer)));
   }
 }

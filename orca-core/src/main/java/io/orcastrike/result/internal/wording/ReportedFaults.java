@@ -14,34 +14,34 @@ import java.util.Set;
  *
  * <p>Immutable.
  */
-public final class ToldFaults {
+public final class ReportedFaults {
   private final RunReport report;
-  private final Set<Fault> told = new HashSet<>();
-  private final List<ToldFault> reasons = new ArrayList<>();
+  private final Set<Fault> reported = new HashSet<>();
+  private final List<ReportedFault> reasons = new ArrayList<>();
 
-  private final List<ToldFault> warnings = new ArrayList<>();
+  private final List<ReportedFault> warnings = new ArrayList<>();
 
-  public ToldFaults(RunReport report) {
+  public ReportedFaults(RunReport report) {
     this.report = report;
     report.faults().forEach(this::add);
   }
 
   private void add(Fault fault) {
-    if (!told.add(fault)) {
+    if (!reported.add(fault)) {
       return;
     }
     switch (fault) {
       case Fault.ThresholdNotPassed it -> addThresholds(it);
       case Fault.DefaultExceeded it -> addDefault(it);
-      case Fault.DataMissing it when isLossTold() -> {}
+      case Fault.DataMissing it when isLossReported() -> {}
       case Fault.ThresholdsOmitted it -> {} // told with what was tested
-      case Fault.Decisive it -> reasons.add(new ToldFault(report, it));
-      default -> warnings.add(new ToldFault(report, fault));
+      case Fault.Decisive it -> reasons.add(new ReportedFault(report, it));
+      default -> warnings.add(new ReportedFault(report, fault));
     }
   }
 
   /** Tells whether another fault says why data is missing. */
-  private boolean isLossTold() {
+  private boolean isLossReported() {
     return report.faults().stream()
         .anyMatch(each -> each instanceof Fault.DronesLost || each instanceof Fault.LoadFailed);
   }
@@ -55,14 +55,14 @@ public final class ToldFaults {
     List<Fault> faults =
         ThresholdWording.leading(
             alike.stream().flatMap(each -> each.threshold().faults().stream()).distinct().toList());
-    told.addAll(alike);
-    told.addAll(faults);
+    reported.addAll(alike);
+    reported.addAll(faults);
     List<Fault.ThresholdNotPassed> failed =
         alike.stream().filter(each -> each.threshold().state() == State.FAILED).toList();
     List<Fault.ThresholdNotPassed> own =
         failed.stream().filter(each -> each.threshold().origin() == Origin.PLAN).toList();
     for (Fault each : own.isEmpty() ? List.of(failed.isEmpty() ? first : failed.getFirst()) : own) {
-      reasons.add(new ToldFault(report, each, faults));
+      reasons.add(new ReportedFault(report, each, faults));
     }
   }
 
@@ -74,20 +74,20 @@ public final class ToldFaults {
   private void addDefault(Fault.DefaultExceeded exceeded) {
     List<Fault> faults =
         ThresholdWording.leading(exceeded.threshold().faults()).stream()
-            .filter(each -> !told.contains(each))
+            .filter(each -> !reported.contains(each))
             .toList();
-    if (told.addAll(faults)) {
-      warnings.add(new ToldFault(report, exceeded, faults));
+    if (reported.addAll(faults)) {
+      warnings.add(new ReportedFault(report, exceeded, faults));
     }
   }
 
   /** See {@link RunReport#reasons}. */
-  public List<ToldFault> reasons() {
+  public List<ReportedFault> reasons() {
     return List.copyOf(reasons);
   }
 
   /** See {@link RunReport#warnings}. */
-  public List<ToldFault> warnings() {
+  public List<ReportedFault> warnings() {
     return List.copyOf(warnings);
   }
 }

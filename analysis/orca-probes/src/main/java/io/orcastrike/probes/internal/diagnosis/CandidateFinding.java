@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param sources where it happened; none if only one source was watched
  * @param share of the delayed requests that it accounts for
  */
-record Suspect(
+record CandidateFinding(
     TargetMetric metric,
     List<Link> chain,
     List<Link> context,
@@ -33,12 +33,12 @@ record Suspect(
     }
   }
 
-  Suspect(TargetMetric metric, List<Link> chain, double share, Blame blame) {
+  CandidateFinding(TargetMetric metric, List<Link> chain, double share, Blame blame) {
     this(metric, chain, List.of(), List.of(), share, blame);
   }
 
   /** Creates a suspect of which only a measurement is known. */
-  Suspect(Link.Measured link, double share) {
+  CandidateFinding(Link.Measured link, double share) {
     this(
         link.metric(),
         List.of(link),
@@ -47,18 +47,18 @@ record Suspect(
   }
 
   /** Returns a copy whose chain begins with requests that wait behind it. */
-  Suspect delaying(Link first) {
-    return new Suspect(metric, concat(List.of(first), chain), context, sources, share, blame);
+  CandidateFinding delaying(Link first) {
+    return new CandidateFinding(metric, concat(List.of(first), chain), context, sources, share, blame);
   }
 
   /** Returns a copy whose chain goes on to another culprit. */
-  Suspect leadingTo(Link end, Blame endBlame) {
-    return new Suspect(metric, concat(chain, List.of(end)), context, sources, share, endBlame);
+  CandidateFinding leadingTo(Link end, Blame endBlame) {
+    return new CandidateFinding(metric, concat(chain, List.of(end)), context, sources, share, endBlame);
   }
 
   /** Returns a copy with more context. */
-  Suspect noting(Link other) {
-    return new Suspect(metric, chain, concat(context, List.of(other)), sources, share, blame);
+  CandidateFinding noting(Link other) {
+    return new CandidateFinding(metric, chain, concat(context, List.of(other)), sources, share, blame);
   }
 
   /** Tells whether it accounts for at least half of the delay. */
@@ -150,8 +150,8 @@ record Suspect(
   }
 
   /** Returns a copy that also accounts for the requests of another suspect. */
-  Suspect plus(Suspect other) {
-    return new Suspect(metric, chain, context, sources, share + other.share, blame);
+  CandidateFinding plus(CandidateFinding other) {
+    return new CandidateFinding(metric, chain, context, sources, share + other.share, blame);
   }
 
   /**
@@ -159,7 +159,7 @@ record Suspect(
    *
    * @param amounts how much of it each source had. Those with half of the largest amount are named
    */
-  Suspect on(Map<String, Double> amounts) {
+  CandidateFinding on(Map<String, Double> amounts) {
     if (amounts.size() < 2) {
       return this;
     }
@@ -169,6 +169,6 @@ record Suspect(
             .filter(source -> amounts.getOrDefault(source, 0.0) >= least)
             .sorted()
             .toList();
-    return new Suspect(metric, chain, context, names, share, blame);
+    return new CandidateFinding(metric, chain, context, names, share, blame);
   }
 }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Finds the faults behind a threshold. They have the figures of the whole run, so that one fault is
  * the same value whichever threshold it broke.
  */
-record Causes(Measurements run) {
+record ThresholdFaults(Measurements run) {
   private static final int MAX_MESSAGE_LENGTH = 240;
 
   private static final Comparator<Rank> MOST_FIRST =
@@ -71,7 +71,7 @@ record Causes(Measurements run) {
           case ShareReader.LostConnections lost ->
               run.whole().connections().stream()
                   .filter(each -> lost.of().covers(each.scenario()))
-                  .map(Causes::ofConnections);
+                  .map(ThresholdFaults::ofConnections);
           case ShareReader.Dropped dropped ->
               run.plan().schedules().stream()
                   .filter(each -> dropped.workloads().test(each.workload().name()))
