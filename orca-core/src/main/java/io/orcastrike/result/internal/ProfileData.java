@@ -11,7 +11,7 @@ public record ProfileData(
     int fastDumps,
     double pausedShare,
     Duration longestPause,
-    List<Place> places,
+    List<CodePlace> places,
     List<Stack> stacks)
     implements Profile {
   /** Copies the lists. */
