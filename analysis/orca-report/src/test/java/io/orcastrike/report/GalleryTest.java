@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.failedTime;
@@ -681,10 +682,10 @@ class GalleryTest {
               throw thrownAt(31);
             });
 
-    assertThat(RunAnswer.of(report().build()).headline())
-        .isEqualTo(
-            "shop at 10 arrivals a second: 300 of 300 iterations of \"buy\" failed at"
-                + " Shop.java:31");
+    StyledAnswer answer = RunAnswer.of(report().build());
+    assertThat(answer.headline())
+        .isEqualTo("the run of shop had failures at 10 arrivals a second: scenario \"buy\" failed 300 of 300 times");
+    assertThat(answer.cause().getFirst().text()).startsWith("An iteration failed at Shop.java:31");
   }
 
   @Test
@@ -698,7 +699,7 @@ class GalleryTest {
             });
 
     assertThat(RunAnswer.of(report().build()).headline())
-        .endsWith("300 of 300 iterations of \"buy\" failed, but no request failed");
+        .endsWith("scenario \"buy\" failed 300 of 300 times, but no request failed");
   }
 
   private static Exception thrownAt(int line) {

@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.result.internal.wording.Symptoms;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.orcastrike.result.Answer;
 import io.orcastrike.result.CheckResult;
@@ -148,6 +149,6 @@ public record RunReportData(
 
   @Override
   public Answer answer() {
-    return new AnswerWording(this, Deliveries.NONE).answer();
+    return new AnswerWording(Symptoms.of(this), Deliveries.NONE).answer();
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
@@ -35,11 +36,11 @@ final class ChartMarks {
   /** Returns the timeline of a run, in which each failure begins when the answer says it does. */
   static ChartTimeline timeline(RunReport report) {
     List<Mark> marks = events(report);
-    for (Breach breach : Breach.all(report)) {
+    for (Breach breach : new Breaches(report).all()) {
       breach
           .period()
           .flatMap(Period::from)
-          .flatMap(at -> failure(breach.limit(), at))
+          .flatMap(at -> failure(breach.result(), at))
           .ifPresent(marks::add);
     }
     return new ChartTimeline(report.timeline(), marks);

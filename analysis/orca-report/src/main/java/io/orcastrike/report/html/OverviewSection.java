@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.chart.ChartColor;
@@ -33,10 +34,10 @@ final class OverviewSection {
       return;
     }
     boolean isInvalid = report.verdict() == Verdict.INVALID;
-    Optional<Breach> breach = Breach.all(report).stream().findFirst().filter(any -> !isInvalid);
+    Optional<Breach> breach = isInvalid ? Optional.empty() : new Breaches(report).worst();
     List<Mark> marks = ChartMarks.events(report);
     breach
-        .filter(it -> it.limit().kind() != Threshold.Kind.LEDGER) // its writes have marks
+        .filter(it -> it.result().kind() != Threshold.Kind.LEDGER) // its writes have marks
         .flatMap(Breach::period)
         .ifPresent(period -> marks.add(band(report, period)));
     if (breach.isEmpty() && !isInvalid) {
@@ -55,7 +56,7 @@ final class OverviewSection {
     Optional<FigureOverTime> drawn =
         isInvalid
             ? Optional.empty()
-            : breach.map(it -> deciding(report, it.limit())).orElseGet(() -> closest(report));
+            : breach.map(it -> deciding(report, it.result())).orElseGet(() -> closest(report));
 
     html.begin("figure", "class", "answer", "id", "overview");
     drawn.ifPresent(it -> chart(html, it.title(), charts.figure(it)));

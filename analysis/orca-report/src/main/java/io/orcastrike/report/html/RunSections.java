@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.RunTables;
@@ -24,9 +25,9 @@ final class RunSections {
   /** Writes the sections of a run, with the percentiles of any earlier run in its charts. */
   static void write(
       PageBody body, RunReport report, Deliveries deliveries, @Nullable RunReport earlier) {
-    List<Breach> breaches = Breach.all(report);
+    List<Breach> breaches = new Breaches(report).all();
     Predicate<Threshold.Kind> broke =
-        kind -> breaches.stream().anyMatch(each -> each.limit().kind() == kind);
+        kind -> breaches.stream().anyMatch(each -> each.result().kind() == kind);
     boolean isInvalid = report.verdict() == Verdict.INVALID;
     HtmlWriter folded = body.folded();
     if (isInvalid) {

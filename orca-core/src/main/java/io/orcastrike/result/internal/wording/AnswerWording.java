@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal.wording;
 
+import java.util.ArrayList;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Answer;
@@ -27,10 +28,9 @@ public final class AnswerWording {
   private final RunReport report;
   private final Deliveries deliveries;
   private final String plan;
-  private final List<Breach> breaches;
-  private final CauseWording cause;
+  private final Symptoms symptoms;
+  private final Breaches breaches;
   private final Trust trust;
-  private final ReportedFaults faults;
 
   /** The reasons for the verdict that are neither limits nor doubts. */
   private final List<ReportedFault> reasons;
@@ -48,16 +48,15 @@ public final class AnswerWording {
     }
   }
 
-  public AnswerWording(RunReport report, Deliveries deliveries) {
-    this.report = report;
+  public AnswerWording(Symptoms symptoms, Deliveries deliveries) {
+    this.symptoms = symptoms;
     this.deliveries = deliveries;
+    report = symptoms.report();
     plan = report.info().plan();
-    breaches = Breach.all(report);
-    cause = new CauseWording(report);
-    trust = new Trust(report);
-    faults = new ReportedFaults(report);
-    reasons = faults.reasons().stream().filter(each -> each.part() == Part.WHY).toList();
-    warnings = faults.warnings().stream().filter(this::isWarning).toList();
+    breaches = symptoms.breaches();
+    trust = symptoms.trust();
+    reasons = symptoms.faults().reasons().stream().filter(each -> each.part() == Part.WHY).toList();
+    warnings = symptoms.faults().warnings().stream().filter(this::isWarning).toList();
   }
 
   public Answer answer() {
@@ -68,11 +67,11 @@ public final class AnswerWording {
         Formats.words(outcome) + (outcome == Verdict.PASSED ? qualifier(allWarnings) : ""),
         headline.text(),
         without(headline.inHeadline(), reasonTexts()),
-        cause.lines(),
+        new CauseWording(symptoms).lines(),
         without(headline.inHeadline(), allWarnings),
         trust.level(),
         trust.details(),
-        outcome == report.verdict() ? next() : NextSteps.SOLVE_IT);
+        outcome == report.verdict() ? new NextStepChooser(symptoms).afterRun(warnings) : NextSteps.SOLVE_IT);
   }
 
   /** Returns what follows the first words of a pass with some warnings. */
@@ -87,16 +86,13 @@ public final class AnswerWording {
 
   /** Returns the reasons that the figures do not give, with any that the headline gives. */
   public List<String> reasonTexts() {
-    return Stream.of(
-            deliveries.failures().stream(),
-            reasons.stream().map(ReportedFault::text),
-            breaches.stream().map(Breach::explanation),
-            Breach.replacements(report)
-                .filter(any -> hasOwnLimits() && report.measured().succeeded() > 0)
-                .stream())
-        .flatMap(texts -> texts)
-        .filter(text -> !text.isEmpty())
-        .toList();
+    List<String> texts = new ArrayList<>(deliveries.failures());
+    reasons.forEach(each -> texts.add(each.text()));
+    texts.addAll(breaches.explanations());
+    if (symptoms.hasOwnLimits() && report.measured().succeeded() > 0) {
+      breaches.replacements().ifPresent(texts::add);
+    }
+    return texts.stream().filter(text -> !text.isEmpty()).toList();
   }
 
   public Headline headline() {
@@ -110,9 +106,9 @@ public final class AnswerWording {
     return switch (report.verdict()) {
       case PASSED -> passed();
       case FAILED ->
-          breaches.isEmpty() || cause.wasOnlyAbandoned()
+          breaches.all().isEmpty() || symptoms.wasOnlyAbandoned()
               ? because(none, withoutBreach())
-              : new Headline(Breach.headline(breaches));
+              : new Headline(new FailureHeadline(report, breaches, symptoms.failures()).text());
       case INVALID -> new Headline(none + ": " + trust.shortfall());
       case INCONCLUSIVE -> new Headline(none + ": data is missing that could change the verdict");
       case NO_QUORUM -> because(none, "too few drones joined");
@@ -137,11 +133,7 @@ public final class AnswerWording {
   }
 
   private Headline passed() {
-    if (!warnings.isEmpty() && warnings.getFirst().faults().getFirst() instanceof Fault.Stall) {
-      String stall = text(warnings.getFirst());
-      return new Headline(stall, Optional.of(stall));
-    }
-    String limits = hasOwnLimits() ? "its limits" : "Orca's default limits";
+    String limits = symptoms.hasOwnLimits() ? "its limits" : "Orca's default limits";
     // A server that ends a connection, even normally, may have turned its user away.
     String lead =
         report.connections().stream().anyMatch(each -> each.ended() + each.lost() > 0)
@@ -156,11 +148,7 @@ public final class AnswerWording {
     return clauses.stream().findFirst().filter(text -> text.length() <= MAX_CLAUSE);
   }
 
-  private boolean hasOwnLimits() {
-    return report.thresholds().stream().anyMatch(each -> each.origin() == Origin.PLAN);
-  }
-
-  /** Leaves out what Cause and Trust say, and what only repeats a broken limit. */
+  /** Leaves out what the cause and the trust say, and what only repeats a broken limit. */
   private boolean isWarning(ReportedFault warning) {
     Fault fault = warning.faults().getFirst();
     boolean bearsOnVerdict =
@@ -170,14 +158,14 @@ public final class AnswerWording {
           case LIMIT, TESTED, WHY, CAUSE, TRUST -> false;
         };
     return bearsOnVerdict
-        && !cause.includes(fault)
-        && breaches.stream().noneMatch(each -> each.covers(fault));
+        && !symptoms.isCause(fault)
+        && breaches.all().stream().noneMatch(each -> each.covers(fault));
   }
 
   /** Returns the warnings that bear on the verdict, with any that the headline gives. */
   public List<String> warningTexts() {
     return Stream.of(
-            warnings.stream().map(this::text),
+            warnings.stream().map(ReportedFault::text),
             report.thresholds().stream()
                 .filter(each -> passedDespiteGap(each) || toleratesBadWrites(each))
                 .map(each -> each.description() + ": " + each.explanation()),
@@ -188,12 +176,6 @@ public final class AnswerWording {
                 .filter(text -> !deliveries.failures().contains(text)))
         .flatMap(texts -> texts)
         .toList();
-  }
-
-  private String text(ReportedFault warning) {
-    return warning.faults().getFirst() instanceof Fault.Stall stall
-        ? Breach.silence(report, stall)
-        : warning.text();
   }
 
   private static boolean passedDespiteGap(ThresholdResult result) {
@@ -208,35 +190,5 @@ public final class AnswerWording {
     return result.state() == State.PASSED
         && result.kind() == Threshold.Kind.LEDGER
         && result.observed().orElse(0) > 0;
-  }
-
-  private List<Line> next() {
-    NextSteps steps = new NextSteps(report.info());
-    return switch (report.verdict()) {
-      case PASSED -> afterPass(steps);
-      case FAILED -> cause.remedy().orElseGet(() -> advice(NextSteps.SOLVE_IT));
-      case INVALID -> trust.remedy().orElse(NextSteps.SOLVE_IT);
-      case INCONCLUSIVE, NOT_COMPLETED -> advice(NextSteps.SOLVE_IT);
-      case USAGE, NOT_PREPARED -> steps.checkTest();
-      case NO_QUORUM ->
-          NextSteps.say("start enough drones that accept this test, on the same server");
-      case INTERRUPTED, TERMINATED -> steps.runAgain("run the test to its end");
-      case INTERNAL_ERROR -> NextSteps.say("report this as a bug in Orca, with the run's log");
-    };
-  }
-
-  private List<Line> advice(List<Line> general) {
-    return NextSteps.firstAdvice(faults.reasons()).orElse(general);
-  }
-
-  private List<Line> afterPass(NextSteps steps) {
-    return warnings.stream()
-        .flatMap(each -> each.faults().stream().flatMap(fault -> cause.since(fault).stream()))
-        .min(Duration::compareTo)
-        .map(steps::readLog)
-        .or(cause::againstDepartures)
-        .or(() -> NextSteps.firstAdvice(warnings))
-        .or(() -> trust.remedy().filter(any -> !report.faults(Fault.Disturbance.class).isEmpty()))
-        .orElseGet(() -> hasOwnLimits() ? steps.search() : NextSteps.ADD_LIMITS);
   }
 }

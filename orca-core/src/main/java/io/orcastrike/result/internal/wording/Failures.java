@@ -1,5 +1,8 @@
 package io.orcastrike.result.internal.wording;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Duration;
+import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.UserLeftException;
 import io.orcastrike.api.internal.WaitTimeoutException;
@@ -39,6 +42,11 @@ public record Failures(RunReport report) {
     return error.key().step().endsWith(RESOURCES_PHASE);
   }
 
+  static boolean isOfResources(Fault fault) {
+    return fault instanceof Fault.CheckFailed it
+        && it.check().equals(BuiltInCounters.RESOURCES_CHECK);
+  }
+
   /** Tells whether the test made a user leave. */
   static boolean isDeparture(ErrorGroup error) {
     return error.key().type().equals(UserLeftException.class.getName());
@@ -59,24 +67,36 @@ public record Failures(RunReport report) {
   }
 
   /**
-   * Tells whether a named request failed or a connection was lost. Any other exception may be the
-   * fault of the test or of the service.
+   * Tells whether a breach is about errors that the test could have caused as well as the service.
+   * A named request that failed, or a lost connection, points to the service.
    */
-  boolean pointToService() {
-    return report.measured().requests().stream().anyMatch(each -> each.failed() > 0)
-        || report.connections().stream().anyMatch(each -> each.lost() > 0);
+  boolean blameNeither(Breach breach) {
+    Fault fault = breach.fault().orElse(null);
+    return breach.hasFailed(Breach.Topic.ERRORS)
+        && (fault instanceof Fault.IterationsFailed
+            || (fault instanceof Fault.StepFailed it && isGroup(it.place().step())))
+        && report.measured().requests().stream().allMatch(each -> each.failed() == 0)
+        && report.connections().stream().allMatch(each -> each.lost() == 0);
   }
 
-  /** Returns the line of the test at which the errors of a place were thrown, if they share one. */
-  Optional<String> line(Fault.Place place) {
-    List<String> lines =
-        report.errors().stream()
-            .map(ErrorGroup::key)
-            .filter(key -> isIn(key, place))
-            .map(ErrorKey::place)
-            .distinct()
-            .toList();
-    return lines.stream().findFirst().filter(line -> lines.size() == 1 && !line.isEmpty());
+  boolean isGroup(String step) {
+    return report.measured().step(step).kind() == Stats.Kind.GROUP;
+  }
+
+  Stream<ErrorGroup> afterWarmUp() {
+    long start = Period.loadStart(report).toSeconds();
+    return report.errors().stream().filter(each -> each.lastAt().toSeconds() >= start);
+  }
+
+  Stream<ErrorGroup> departures() {
+    return report.errors().stream().filter(Failures::isDeparture);
+  }
+
+  /** Returns when the request began whose failure was the first of its kind, or a little earlier. */
+  Duration firstBegan(ErrorGroup error) {
+    long longest = requestOf(error).failureTimesMicros().max().orElse(0);
+    Duration began = error.firstAt().minus(longest, ChronoUnit.MICROS);
+    return began.isNegative() ? Duration.ZERO : began;
   }
 
   static boolean isIn(ErrorKey error, Fault.Place place) {

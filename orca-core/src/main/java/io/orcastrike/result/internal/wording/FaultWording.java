@@ -37,21 +37,34 @@ public record FaultWording(int drones) {
           + " channels(...) for gRPC";
   private static final int MAX_NAMED = 5;
 
-  /** What happened, and what to do about it. */
-  public record Words(String text, Optional<String> advice) {
-    Words advising(String given) {
-      return new Words(text, Optional.of(given));
+  /**
+   * What happened, and what to do about it.
+   *
+   * @param brief the start of the sentence, which is all that a first line has room for
+   * @param detail its rest; may be empty
+   */
+  public record Words(String brief, String detail, Optional<String> advice) {
+    public String text() {
+      return brief + detail;
     }
 
     /** Returns the text, followed by any advice. */
     public String inFull() {
-      return text + advice.map("; "::concat).orElse("");
+      return text() + advice.map("; "::concat).orElse("");
+    }
+
+    Words adding(String given) {
+      return new Words(brief, given, advice);
+    }
+
+    Words advising(String given) {
+      return new Words(brief, detail, Optional.of(given));
     }
   }
 
   /** Describes the faults of a threshold that have the same cause. */
   static String text(List<Fault> alike) {
-    List<String> texts = alike.stream().map(each -> ALONE.sentence(each).text).toList();
+    List<String> texts = alike.stream().map(each -> ALONE.sentence(each).text()).toList();
     if (alike.size() == 1 || alike.getFirst() instanceof Fault.TooSlow) {
       return texts.getFirst();
     }
@@ -108,19 +121,15 @@ public record FaultWording(int drones) {
               plural(it.thresholds().size(), "threshold"), String.join(", ", it.thresholds()));
       case Fault.NothingMeasured it ->
           say("nothing was measured: no request began and ended after the warm-up");
+      case Fault.StepFailed it when it.place().step().isEmpty() ->
+          say("%s requests of %s failed", of(it.failed(), it.total()), place(it.place()));
       case Fault.StepFailed it ->
-          say(
-              it.place().step().isEmpty() ? "%2$s requests of %1$s failed" : "%s failed %s times%s",
-              place(it.place()),
-              of(it.failed(), it.total()),
-              cause(it.cause(), it.failed()));
+          say("%s failed %s times", place(it.place()), of(it.failed(), it.total()))
+              .adding(cause(it.cause(), it.failed()));
       case Fault.IterationsFailed it ->
-          say(
-              "%s%s failed %s times%s",
-              place(it.place()),
-              it.line().isEmpty() ? "" : " (" + it.line() + ")",
-              of(it.failed(), it.total()),
-              cause(it.cause(), it.failed()));
+          say("%s failed %s times", place(it.place()), of(it.failed(), it.total()))
+              .adding(
+                  cause(it.cause(), it.failed()) + (it.line().isEmpty() ? "" : " (" + it.line() + ")"));
       case Fault.CheckFailed it ->
           say(
               "check \"%s\"%s failed %s times",
@@ -140,14 +149,14 @@ public record FaultWording(int drones) {
               place(it.place()), clock(it.since()), time(it.before()), time(it.after()));
       case Fault.Stall it ->
           say(
-              "%s stalled: nothing finished for %s from %s, while %s waited for a response",
+              "%s stalled for %s from %s, while %s waited for a response",
               workload(it.workload()), time(it.length()), clock(it.since()), place(it.place()));
       case Fault.Hang it when !it.isOfWorkload() ->
           say("every call of %s timed out after %s", place(it.place()), clock(it.since()));
       case Fault.Hang it ->
           say(
-              "%s hung: no request of %s succeeded after %s",
-              place(it.place()), workload(it.workload()), clock(it.since()));
+              "no request of %s succeeded after %s, when %s hung",
+              workload(it.workload()), clock(it.since()), place(it.place()));
       case Fault.RequestsRedirected it ->
           say(
                   "%s successful calls of %s ended at %s",
@@ -156,9 +165,8 @@ public record FaultWording(int drones) {
                   "add require(HttpCheck.notRedirected()) to %s or, if its redirects are intended, acceptStatus(302)"
                       .formatted(place(it.place())));
       case Fault.ConnectionsLost it ->
-          say(
-              "%s lost %s connections%s",
-              scenario(it.scenario()), of(it.lost(), it.total()), cause(it.cause(), it.lost()));
+          say("%s lost %s connections", scenario(it.scenario()), of(it.lost(), it.total()))
+              .adding(cause(it.cause(), it.lost()));
       case Fault.ConnectionsEnded it ->
           say(
                   "the target ended %s %s connections that the test was holding",
@@ -341,11 +349,10 @@ public record FaultWording(int drones) {
                 .formatted(count(fault.atLimit()), full, count(late));
     Words words =
         say(
-            "%s arrivals of %s%s were not started, %s",
+            "%s arrivals of %s%s were not started",
             of(fault.dropped(), fault.planned()),
             workload(fault.workload()),
-            afterWarmUp(fault.hadWarmUp()),
-            why);
+            afterWarmUp(fault.hadWarmUp())).adding(", " + why);
     if (fault.atLimit() == 0) {
       return words;
     }
@@ -464,7 +471,7 @@ public record FaultWording(int drones) {
 
   @SuppressWarnings("AnnotateFormatMethod") // that annotation would be a dependency
   private static Words say(String format, Object... arguments) {
-    return new Words(String.format(Locale.ROOT, format, arguments), Optional.empty());
+    return new Words(String.format(Locale.ROOT, format, arguments), "", Optional.empty());
   }
 
   /** Returns a name in double quotes. */

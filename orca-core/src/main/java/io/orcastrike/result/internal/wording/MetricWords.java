@@ -1,5 +1,7 @@
 package io.orcastrike.result.internal.wording;
 
+import java.util.Optional;
+import static io.orcastrike.result.internal.wording.FaultWording.quote;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
@@ -38,7 +40,7 @@ public final class MetricWords {
   /** Returns the words that leave some steps out of a metric, with a space before them. */
   public static String except(List<String> steps) {
     return " except "
-        + FaultWording.list(steps.stream().map(MetricWords::quote).toList(), ", ", MAX_EXEMPTED);
+        + FaultWording.list(steps.stream().map(FaultWording::quote).toList(), ", ", MAX_EXEMPTED);
   }
 
   /** Returns the words for a final check. */
@@ -51,18 +53,7 @@ public final class MetricWords {
     String statistic = metric.statistic().map(Object::toString).orElse("");
     boolean isWhole = of.scope() == Selector.Scope.ITERATIONS;
     String noun = isWhole ? "iterations" : "requests";
-    String scenario = of.scenario().map(MetricWords::quote).orElse("");
-    String step =
-        of.step()
-            .map(MetricWords::quote)
-            .orElse(of.scope() == Selector.Scope.EACH_REQUEST ? "each request" : "");
-    String place =
-        step.isEmpty() || scenario.isEmpty() ? step + scenario : step + " in " + scenario;
-    if (of.step().isEmpty() && !Inspection.exempted(metric).isEmpty()) {
-      place += except(Inspection.exempted(metric));
-    }
-    String where =
-        place.isEmpty() ? "" : (step.isEmpty() && !isWhole ? " of scenario " : " of ") + place;
+    String where = where(metric, of);
     String calls = isWhole ? " of iterations" + where : where;
     return switch (metric.kind()) {
       case LATENCY ->
@@ -90,7 +81,20 @@ public final class MetricWords {
     };
   }
 
-  private static String quote(String name) {
-    return '"' + name + '"';
+  /** Returns the words that say which calls count, with a space before them; empty if all do. */
+  private static String where(Metric metric, Selector of) {
+    Optional<String> scenario = of.scenario().map(FaultWording::quote);
+    String inScenario = scenario.map(" in "::concat).orElse("");
+    if (of.step().isPresent()) {
+      return " of " + quote(of.step().get()) + inScenario;
+    }
+    List<String> exempted = Inspection.exempted(metric);
+    String except = exempted.isEmpty() ? "" : except(exempted);
+    return switch (of.scope()) {
+          case EACH_REQUEST -> " of each request" + inScenario;
+          case ITERATIONS -> scenario.map(" of "::concat).orElse("");
+          default -> scenario.map(" of scenario "::concat).orElse("");
+        }
+        + except;
   }
 }

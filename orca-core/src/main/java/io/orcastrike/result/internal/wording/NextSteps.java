@@ -21,9 +21,6 @@ import java.util.Set;
 public record NextSteps(RunInfo info) {
   public static final List<Line> SOLVE_IT = say("solve the problem above, and run the test again");
 
-  static final List<Line> CHANGE_CLIENT =
-      say("the test's own client reached a limit. Change the test as the error says");
-
   static final List<Line> ADD_LIMITS =
       List.of(
           Line.text("Add a limit of your own to the plan, such as:"),

@@ -40,33 +40,35 @@ public record Period(
   private static final Duration SLACK = Duration.ofSeconds(3);
 
   /** Returns the period of a limit that failed, if it has one that began under load. */
-  public static Optional<Period> of(RunReport report, ThresholdResult limit) {
-    return limit
+  public static Optional<Period> of(RunReport report, ThresholdResult result) {
+    if (result.state() != State.FAILED) {
+      return Optional.empty();
+    }
+    return result
         .period()
-        .filter(any -> limit.state() == State.FAILED)
-        .flatMap(it -> of(report, it, limit))
-        .filter(it -> it.until.isEmpty() || !onlySeemsOver(report, ThresholdResults.worst(limit)));
+        .flatMap(it -> of(report, it, result))
+        .filter(it -> it.until.isEmpty() || !onlySeemsOver(report, ThresholdResults.worst(result)));
   }
 
   /** Errors are not over if nothing ever succeeded, or if the users who got them have left. */
-  private static boolean onlySeemsOver(RunReport report, ThresholdResult limit) {
-    if (limit.kind() != Threshold.Kind.ERROR_RATE) {
+  private static boolean onlySeemsOver(RunReport report, ThresholdResult result) {
+    if (result.kind() != Threshold.Kind.ERROR_RATE) {
       return false;
     }
-    Stats judged = ThresholdResults.select(limit, report.measured());
+    Stats judged = ThresholdResults.select(result, report.measured());
     long ofLeavers = 0;
     for (Fault each : report.faults()) {
       Fault fault = each instanceof Fault.WorkloadAbandoned it ? it.users() : each;
       if (fault instanceof Fault.UsersLeft users) {
         Stats workload = report.measured().workload(users.workload());
-        ofLeavers += Math.min(users.left(), ThresholdResults.select(limit, workload).failed());
+        ofLeavers += Math.min(users.left(), ThresholdResults.select(result, workload).failed());
       }
     }
     return judged.succeeded() == 0 || 2 * ofLeavers > judged.failed();
   }
 
   private static Optional<Period> of(
-      RunReport report, FailurePeriod failed, ThresholdResult limit) {
+      RunReport report, FailurePeriod failed, ThresholdResult result) {
     Duration end = loadEnd(report);
     Duration from = failed.from();
     Optional<Fault.Stall> stall =
@@ -78,7 +80,7 @@ public record Period(
     Duration slack = Collections.min(List.of(SLACK, failed.until().orElse(end).minus(from)));
     return Optional.of(
         new Period(
-            beganAtStart(report, limit, from, slack) ? Optional.empty() : Optional.of(from),
+            beganAtStart(report, result, from, slack) ? Optional.empty() : Optional.of(from),
             failed.until().filter(it -> !isNear(it, end)),
             wasOnce && failed.recovered(),
             report.info().peak().with(failed.arrivalRate(), failed.users()),
@@ -91,15 +93,15 @@ public record Period(
    * a failure that slow requests show began when they did.
    */
   private static boolean beganAtStart(
-      RunReport report, ThresholdResult limit, Duration from, Duration slack) {
-    Stats requests = limit.step().map(report.measured()::step).orElse(report.measured());
+      RunReport report, ThresholdResult result, Duration from, Duration slack) {
+    Stats requests = result.step().map(report.measured()::step).orElse(report.measured());
     Duration shown = from.minus(loadStart(report));
     Duration fastest = requests.includingFailures().min().orElse(Duration.ZERO);
     // The timeline has the times of all names together.
     Duration slowest =
         Collections.min(List.of(slowestAt(report, from), requests.max().orElse(Duration.ZERO)));
     return shown.compareTo(
-            (limit.kind() == Threshold.Kind.LATENCY
+            (result.kind() == Threshold.Kind.LATENCY
                     ? Collections.max(List.of(fastest, slowest))
                     : fastest)
                 .plus(slack))
@@ -133,29 +135,6 @@ public record Period(
 
   boolean isWholeRun() {
     return from.isEmpty() && until.isEmpty() && bursts.isEmpty();
-  }
-
-  /**
-   * Returns the second after which every request failed, if that is what this period was. The load
-   * must have gone on after it, since the last requests to end are timeouts in any case.
-   */
-  Optional<Duration> outage(RunReport report) {
-    if (from.isEmpty() || until.isPresent()) {
-      return Optional.empty();
-    }
-    long failed = 0;
-    for (Interval each : report.timeline().reversed()) {
-      if (each.succeededRequests() > 0 || !each.requestTimesMicros().isEmpty()) {
-        Duration since = Duration.ofSeconds(Math.max(from.get().toSeconds(), each.toSecond() - 1));
-        return failed > 0
-                && each.fromSecond() <= from.get().plus(SLACK).toSeconds()
-                && since.plus(SLACK).compareTo(loadEnd(report)) < 0
-            ? Optional.of(since)
-            : Optional.empty();
-      }
-      failed += each.failedRequests();
-    }
-    return Optional.empty();
   }
 
   /** Returns it for a table, such as {@code from 00:14 to the end}. */

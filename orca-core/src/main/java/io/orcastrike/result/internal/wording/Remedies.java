@@ -1,5 +1,7 @@
 package io.orcastrike.result.internal.wording;
 
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Finding;
 import java.util.List;
@@ -15,11 +17,11 @@ public final class Remedies {
 
   /** Returns the step against the first of some findings, if there is one. */
   public static Optional<List<Line>> of(List<Finding> findings) {
-    if (findings.size() > 1 && CauseWording.isContention(findings.getFirst())) {
+    if (findings.size() > 1 && isContention(findings.getFirst())) {
       return Optional.of(
           NextSteps.either(remedy(findings.getFirst()), "If you cannot", remedy(findings.get(1))));
     }
-    if (findings.size() > 1 && CauseWording.isSmallPlace(findings.getFirst())) {
+    if (findings.size() > 1 && isSmallPlace(findings.getFirst())) {
       return Optional.of(
           Stream.concat(
                   Stream.of(Line.text("Start with the first.")),
@@ -27,6 +29,26 @@ public final class Remedies {
               .toList());
     }
     return findings.stream().findFirst().map(Remedies::remedy);
+  }
+
+  /**
+   * Returns the findings. That the machine was shared is for Trust to say, unless it outranks a
+   * cause.
+   */
+  public static List<Finding> findings(RunReport report) {
+    return report.findings().reversed().stream().dropWhile(Remedies::isContention).toList().reversed();
+  }
+
+  /** The share of a pause or a capacity is no share of the delay. */
+  static boolean isSmallPlace(Finding finding) {
+    TargetMetric.Kind measured = finding.metric().kind();
+    return finding.share() < 0.5
+        && measured != TargetMetric.Kind.PAUSED
+        && measured != TargetMetric.Kind.SHARE;
+  }
+
+  static boolean isContention(Finding finding) {
+    return finding.kind() == Finding.Kind.CPU_CONTENTION;
   }
 
   private static List<Line> remedy(Finding finding) {

@@ -103,17 +103,19 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
 
   /** Says what to do about it. For a default, that is how to make it fail a run. */
   public Optional<String> advice() {
-    return fault instanceof Fault.DefaultExceeded it
-        ? Optional.of(ThresholdWording.advice(it.threshold()))
-            .filter(any -> report.verdict() != Verdict.FAILED)
-        : faults.stream().findFirst().flatMap(first -> FaultWording.ALONE.sentence(first).advice());
+    if (fault instanceof Fault.DefaultExceeded it) {
+      return report.verdict() == Verdict.FAILED
+          ? Optional.empty()
+          : Optional.of(ThresholdWording.advice(it.threshold()));
+    }
+    return faults.stream().findFirst().flatMap(first -> FaultWording.ALONE.sentence(first).advice());
   }
 
   /** Returns the text, followed by the figure of a default and by any advice. */
   @Override
   public String toString() {
     String figure =
-        fault instanceof Fault.DefaultExceeded it ? "; " + Breach.figure(it.threshold()) : "";
-    return new FaultWording.Words(text() + figure, advice()).inFull();
+        fault instanceof Fault.DefaultExceeded it ? "; " + new ThresholdLabels(it.threshold()).breach() : "";
+    return new FaultWording.Words(text(), figure, advice()).inFull();
   }
 }

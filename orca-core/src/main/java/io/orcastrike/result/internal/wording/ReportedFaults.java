@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Chooses the faults of a report that get a sentence, so that each is told once.
+ * Chooses the faults of a report that get a sentence, so that each is reported once.
  *
  * <p>Immutable.
  */
@@ -34,7 +34,7 @@ public final class ReportedFaults {
       case Fault.ThresholdNotPassed it -> addThresholds(it);
       case Fault.DefaultExceeded it -> addDefault(it);
       case Fault.DataMissing it when isLossReported() -> {}
-      case Fault.ThresholdsOmitted it -> {} // told with what was tested
+      case Fault.ThresholdsOmitted it -> {} // reported with what was tested
       case Fault.Decisive it -> reasons.add(new ReportedFault(report, it));
       default -> warnings.add(new ReportedFault(report, fault));
     }
@@ -46,7 +46,7 @@ public final class ReportedFaults {
         .anyMatch(each -> each instanceof Fault.DronesLost || each instanceof Fault.LoadFailed);
   }
 
-  /** Of the thresholds with one cause, it tells those of the plan that failed, or else only one. */
+  /** Of the thresholds with one cause, it reports those of the plan that failed, or else only one. */
   private void addThresholds(Fault.ThresholdNotPassed first) {
     List<Fault.ThresholdNotPassed> alike =
         report.faults(Fault.ThresholdNotPassed.class).stream()

@@ -35,9 +35,19 @@ public record ThresholdLabels(ThresholdResult result) {
     return figure() + ": " + limit();
   }
 
-  /** Returns the measured figure with its limit. */
+  /** Returns the measured figure with its limit, as a clause. */
   public String breach() {
-    return "%s was %s, %s".formatted(figure(), observed(), limit() + byDefault());
+    if (mustSucceedOnce()) {
+      return "%s was %s, but it must succeed once".formatted(result.description(), observed());
+    }
+    String measured = figure() + " was " + observed();
+    String limit = ", " + limit() + byDefault();
+    return switch (result.kind()) {
+      case FINAL_CHECK -> "the " + result.description() + " failed";
+      case LEDGER -> "the number of " + measured + (result.bound() == 0 ? "" : limit);
+      case ERROR_RATE, LOST_CONNECTIONS, DROPPED -> "the share of " + measured + limit;
+      default -> measured + limit;
+    };
   }
 
   /** Returns the limit, such as {@code limit 1 s}. */

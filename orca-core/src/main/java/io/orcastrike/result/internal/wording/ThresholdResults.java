@@ -15,13 +15,13 @@ public final class ThresholdResults {
   private ThresholdResults() {}
 
   /** Returns the result that decided a limit: for one on each request, that of the worst. */
-  public static ThresholdResult worst(ThresholdResult limit) {
-    return byRequest(limit).findFirst().orElseThrow();
+  public static ThresholdResult worst(ThresholdResult result) {
+    return byRequest(result).findFirst().orElseThrow();
   }
 
   /** Returns the results of a limit on each request, the worst first, or else its only result. */
-  public static Stream<ThresholdResult> byRequest(ThresholdResult limit) {
-    return limit.requests().isEmpty() ? Stream.of(limit) : limit.requests().stream();
+  public static Stream<ThresholdResult> byRequest(ThresholdResult result) {
+    return result.requests().isEmpty() ? Stream.of(result) : result.requests().stream();
   }
 
   /**
@@ -35,38 +35,40 @@ public final class ThresholdResults {
   }
 
   /** Tells whether a limit is among the {@link #breaches} of a run. */
-  public static boolean isBreach(RunReport run, ThresholdResult limit) {
-    return breaches(run).anyMatch(each -> each.expression().equals(limit.expression()));
+  public static boolean isBreach(RunReport run, ThresholdResult result) {
+    return breaches(run).anyMatch(each -> each.expression().equals(result.expression()));
   }
 
   /** Tells whether the measured figure is beyond its limit, whatever was decided about it. */
-  public static boolean isBeyondBound(ThresholdResult limit) {
-    return limit.observed().stream().anyMatch(it -> !limit.comparison().passes(it, limit.bound()));
+  public static boolean isBeyondBound(ThresholdResult result) {
+    return result.observed().stream().anyMatch(it -> !result.comparison().passes(it, result.bound()));
   }
 
-  private static boolean isOfTimeouts(ThresholdResult limit, Stats run) {
-    Stats judged = requests(limit, run);
-    return limit.kind() == Threshold.Kind.ERROR_RATE && 2 * judged.timeouts() > judged.failed();
+  private static boolean isOfTimeouts(ThresholdResult result, Stats run) {
+    Stats judged = requests(result, run);
+    return result.kind() == Threshold.Kind.ERROR_RATE && 2 * judged.timeouts() > judged.failed();
   }
 
   /** Returns the earlier result of a limit that passed then, and fails now. */
   public static Optional<ThresholdResult> formerPass(RunReport before, ThresholdResult now) {
+    if (now.state() != State.FAILED && now.state() != State.NO_DATA) {
+      return Optional.empty();
+    }
     return before.thresholds().stream()
-        .filter(any -> now.state() == State.FAILED || now.state() == State.NO_DATA)
         .filter(was -> was.state() == State.PASSED && was.expression().equals(now.expression()))
         .findFirst();
   }
 
   /** Returns the figures of a run that a limit applies to. */
-  public static Stats select(ThresholdResult limit, Stats run) {
-    return limit.ofIterations()
-        ? limit.scenario().map(run::scenario).orElse(run).iterations()
-        : requests(limit, run);
+  public static Stats select(ThresholdResult result, Stats run) {
+    return result.ofIterations()
+        ? result.scenario().map(run::scenario).orElse(run).iterations()
+        : requests(result, run);
   }
 
   /** Returns the requests that a limit applies to, or that its iterations made. */
-  public static Stats requests(ThresholdResult limit, Stats run) {
-    Stats within = limit.scenario().map(run::scenario).orElse(run);
-    return limit.step().map(within::step).orElse(within);
+  public static Stats requests(ThresholdResult result, Stats run) {
+    Stats within = result.scenario().map(run::scenario).orElse(run);
+    return result.step().map(within::step).orElse(within);
   }
 }

@@ -135,7 +135,7 @@ public record Trust(RunReport report) {
       clauses.add(general());
     } else if (!hasTimes()) {
       clauses.add("the times may be mostly Orca's own delay, so do not rely on them");
-      if (Breach.all(report).stream().anyMatch(each -> each.hasFailed(Breach.Topic.ERRORS))) {
+      if (new Breaches(report).anyFailed(Breach.Topic.ERRORS)) {
         clauses.add("the errors are real all the same");
       }
     } else if (report.validity() != Validity.PARTIAL

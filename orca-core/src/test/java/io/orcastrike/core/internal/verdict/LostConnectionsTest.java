@@ -53,7 +53,7 @@ class LostConnectionsTest {
   @Test
   void headlineNamesTheScenarioIfOthersHaveConnections() {
     ScriptedRun run = losing(7, 10, lostConnections().atMost(0));
-    assertThat(run.report().answer().headline()).contains("7 of 10 connections were lost");
+    assertThat(run.report().answer().headline()).contains("scenario \"a\" lost 7 of 10 connections");
 
     run.second(s -> s.opened("b", "sse", 10).lost("b", "sse", 3, "reset"));
     assertThat(run.report().answer().headline()).contains("7 of 10 connections of \"a\" were lost");

@@ -124,7 +124,7 @@ class WarningsTest {
         .isEqualTo(new ReportedFaults(report).warnings())
         .map(ReportedFault::toString)
         .containsExactly(
-            "workload \"load\" stalled: nothing finished for 6 s from 00:10, while \"get\" waited"
+            "workload \"load\" stalled for 6 s from 00:10, while \"get\" waited"
                 + " for a response");
   }
 

@@ -1,5 +1,7 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.result.internal.wording.Symptoms;
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Outcome;
@@ -66,7 +68,7 @@ public final class CapacityAnswer {
   private StyledAnswer answer() {
     List<Line> cause =
         runs.lowestFailure()
-            .map(run -> CauseWording.ofTrial(run.report()).linesAt(run.trial().offered()))
+            .map(run -> new CauseWording(Symptoms.ofTrial(run.report())).linesAt(run.trial().offered()))
             .orElse(List.of());
     return new StyledAnswer(
         style(),
@@ -169,7 +171,7 @@ public final class CapacityAnswer {
             run ->
                 Stream.concat(
                         Stream.of(TrialFigures.otherReasons(run.trial())),
-                        Breach.all(run.report()).stream().map(Breach::explanation))
+                        new Breaches(run.report()).explanations().stream())
                     .filter(text -> !text.isEmpty())
                     .forEach(text -> lines.add(at(run.trial(), text))));
     runs.earlyEnd().map(CapacityAnswer::endedBy).ifPresent(lines::add);

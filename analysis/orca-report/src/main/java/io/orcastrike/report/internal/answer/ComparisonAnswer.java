@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
@@ -72,7 +73,7 @@ public final class ComparisonAnswer {
         figures.showsRequestRate()
             ? ""
             : RequestFigures.rate(after.measured()).map("now "::concat).orElse("");
-    return List.of(figures.brief(isDecidedByAllowance()).noting(rate), LimitFigures.of(after));
+    return List.of(figures.brief(isDecidedByAllowance()).noting(rate), LimitFigures.of(after, new Breaches(after)));
   }
 
   private List<String> reasons(StyledAnswer run, ComparisonHeadline headline) {
@@ -96,7 +97,7 @@ public final class ComparisonAnswer {
 
   /** Returns the figure that decided the outcome or, if none changed, came closest to it. */
   public Optional<ComparedFigure> deciding() {
-    return figures.deciding().stream().findFirst().filter(any -> outcome != Outcome.NOT_COMPARABLE);
+    return outcome == Outcome.NOT_COMPARABLE ? Optional.empty() : figures.deciding().stream().findFirst();
   }
 
   /** Tells whether it takes the allowance to explain the outcome, because no limit does. */
@@ -154,22 +155,24 @@ public final class ComparisonAnswer {
   }
 
   private List<String> warnings(StyledAnswer run) {
-    return Stream.of(
-            comparison.doubts().stream()
-                .filter(any -> outcome == Outcome.WORSE)
-                .map(doubt -> doubt + "; the later run counts as worse anyway"),
-            comparison.warnings().stream(),
-            figures.possibly(Outcome.WORSE).stream().map(ComparisonAnswer::possibility),
-            comparison.costs().stream()
-                .filter(cost -> cost.outcome() == Outcome.NOISE)
-                .flatMap(cost -> cost.statements().stream())
-                .map(each -> Regression.clause(each) + ", but the total is within its allowance"),
-            comparison.heavierStatements().stream()
-                .filter(any -> outcome != Outcome.WORSE)
-                .map(each -> Regression.clause(each) + ", which does not count in such a run"),
-            run.allWarnings().stream())
-        .flatMap(texts -> texts)
-        .toList();
+    List<String> texts = new ArrayList<>();
+    if (outcome == Outcome.WORSE) {
+      comparison.doubts().forEach(it -> texts.add(it + "; the later run counts as worse anyway"));
+    }
+    texts.addAll(comparison.warnings());
+    figures.possibly(Outcome.WORSE).forEach(it -> texts.add(possibility(it)));
+    comparison.costs().stream()
+        .filter(cost -> cost.outcome() == Outcome.NOISE)
+        .flatMap(cost -> cost.statements().stream())
+        .map(each -> Regression.clause(each) + ", but the total is within its allowance")
+        .forEach(texts::add);
+    if (outcome != Outcome.WORSE) {
+      comparison.heavierStatements().stream()
+          .map(each -> Regression.clause(each) + ", which does not count in such a run")
+          .forEach(texts::add);
+    }
+    texts.addAll(run.allWarnings());
+    return List.copyOf(texts);
   }
 
   private static String possibility(ComparedFigure figure) {

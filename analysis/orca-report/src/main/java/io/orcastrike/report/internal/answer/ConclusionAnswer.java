@@ -24,9 +24,9 @@ public record ConclusionAnswer(Conclusion run) {
   }
 
   private StyledAnswer withBaseline(BaselineResult result) {
+    Optional<ComparisonAnswer> decisive = isComparisonDecisive() ? comparison() : Optional.empty();
     StyledAnswer answer =
-        comparison()
-            .filter(any -> isComparisonDecisive())
+        decisive
             .map(ComparisonAnswer::answer)
             .orElseGet(() -> run.runOutcome() == Verdict.PASSED ? ofPass(result) : ofRun());
     return StyledAnswerBuilder.builder(answer)

@@ -14,7 +14,7 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.result.internal.wording.ThresholdResults;
 import io.orcastrike.result.internal.wording.Period;
-import io.orcastrike.result.internal.wording.Repetitions;
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.result.internal.wording.ThresholdLabels;
 import io.orcastrike.result.internal.wording.Trust;
 import java.util.Comparator;
@@ -30,17 +30,17 @@ public record LimitFigures(RunReport report) {
   private static final int MAX_ROWS = 8;
 
   /** Returns each limit once, the worst first, with one failed default for one fault. */
-  static Figures<?> of(RunReport report) {
+  static Figures<?> of(RunReport report, Breaches breaches) {
     LimitFigures limits = new LimitFigures(report);
     List<String> distinct =
-        new Repetitions(report).distinct().stream().map(each -> each.limit().expression()).toList();
+        breaches.distinct().stream().map(each -> each.result().expression()).toList();
     Stream<ThresholdResult> shown =
         report.thresholds().stream()
             .filter(each -> each.origin() == Origin.PLAN || distinct.contains(each.expression()))
-            .filter(any -> report.measured().count() > 0 || ThresholdResults.isBreach(report, any));
+            .filter(each -> report.measured().count() > 0 || ThresholdResults.isBreach(report, each));
     return limits
         .figures(shown, MAX_ROWS, limits::wasJudged)
-        .noting(Breach.all(report).stream().findFirst().map(Breach::note).orElse(""));
+        .noting(breaches.worst().map(Breach::note).orElse(""));
   }
 
   /** Returns the limits in detail: one on each request has a row for each. */
@@ -77,11 +77,7 @@ public record LimitFigures(RunReport report) {
         max,
         isJudged,
         each -> new Breach(report, each).failedInPart(),
-        each ->
-            Period.of(report, each)
-                .filter(any -> isJudged.test(each))
-                .map(Period::text)
-                .orElse(""));
+        each -> isJudged.test(each) ? Period.of(report, each).map(Period::text).orElse("") : "");
   }
 
   private static Figures<ThresholdResult> figures(

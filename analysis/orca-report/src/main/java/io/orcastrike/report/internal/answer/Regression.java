@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.Comparison;
@@ -25,7 +26,7 @@ public record Regression(RunReport after, Comparison comparison) {
   /** Returns the methods and statements that grew, and then what the later run found. */
   List<Line> cause() {
     List<Line> grown = grown(comparison).stream().map(Line::sentence).toList();
-    boolean saysMore = !CauseWording.findings(after).isEmpty() || isWorse(Change.Kind.ERRORS);
+    boolean saysMore = !Remedies.findings(after).isEmpty() || isWorse(Change.Kind.ERRORS);
     return grown.isEmpty() || saysMore
         ? Stream.concat(grown.stream(), found().stream()).toList()
         : grown;
@@ -33,7 +34,7 @@ public record Regression(RunReport after, Comparison comparison) {
 
   /** A run within its limits names no cause by itself. */
   private List<Line> found() {
-    CauseWording cause = new CauseWording(after);
+    CauseWording cause = new CauseWording(Symptoms.of(after));
     List<Line> lines = cause.lines();
     if (!lines.isEmpty()) {
       return lines;
@@ -84,7 +85,7 @@ public record Regression(RunReport after, Comparison comparison) {
     if (!grown(comparison).isEmpty()) {
       return Optional.of(NextSteps.say("look at what changed in the code that the cause names"));
     }
-    return Remedies.of(CauseWording.findings(after)).filter(any -> isSlower());
+    return isSlower() ? Remedies.of(Remedies.findings(after)) : Optional.empty();
   }
 
   /** Returns the step that finds the cause. */

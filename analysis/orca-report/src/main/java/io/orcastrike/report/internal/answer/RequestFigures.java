@@ -135,7 +135,7 @@ final class RequestFigures {
     if (isBlamed(row) || blamedUnnamed.contains(row.name)) {
       return Optional.of(StatusStyle.BAD);
     }
-    return Optional.of(StatusStyle.DOUBTFUL).filter(any -> beyondLimit.contains(row.name));
+    return beyondLimit.contains(row.name) ? Optional.of(StatusStyle.DOUBTFUL) : Optional.empty();
   }
 
   private static String more(int names) {

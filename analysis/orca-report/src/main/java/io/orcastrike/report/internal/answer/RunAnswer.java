@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.SelectionWords;
@@ -34,14 +35,12 @@ public final class RunAnswer {
 
   private final RunReport report;
   private final Deliveries deliveries;
-  private final List<Breach> breaches;
-  private final Trust trust;
+  private final Symptoms symptoms;
 
   private RunAnswer(RunReport report, Deliveries deliveries) {
     this.report = report;
     this.deliveries = deliveries;
-    breaches = Breach.all(report);
-    trust = new Trust(report);
+    symptoms = Symptoms.of(report);
   }
 
   public static StyledAnswer of(RunReport report) {
@@ -54,12 +53,12 @@ public final class RunAnswer {
 
   /** Returns the warnings that bear on a run's verdict, with any that its headline gives. */
   public static List<String> warnings(RunReport report, Deliveries deliveries) {
-    return new AnswerWording(report, deliveries).warningTexts();
+    return new AnswerWording(Symptoms.of(report), deliveries).warningTexts();
   }
 
   private StyledAnswer answer() {
     Verdict outcome = deliveries.outcome(report);
-    AnswerWording words = new AnswerWording(report, deliveries);
+    AnswerWording words = new AnswerWording(symptoms, deliveries);
     Answer plain = words.answer();
     return new StyledAnswer(
         StatusStyle.of(outcome),
@@ -79,12 +78,12 @@ public final class RunAnswer {
   }
 
   private List<Figures<?>> figures() {
-    RequestFigures steps = new RequestFigures(report, breaches, trust.hasTimes());
+    RequestFigures steps = new RequestFigures(report, symptoms.breaches().all(), symptoms.trust().hasTimes());
     List<Figures<?>> figures = new ArrayList<>();
     figures.add(steps.requests());
     steps.waits().ifPresent(figures::add);
     CounterFigures.of(report).ifPresent(figures::add);
-    figures.add(LimitFigures.of(report));
+    figures.add(LimitFigures.of(report, symptoms.breaches()));
     return List.copyOf(figures);
   }
 

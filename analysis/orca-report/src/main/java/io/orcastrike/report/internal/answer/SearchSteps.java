@@ -1,5 +1,7 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.result.internal.wording.Symptoms;
+import io.orcastrike.result.internal.wording.NextStepChooser;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Outcome;
@@ -68,8 +70,8 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
   }
 
   private static List<Line> remedy(TrialRun failure) {
-    return CauseWording.ofTrial(failure.report())
-        .remedyInSearch()
+    return new NextStepChooser(Symptoms.ofTrial(failure.report()))
+        .afterTrial()
         .orElse(NextSteps.say("profile the service at " + failure.trial().offered()));
   }
 

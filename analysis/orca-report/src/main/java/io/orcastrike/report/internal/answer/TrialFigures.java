@@ -66,7 +66,7 @@ public final class TrialFigures {
           case INVALID -> "could not be judged";
         };
     String why =
-        tightest(trial).map(it -> Breach.figure(ThresholdResults.worst(it))).orElse(otherReasons(trial));
+        tightest(trial).map(it -> new ThresholdLabels(ThresholdResults.worst(it)).breach()).orElse(otherReasons(trial));
     return "Trial %s %s at %s%s"
         .formatted(
             number,
@@ -87,8 +87,10 @@ public final class TrialFigures {
 
   /** Returns the result of the deciding limit in a trial that could be judged. */
   public Optional<ThresholdResult> decidingIn(Trial trial) {
+    if (trial.outcome() == Outcome.INVALID) {
+      return Optional.empty();
+    }
     return trial.thresholds().stream()
-        .filter(any -> trial.outcome() != Outcome.INVALID)
         .filter(each -> deciding.stream().anyMatch(it -> isSame(it, each)))
         .findFirst();
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.answer;
 
+import io.orcastrike.result.internal.wording.Breaches;
 import static io.orcastrike.report.internal.table.Nodes.request;
 import static io.orcastrike.report.internal.table.Nodes.run;
 import static io.orcastrike.report.internal.table.Nodes.scenario;
@@ -368,7 +369,7 @@ class RunAnswerTest {
             .measured(run(scenario("buy", late, pay(500))))
             .build();
 
-    assertThat(Breach.all(invalid)).map(Breach::limit).containsExactly(pay);
+    assertThat(new Breaches(invalid).all()).map(Breach::result).containsExactly(pay);
   }
 
   @Test

@@ -1,0 +1,150 @@
+package io.orcastrike.result.internal.wording;
+
+import static io.orcastrike.result.internal.wording.FaultWording.quote;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.wording.Breach.Topic;
+import java.util.Optional;
+
+/**
+ * The first line of a run that broke a limit: the situation, the worst breach, and the worst of
+ * another topic.
+ */
+record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
+  private sealed interface Situation {}
+
+  private record NotJudged() implements Situation {}
+
+  private record Unreachable() implements Situation {}
+
+  private record Hung() implements Situation {}
+
+  private record Abandoned(Fault.UsersLeft users) implements Situation {}
+
+  /** The requests were slow because they waited for the test's own connections. */
+  private record TooFewConnections() implements Situation {}
+
+  private record Stalled(Fault.Stall stall) implements Situation {}
+
+  /** There were errors that the test could have caused as well as the service. */
+  private record BlameUnclear() implements Situation {}
+
+  private record SlowOnBusyMachine() implements Situation {}
+
+  private record LimitBroken(Topic topic) implements Situation {}
+
+  String text() {
+    Breach first = breaches.all().getFirst();
+    Situation situation = situation(first);
+    // A figure beside a period would be taken for that of the period.
+    String overall = first.failedInPart() ? "overall, " : "";
+    String rest =
+        second(first)
+            .map(it -> ", and " + (it.isOverall() && !first.isOverall() ? overall : "") + it.clause())
+            .orElse(
+                situation instanceof BlameUnclear && failures.wereBetweenRequests()
+                    ? ", but no request failed"
+                    : "");
+    return lead(situation, when(first))
+        + ": "
+        + (first.isOverall() ? overall : "")
+        + first.clause()
+        + rest;
+  }
+
+  private Situation situation(Breach first) {
+    if (!first.hasFailed()) {
+      return new NotJudged();
+    }
+    if (failures.wasUnreachable()) {
+      return new Unreachable();
+    }
+    if (first.fault().orElse(null) instanceof Fault.Hang) {
+      return new Hung();
+    }
+    Optional<Fault.UsersLeft> users = first.usersWhoLeft();
+    if (users.isPresent()) {
+      return new Abandoned(users.get());
+    }
+    if (waitedForPool(first)) {
+      return new TooFewConnections();
+    }
+    Optional<Fault.Stall> stall = first.period().flatMap(Period::stall);
+    if (stall.isPresent() && first.failedInPart()) {
+      return new Stalled(stall.get());
+    }
+    if (failures.blameNeither(first)) {
+      return new BlameUnclear();
+    }
+    if (first.topic() == Topic.SPEED && !report.faults(Fault.SharedMachineBusy.class).isEmpty()) {
+      return new SlowOnBusyMachine();
+    }
+    return new LimitBroken(first.topic());
+  }
+
+  private String lead(Situation situation, String when) {
+    String plan = report.info().plan();
+    return switch (situation) {
+      case NotJudged() -> plan + " could not be judged";
+      case Unreachable() ->
+          "%s%s could not be reached"
+              .formatted(report.info().targets().size() > 1 ? "a server of " : "", plan);
+      case Hung() -> "%s hung at %s".formatted(plan, report.info().peak());
+      case Abandoned(Fault.UsersLeft users) ->
+          "%s users of %s left %s"
+              .formatted(
+                  FaultWording.of(users.left(), users.total()), quote(users.workload()), plan);
+      case TooFewConnections() -> "the test of %s had too few connections %s".formatted(plan, when);
+      case Stalled(Fault.Stall stall) ->
+          "%s answered %s for %s, from %s"
+              .formatted(
+                  plan,
+                  report.workloads().size() > 1 // the others may have got answers
+                      ? "no request of " + quote(stall.workload())
+                      : "nothing",
+                  Formats.time(stall.length()),
+                  Period.clock(stall.since()));
+      case BlameUnclear() -> "the run of %s had failures %s".formatted(plan, when);
+      case SlowOnBusyMachine() -> "%s, on a busy machine, was too slow %s".formatted(plan, when);
+      case LimitBroken(Topic topic) -> "%s %s %s".formatted(plan, verb(topic), when);
+    };
+  }
+
+  private static String verb(Topic topic) {
+    return switch (topic) {
+      case ERRORS -> "had errors";
+      case SPEED -> "was too slow";
+      case DATA -> "had wrong data";
+      case OTHER -> "missed a limit";
+    };
+  }
+
+  /** Returns the load, and the period unless that was the whole run. */
+  private String when(Breach first) {
+    return first
+        .period()
+        .filter(it -> !it.isWholeRun())
+        .map(it -> it.textWithLoad(report.info().peak()))
+        .orElse("at " + report.info().peak());
+  }
+
+  private Optional<Breach> second(Breach first) {
+    return breaches.failed().stream()
+        .filter(each -> each.topic() != first.topic() && each.topic() != Topic.OTHER)
+        .filter(each -> !breaches.repeats(each, first))
+        .findFirst();
+  }
+
+  /** Only the time of requests is examined for a wait for the test's own connections. */
+  private boolean waitedForPool(Breach breach) {
+    Stats.Kind judged = ThresholdResults.select(breach.worst(), report.measured()).kind();
+    return breach.worst().faults().stream()
+            .anyMatch(it -> it instanceof Fault.TooSlow || it instanceof Fault.Slowdown)
+        && judged != Stats.Kind.GROUP
+        && judged != Stats.Kind.ITERATIONS
+        && !report.faults(Fault.PoolWait.class).isEmpty();
+  }
+}

@@ -1,0 +1,174 @@
+package io.orcastrike.result.internal.wording;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Durations;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.Breach.Topic;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What went wrong in a run. It is built once for an answer, whose parts all read it.
+ *
+ * @param fellBehind whether it is a trial that kept its limits, but not the pace of its load
+ */
+public record Symptoms(
+    RunReport report,
+    Breaches breaches,
+    Failures failures,
+    ReportedFaults faults,
+    Trust trust,
+    boolean fellBehind) {
+  private static final int MAX_ERRORS = 2;
+
+  /** A throughput within this share of the rate that was sent has kept up with it. */
+  private static final double RATE_TOLERANCE = 0.1;
+
+  public static Symptoms of(RunReport run) {
+    return of(run, false);
+  }
+
+  /** Returns those of a trial that failed, although its run may have passed. */
+  public static Symptoms ofTrial(RunReport run) {
+    return of(run, run.verdict() == Verdict.PASSED && !onlyLostUsers(run));
+  }
+
+  private static Symptoms of(RunReport run, boolean fellBehind) {
+    return new Symptoms(
+        run,
+        new Breaches(run),
+        new Failures(run),
+        new ReportedFaults(run),
+        new Trust(run),
+        fellBehind);
+  }
+
+  /** Tells whether users left, while any others kept their pace. */
+  static boolean onlyLostUsers(RunReport report) {
+    return report.faults(Fault.PaceMissed.class).isEmpty()
+        && report.iterationTotals().dropped().total() == 0
+        && report.faults().stream()
+            .anyMatch(it -> it instanceof Fault.UsersLeft || it instanceof Fault.WorkloadAbandoned);
+  }
+
+  /** Tells whether users abandoned a workload, although no limit failed. */
+  boolean wasOnlyAbandoned() {
+    return breaches.failed().isEmpty() && !report.faults(Fault.WorkloadAbandoned.class).isEmpty();
+  }
+
+  boolean hasOwnLimits() {
+    return report.thresholds().stream().anyMatch(each -> each.origin() == Origin.PLAN);
+  }
+
+  boolean hasErrors() {
+    return breaches.anyFailed(Topic.ERRORS);
+  }
+
+  /**
+   * Timeouts are slow responses, unless a message may have been lost. So are late errors if a
+   * finding may explain them, and a low throughput unless errors or the plan explain it.
+   */
+  boolean isSlow() {
+    if (fellBehind || breaches.anyFailed(Topic.SPEED)) {
+      return true;
+    }
+    if (!Remedies.findings(report).isEmpty() && isCommonestError(failures::cameLate)) {
+      return true;
+    }
+    if (hasErrors()) {
+      return failures.mostlyTimedOut()
+          && !failures.neverSucceeded()
+          && !isCommonestError(failures::mayBeLostMessage);
+    }
+    return breaches.failed().stream()
+        .map(Breach::worst)
+        .anyMatch(each -> each.kind() == Threshold.Kind.THROUGHPUT && !needsMoreArrivals(each));
+  }
+
+  /**
+   * Tells whether the service kept up with all arrivals, but they were too few for a throughput.
+   */
+  boolean needsMoreArrivals(ThresholdResult result) {
+    if (result.kind() != Threshold.Kind.THROUGHPUT
+        || report.iterationTotals().succeeded() < report.iterationTotals().planned()
+        || report.workloads().values().stream().anyMatch(it -> it.plannedUsers().isPresent())) {
+      return false;
+    }
+    Stats judged = ThresholdResults.select(result, report.measured());
+    double sent = judged.count() / Durations.seconds(judged.loadTime());
+    return sent <= result.bound()
+        && Math.abs(result.observed().orElse(0) - sent) < RATE_TOLERANCE * sent;
+  }
+
+  /** Tells whether the commonest error is a limit of the client, and nothing else was slow. */
+  boolean isLimitedByClient() {
+    List<String> limited = failures.timedOutInClient();
+    return !limited.isEmpty()
+        && isCommonestError(Failures::isClientLimit)
+        && slowRequests().allMatch(limited::contains);
+  }
+
+  Stream<String> slowRequests() {
+    return breaches.failed().stream()
+        .filter(each -> each.topic() == Topic.SPEED)
+        .flatMap(Breach::requests);
+  }
+
+  /** Returns the most frequent kinds of errors in the requests that broke a limit on errors. */
+  List<ErrorGroup> errors() {
+    Set<Fault.Place> places =
+        breaches.failed().stream()
+            .flatMap(each -> each.worst().faults().stream())
+            .flatMap(fault -> place(fault).stream())
+            .collect(Collectors.toSet());
+    Set<List<Object>> kinds = new HashSet<>();
+    return failures
+        .afterWarmUp()
+        .filter(each -> places.stream().anyMatch(place -> Failures.isIn(each.key(), place)))
+        .filter(each -> kinds.add(List.of(each.key().type(), each.key().status())))
+        .limit(MAX_ERRORS)
+        .toList();
+  }
+
+  boolean isCommonestError(Predicate<ErrorGroup> test) {
+    return errors().stream().limit(1).anyMatch(test);
+  }
+
+  private static Optional<Fault.Place> place(Fault fault) {
+    return switch (fault) {
+      case Fault.StepFailed it -> Optional.of(it.place());
+      case Fault.IterationsFailed it -> Optional.of(it.place());
+      case Fault.Hang it -> Optional.of(it.place());
+      default -> Optional.empty();
+    };
+  }
+
+  /** Tells whether a warning explains the errors or the slowness, and so belongs to the cause. */
+  boolean isCause(Fault warning) {
+    return warning instanceof Fault.PoolWait ? isSlow() : explainsErrors(warning);
+  }
+
+  boolean explainsErrors(Fault warning) {
+    return hasErrors()
+        && (warning instanceof Fault.FewUsersFailed
+            || warning instanceof Fault.UsersLeft
+            || warning instanceof Fault.OneDroneFailed);
+  }
+
+  List<ReportedFault> warnings(Predicate<Fault> selected) {
+    return faults.warnings().stream()
+        .filter(each -> each.faults().stream().anyMatch(selected))
+        .toList();
+  }
+}
