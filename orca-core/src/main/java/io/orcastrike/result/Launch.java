@@ -11,13 +11,15 @@ import java.util.function.UnaryOperator;
  *
  * @param tool what started the run
  * @param run the command that starts it again, without its scale and its seed
+ * @param runWithoutBaseline the same command without the options of a baseline
  * @param search the command that searches for the capacity of the same test, without its highest
  *     load, its hold time and its number of trials
  * @param check the command that checks the same test, with the same parameters
  * @param folder the run's folder, not quoted; empty for {@code orca-out/<run id>}
  */
 @Experimental
-public record Launch(Tool tool, String run, String search, String check, String folder) {
+public record Launch(
+    Tool tool, String run, String runWithoutBaseline, String search, String check, String folder) {
   /** What can start a run. Later versions may add tools. */
   @Experimental
   public enum Tool {
@@ -35,6 +37,11 @@ public record Launch(Tool tool, String run, String search, String check, String 
     LIBRARY
   }
 
+  /** Creates the launch of a run that has no baseline. */
+  public Launch(Tool tool, String run, String search, String check, String folder) {
+    this(tool, run, run, search, check, folder);
+  }
+
   /** Returns the launch by a tool that has no commands. */
   public static Launch by(Tool tool) {
     return new Launch(tool, "", "", "", "");
@@ -47,17 +54,22 @@ public record Launch(Tool tool, String run, String search, String check, String 
 
   /** Returns a copy that has no command for a search. */
   public Launch withoutSearch() {
-    return new Launch(tool, run, "", check, folder);
+    return new Launch(tool, run, runWithoutBaseline, "", check, folder);
   }
 
   /** Returns a copy with another folder, for results that were moved. */
   public Launch withFolder(String other) {
-    return new Launch(tool, run, search, check, other);
+    return new Launch(tool, run, runWithoutBaseline, search, check, other);
   }
 
   /** Returns a copy in which each text has been changed, for example to mask secrets. */
   public Launch map(UnaryOperator<String> change) {
     return new Launch(
-        tool, change.apply(run), change.apply(search), change.apply(check), change.apply(folder));
+        tool,
+        change.apply(run),
+        change.apply(runWithoutBaseline),
+        change.apply(search),
+        change.apply(check),
+        change.apply(folder));
   }
 }

@@ -43,7 +43,7 @@ class ComparisonGalleryTest {
   private static final Map<List<Integer>, RunReport> SIMULATED = new HashMap<>();
 
   @TempDir Path folder;
-  private Launch launch = launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java");
+  private Launch launch = launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java", "");
   private int runs;
 
   @ParameterizedTest
@@ -98,7 +98,7 @@ class ComparisonGalleryTest {
   @Test
   void namesAcceptingInTermsOfTheTool() throws Exception {
     Baseline baseline = filled(1);
-    launch = launch(Launch.Tool.MAVEN, "mvn orca:run -Dorca.baseline=kept");
+    launch = launch(Launch.Tool.MAVEN, "mvn orca:run", " -Dorca.baseline=kept");
     assertAnswer("worse-under-maven", 99, baseline.check(paying(300)));
     launch = Launch.by(Launch.Tool.JUNIT);
     assertAnswer("worse-under-junit", 99, baseline.check(paying(300)));
@@ -144,7 +144,7 @@ class ComparisonGalleryTest {
   }
 
   private Baseline baseline() {
-    launch = launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java --baseline kept");
+    launch = launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java", " --baseline kept");
     return Baseline.in(folder);
   }
 
@@ -156,8 +156,8 @@ class ComparisonGalleryTest {
     return baseline;
   }
 
-  private static Launch launch(Launch.Tool tool, String run) {
-    return new Launch(tool, run, "orca find Shop.java", "", "");
+  private static Launch launch(Launch.Tool tool, String run, String baseline) {
+    return new Launch(tool, run + baseline, run, "orca find Shop.java", "", "");
   }
 
   private static RunReport costing(RunReport run, double kilobytesInPay, double statements) {

@@ -114,6 +114,8 @@ abstract class LoadMojo extends OrcaMojo {
     process
         .variable("ORCA_LAUNCH_TOOL", "MAVEN")
         .variable("ORCA_LAUNCH_RUN", commands.run(execution.getGoal()))
+        .variable(
+            "ORCA_LAUNCH_RUN_WITHOUT_BASELINE", commands.runWithoutBaseline(execution.getGoal()))
         .variable("ORCA_LAUNCH_CHECK", commands.check())
         .variable("ORCA_LAUNCH_FOLDER", folder.toString());
   }

@@ -66,12 +66,17 @@ record MavenCommands(String program, List<String> selection, Map<String, String>
 
   /** Returns the command that starts the same run, without its scale and its seed. */
   String run(String goal) {
+    return command(goal, MavenCommands::isOfRun);
+  }
+
+  /** Like {@link #run}, but without the properties of a baseline. */
+  String runWithoutBaseline(String goal) {
+    return command(goal, name -> isOfRun(name) && !name.startsWith("orca.baseline"));
+  }
+
+  private static boolean isOfRun(String name) {
     // A project of orca new is deployed to the repository that this property names.
-    return command(
-        goal,
-        name ->
-            name.equals("repository")
-                || (name.startsWith("orca.") && !NOT_REPEATED.contains(name)));
+    return name.equals("repository") || (name.startsWith("orca.") && !NOT_REPEATED.contains(name));
   }
 
   /** Returns the command that checks the same test. */

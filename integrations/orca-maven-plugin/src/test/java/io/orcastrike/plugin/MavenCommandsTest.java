@@ -40,6 +40,15 @@ class MavenCommandsTest {
         .isEqualTo("mvn orca:run -Dorca.baseline=kept");
   }
 
+  @Test
+  void leavesOutEveryPropertyOfTheBaseline() {
+    Map<String, String> given =
+        Map.of("orca.baseline", "a b", "orca.baselineReadOnly", "true", "orca.drones", "2");
+
+    assertThat(new MavenCommands("mvn", List.of("-o"), given).runWithoutBaseline("run"))
+        .isEqualTo("mvn orca:run -o -Dorca.drones=2");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "orca.sink, chat:https://hooks.example/s3cret",

@@ -25,6 +25,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -57,6 +59,19 @@ class OfferedCommandsTest {
             "--baseline",
             "--plugins",
             "--offline");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "orca run A --baseline 'Al'\\''s runs' --baseline-read-only --only b | orca run A --only b",
+        "orca run A --baseline 'a b' --baseline-ignore c | orca run A",
+        "orca run 'A --baseline b' | orca run 'A --baseline b'"
+      })
+  void leavesOutEveryOptionOfTheBaseline(String given, String expected) throws CliException {
+    assertThat(launch(given).runWithoutBaseline()).isEqualTo(expected);
   }
 
   @Test
@@ -100,10 +115,14 @@ class OfferedCommandsTest {
 
   @Test
   void takesABuildToolsCommandsFromVariables() throws CliException {
-    console.with("ORCA_LAUNCH_TOOL", "MAVEN").with("ORCA_LAUNCH_RUN", "mvn orca:run");
+    console.with("ORCA_LAUNCH_TOOL", "MAVEN").with("ORCA_LAUNCH_RUN", "mvn -Dorca.baseline=b");
+    console.with("ORCA_LAUNCH_RUN_WITHOUT_BASELINE", "mvn");
 
-    assertThat(steps(launch("orca run orca.classpath")).repeatCommand())
-        .contains("mvn orca:run -Dorca.scale=0.5 -Dorca.seed=7");
+    Launch launch = launch("orca run orca.classpath");
+
+    assertThat(steps(launch).repeatCommand())
+        .contains("mvn -Dorca.baseline=b -Dorca.scale=0.5 -Dorca.seed=7");
+    assertThat(launch.runWithoutBaseline()).isEqualTo("mvn");
   }
 
   @Test

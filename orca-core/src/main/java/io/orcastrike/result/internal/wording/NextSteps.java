@@ -81,7 +81,7 @@ public record NextSteps(RunInfo info) {
     String value = Formats.exact(scale);
     return step(
         advice,
-        sameCommand(Commands.withoutBaseline(launch().run()), option("scale", value))
+        sameCommand(launch().runWithoutBaseline(), option("scale", value))
             .or(() -> java("scale = " + value, ".scale(" + value + ")"))
             .filter(any -> !info.isTrial())); // a search takes no scale
   }

@@ -30,6 +30,8 @@ class RunSettingsTest {
   private static String masked(String command) {
     RunSettings any = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
     Launch launch = any.launch().map(each -> command);
-    return RunSettingsBuilder.builder(any).launch(launch).build().masked().launch().run();
+    Launch masked = RunSettingsBuilder.builder(any).launch(launch).build().masked().launch();
+    assertThat(masked.runWithoutBaseline()).isEqualTo(masked.run());
+    return masked.run();
   }
 }

@@ -19,6 +19,12 @@ public final class LaunchOptions {
   @Option(names = "--launch-run", hidden = true, description = "Its command for the same run.")
   private String run = "";
 
+  @Option(
+      names = "--launch-run-without-baseline",
+      hidden = true,
+      description = "The same command without a baseline.")
+  private String runWithoutBaseline = "";
+
   @Option(names = "--launch-check", hidden = true, description = "Its command for a check.")
   private String check = "";
 
@@ -30,6 +36,7 @@ public final class LaunchOptions {
     return List.of(
         "--launch-tool=" + launch.tool(),
         "--launch-run=" + launch.run(),
+        "--launch-run-without-baseline=" + launch.runWithoutBaseline(),
         "--launch-check=" + launch.check(),
         "--launch-folder=" + launch.folder());
   }
@@ -55,12 +62,14 @@ public final class LaunchOptions {
       BaselineOptions baseline,
       OutputOptions output) {
     if (tool != null) {
-      return new Launch(tool, run, "", check, folder);
+      return new Launch(tool, run, runWithoutBaseline, "", check, folder);
     }
     String same = Commands.quote(test) + team + maven.flags() + probes.flags();
+    String start = "orca " + command + " " + same + output.sinks.flags();
     return new Launch(
         Launch.Tool.COMMAND_LINE,
-        "orca " + command + " " + same + output.sinks.flags() + baseline.flags() + load.flags(),
+        start + baseline.flags() + load.flags(),
+        start + load.flags(),
         "orca find " + same + output.sinks.plugins.flags() + load.searchFlags(),
         check(test, maven, load),
         Objects.toString(output.out, ""));

@@ -232,16 +232,16 @@ class RunAnswerTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "COMMAND_LINE | orca run A --baseline 'Al'\\''s runs' --baseline-read-only --only b | orca"
-            + " run A --only b --scale 2",
-        "COMMAND_LINE | orca run A --baseline \"a b\" --baseline-ignore c | orca run A --scale 2",
-        "COMMAND_LINE | orca run 'A --baseline b' | orca run 'A --baseline b' --scale 2",
-        "COMMAND_LINE | orca run *** --baseline b | (your command, with --scale 2 and no baseline)",
-        "MAVEN | mvn '-Dorca.baseline=a b' -Dorca.baselineReadOnly=true -o | mvn -o -Dorca.scale=2"
+        "COMMAND_LINE | orca run A | ` --baseline b` | orca run A --scale 2",
+        "COMMAND_LINE | orca run *** | ` --baseline b` | (your command, with --scale 2 and no"
+            + " baseline)",
+        "COMMAND_LINE | orca run *** | `` | (your command, with --scale 2)",
+        "MAVEN | mvn -o | ` -Dorca.baseline=b` | mvn -o -Dorca.scale=2"
       })
   @DisabledOnOs(OS.WINDOWS)
-  void offersAnotherScaleWithoutTheBaseline(Launch.Tool tool, String run, String offered) {
-    assertThat(next(by(new Launch(tool, run, "", "", ""), passed()))).endsWith(offered);
+  void offersAnotherScaleWithoutTheBaseline(
+      Launch.Tool tool, String run, String baseline, String offered) {
+    assertThat(next(by(new Launch(tool, run + baseline, run, "", "", ""), passed()))).endsWith(offered);
   }
 
   @Test
