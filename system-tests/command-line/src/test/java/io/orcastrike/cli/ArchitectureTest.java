@@ -214,7 +214,8 @@ class ArchitectureTest {
 
   /** A nested class counts as a part of the class around it. */
   @ParameterizedTest
-  @ValueSource(strings = {"core.internal.engine", "core.internal.verdict"})
+  @ValueSource(
+      strings = {"core.internal.engine", "core.internal.verdict", "probes.internal.diagnosis"})
   void classesHaveNoCycles(String packageName) {
     SliceAssignment topLevelClasses =
         new SliceAssignment() {

@@ -1,5 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
+
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.result.RequestLocation;
@@ -16,14 +19,6 @@ import java.util.Optional;
  * {@link Bottleneck}, they also account for the requests that had no thread.
  */
 final class Accounting {
-  static final double HALF = 0.5;
-
-  /** The least share of something that is worth naming. */
-  static final double NOTABLE = 0.25;
-
-  /** What fewer dumps show may be chance, however many threads they have. */
-  static final int MIN_SAMPLES = 3;
-
   private final double delayed;
   private final RequestLines lines;
   private final Queues queues;

@@ -1,5 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
+
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
@@ -46,7 +49,7 @@ record Bottleneck(Kind kind, long threads) {
     if (!mostHaveNoThread) {
       return Optional.empty();
     }
-    if (holdsIn(dumps, ThreadDump::blocksCarriers, Accounting.HALF)) {
+    if (holdsIn(dumps, ThreadDump::blocksCarriers, HALF)) {
       return Optional.of(new Bottleneck(Kind.CARRIER_THREAD, 0));
     }
     long level =
@@ -60,7 +63,7 @@ record Bottleneck(Kind kind, long threads) {
 
   private static boolean holdsIn(List<ThreadDump> dumps, Predicate<ThreadDump> test, double share) {
     return dumps.stream().filter(test).count()
-        >= Math.max(Accounting.MIN_SAMPLES, share * dumps.size());
+        >= Math.max(MIN_SAMPLES, share * dumps.size());
   }
 
   /** Returns the level at which a number stands still, or 0 if it varies. */
@@ -71,6 +74,6 @@ record Bottleneck(Kind kind, long threads) {
         DoubleStream.of(sorted)
             .filter(each -> Math.abs(each - median) <= TOLERANCE * median)
             .count();
-    return near > Accounting.MIN_SAMPLES && near >= STEADY * sorted.length ? Math.round(median) : 0;
+    return near > MIN_SAMPLES && near >= STEADY * sorted.length ? Math.round(median) : 0;
   }
 }

@@ -1,6 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;

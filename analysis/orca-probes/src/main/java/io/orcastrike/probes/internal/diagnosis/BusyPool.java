@@ -1,8 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
-import static io.orcastrike.probes.internal.diagnosis.Accounting.MIN_SAMPLES;
-import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.orcastrike.probes.internal.profile.Activity;

@@ -1,14 +1,14 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
-import io.orcastrike.result.internal.FindingData;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -63,7 +63,7 @@ record CandidateFinding(
 
   /** Tells whether it accounts for at least half of the delay. */
   boolean isDominant() {
-    return share >= Accounting.HALF;
+    return share >= HALF;
   }
 
   /** Returns the threads at the end of the chain, if it ends at threads. */
@@ -113,40 +113,6 @@ record CandidateFinding(
 
   static <T> List<T> concat(List<T> first, List<T> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
-  }
-
-  /**
-   * Returns its finding.
-   *
-   * @param remarks clauses about the run, which end the evidence
-   */
-  Finding finding(String... remarks) {
-    return finding(concat(Sentences.of(this), List.of(remarks)));
-  }
-
-  /** Returns its finding as one of several places, whose culprit states its share of the delay. */
-  Finding findingWithShare(String remark) {
-    return finding(concat(Sentences.withShare(this), List.of(remark)));
-  }
-
-  /** Removes line breaks, so that a name from the target cannot forge a line. */
-  private static List<String> oneLineEach(List<String> clauses) {
-    return clauses.stream().map(each -> each.replaceAll("\\R", " ")).toList();
-  }
-
-  private Finding finding(List<String> sentences) {
-    List<String> clauses = oneLineEach(sentences);
-    int line = blame.site.map(Site::line).orElse(0);
-    return FindingData.builder(clauses.getFirst(), metric, Math.min(1, share))
-        .evidence(clauses.subList(1, clauses.size()))
-        .statements(oneLineEach(heaviest().map(it -> Sentences.of(it, this)).orElse(List.of())))
-        .remedy(Advice.of(this))
-        .kind(blame.kind)
-        .method(blame.site.map(Site::method))
-        .line(line > 0 ? OptionalLong.of(line) : OptionalLong.empty())
-        .resource(Optional.of(blame.resource).filter(name -> !name.isEmpty()))
-        .handler(Optional.of(blame.handler).filter(name -> !name.isEmpty()))
-        .build();
   }
 
   /** Returns a copy that also accounts for the requests of another suspect. */

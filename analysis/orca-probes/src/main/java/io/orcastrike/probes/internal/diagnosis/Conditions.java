@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.probes.internal.profile.Activity;
@@ -80,7 +81,7 @@ final class Conditions {
                 one ->
                     switch (one.metric().cause()) {
                       case GARBAGE_COLLECTION -> matters(one, seconds);
-                      case CPU_THROTTLING -> mayCompute && one.slow() >= Accounting.NOTABLE;
+                      case CPU_THROTTLING -> mayCompute && one.slow() >= NOTABLE;
                       case CPU ->
                           mayCompute
                               && one.metric().kind() == TargetMetric.Kind.SHARE
@@ -124,7 +125,7 @@ final class Conditions {
 
   /** Tells whether a finding is about throttling that explains too little of the slowness. */
   static boolean isMildThrottling(CandidateFinding finding) {
-    return finding.blame().kind() == Kind.CPU_THROTTLING && finding.share() < Accounting.NOTABLE;
+    return finding.blame().kind() == Kind.CPU_THROTTLING && finding.share() < NOTABLE;
   }
 
   private static boolean matters(Evidence one, SlowSeconds seconds) {

@@ -1,5 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
 
@@ -94,7 +97,7 @@ final class DatabaseFindings {
     List<CandidateFinding> symptoms = all.stream().filter(this::leadsToDatabase).toList();
     if (symptoms.isEmpty()) {
       busiest
-          .filter(it -> it.isNotable && it.share >= Accounting.HALF)
+          .filter(it -> it.isNotable && it.share >= HALF)
           .filter(
               it ->
                   !(it.end instanceof Link.Statement statement
@@ -164,13 +167,13 @@ final class DatabaseFindings {
     double count = threads.get().count();
     Set<String> methods = threads.get().by(thread -> thread.site().method()).keySet();
     double elsewhere = clients.only(thread -> !methods.contains(thread.site().method())).count();
-    if (elsewhere < Accounting.HALF * count
-        && wasteful.filter(it -> busyBeside(it) < Accounting.HALF * count).isPresent()) {
+    if (elsewhere < HALF * count
+        && wasteful.filter(it -> busyBeside(it) < HALF * count).isPresent()) {
       return Optional.of(wasteful.get());
     }
     // Some sessions worked for these threads only if the other threads cannot account for them all.
     return busiest
-        .filter(it -> it.sessions.count() - elsewhere >= Accounting.NOTABLE * count)
+        .filter(it -> it.sessions.count() - elsewhere >= NOTABLE * count)
         .map(Cause::end);
   }
 
@@ -182,7 +185,7 @@ final class DatabaseFindings {
             .limit(MAX_HEAVIEST)
             .toList();
     Optional<Link.Statement> byUse =
-        byTime.isEmpty() && place.share() >= Accounting.NOTABLE
+        byTime.isEmpty() && place.share() >= NOTABLE
             ? wasteful.or(this::mostUsed)
             : wasteful;
     return new Link.Heaviest(
@@ -212,7 +215,7 @@ final class DatabaseFindings {
   private Optional<Link.Statement> likeliest(Threads threads, List<Link.Statement> byTime) {
     double busy =
         databases.stream().mapToDouble(each -> sum(busyWith(each, seconds.isSlow()))).sum();
-    return computeInClient(threads) || busy < Accounting.HALF * threads.count()
+    return computeInClient(threads) || busy < HALF * threads.count()
         ? wasteful
         : byTime.stream().findFirst();
   }
@@ -245,7 +248,7 @@ final class DatabaseFindings {
     Map<String, Double> more = additional(database, seconds);
     double busy = sum(busyWith(database, seconds.isSlow()));
     if (!(couldExplain(sum(more), seconds) || couldExplain(busy, seconds))
-        || database.samples(seconds.isSlow()).size() < Accounting.MIN_SAMPLES) {
+        || database.samples(seconds.isSlow()).size() < MIN_SAMPLES) {
       return List.of();
     }
     double whole = Math.max(sum(more), seconds.delayed());
@@ -270,12 +273,12 @@ final class DatabaseFindings {
     return statement.flaw() == Link.Flaw.NONE
         && sessions <= seconds.waitingInOthers()
         && statement.millis() / 1_000
-            < Accounting.HALF * SlowSeconds.mean(seconds.slow(), SlowSeconds.Second::latency);
+            < HALF * SlowSeconds.mean(seconds.slow(), SlowSeconds.Second::latency);
   }
 
   /** If far more sessions are busy than requests are waiting, they work for another client. */
   private static boolean couldExplain(double sessions, SlowSeconds seconds) {
-    return sessions >= Accounting.HALF * seconds.delayed() && sessions <= 1.5 * seconds.waiting();
+    return sessions >= HALF * seconds.delayed() && sessions <= 1.5 * seconds.waiting();
   }
 
   /**
@@ -307,14 +310,14 @@ final class DatabaseFindings {
             .lastThreads()
             .filter(
                 it ->
-                    it.only(DatabaseFindings::isUsedBy).count() >= Accounting.NOTABLE * it.count())
+                    it.only(DatabaseFindings::isUsedBy).count() >= NOTABLE * it.count())
             .isPresent();
   }
 
   /** Tells whether the threads compute in the client for longer than round trips would explain. */
   static boolean computeInClient(Threads threads) {
     Threads running = threads.only(thread -> thread.activity() == Activity.RUNNING);
-    return isUsedBy(running) && running.count() > (1 - Accounting.NOTABLE) * threads.count();
+    return isUsedBy(running) && running.count() > (1 - NOTABLE) * threads.count();
   }
 
   private CandidateFinding continued(CandidateFinding start, Link end) {
@@ -353,8 +356,8 @@ final class DatabaseFindings {
   private static boolean occupiesMostOf(CandidateFinding start, Cause cause) {
     return start
         .lastThreads()
-        .map(threads -> cause.sessions.count() >= Accounting.HALF * threads.count())
-        .orElse(cause.share >= Accounting.HALF);
+        .map(threads -> cause.sessions.count() >= HALF * threads.count())
+        .orElse(cause.share >= HALF);
   }
 
   private static Blame blame(Link end) {
@@ -377,7 +380,7 @@ final class DatabaseFindings {
       Map<Session, Double> sessions = mean(database, seconds.isSlow());
       double all = sum(sessions);
       sessions.keySet().removeIf(session -> session.state() != State.IDLE_IN_TRANSACTION);
-      if (sum(sessions) > Math.max(SEVERAL, Accounting.HALF * all)) {
+      if (sum(sessions) > Math.max(SEVERAL, HALF * all)) {
         return Optional.of(new Link.Sessions(largest(sessions), sum(sessions)));
       }
     }
@@ -409,7 +412,7 @@ final class DatabaseFindings {
     Session group = largest(more);
     double excess = more.getOrDefault(group, 0.0);
     double count = during.getOrDefault(group, 0.0);
-    if (excess < sum(more) / 2 || count * samples < Accounting.MIN_SAMPLES) {
+    if (excess < sum(more) / 2 || count * samples < MIN_SAMPLES) {
       return Optional.empty();
     }
     boolean hasDoubled = excess >= count / 2;

@@ -1,19 +1,22 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import io.orcastrike.api.Selector;
+import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
+
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.profile.DumpHistory;
+import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.TargetSeries;
-import io.orcastrike.spi.LoadSlot;
+import io.orcastrike.result.internal.FindingData;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -34,37 +37,6 @@ record Diagnosis(
     List<Fault> disturbances) {
   private static final int MAX_DEADLOCKS = 3;
 
-  /**
-   * Diagnoses a run. This is a pure function.
-   *
-   * @param load the slots after warm-up, in order
-   * @param series with points as long as the slots; they may include warm-up
-   * @param jvms the history of each JVM; one without dumps may still show where threads were pinned
-   * @param failed the parts of the load in which a threshold on time or throughput failed, with
-   *     their limits
-   * @param waits the names of the waits for a message. Only they can be held up by a listener
-   */
-  static Diagnosis of(
-      List<LoadSlot> load,
-      List<TargetSeries> series,
-      List<DumpHistory> jvms,
-      List<DatabaseHistory> databases,
-      Map<Selector, Double> failed,
-      Set<String> waits) {
-    if (series.isEmpty() || load.isEmpty()) {
-      return new Diagnosis(List.of(), List.of(), List.of(), List.of(), List.of());
-    }
-    SlowSeconds seconds = SlowSeconds.of(load, failed);
-    List<DumpHistory> dumps =
-        seconds.waitedForMessages(waits)
-            ? jvms
-            : jvms.stream().map(DumpHistory::withoutListeners).toList();
-    Diagnosis together = of(seconds, series, dumps, databases);
-    return new SeparateCauses(series, jvms, databases, waits)
-        .of(seconds, together)
-        .orElse(together);
-  }
-
   /** Accounts for all requests that broke a limit together. */
   static Diagnosis of(
       SlowSeconds seconds,
@@ -83,7 +55,7 @@ record Diagnosis(
             dumps.stream()
                 .flatMap(one -> RequestLines.deadlock(one).stream())
                 .limit(MAX_DEADLOCKS)
-                .map(CandidateFinding::finding)
+                .map(Diagnosis::finding)
                 .toList());
     List<Fault> warnings = new ArrayList<>();
     Leaks.of(seconds.load(), series)
@@ -101,19 +73,18 @@ record Diagnosis(
     int first = found.size();
     for (CandidateFinding cause : ranked) {
       CandidateFinding noted = Conditions.withShortage(cause, series, evidence, seconds);
-      found.add(
-          causes.isMinor(cause)
-              ? noted.findingWithShare(seconds.when())
-              : noted.finding(seconds.when()));
+      List<String> clauses =
+          causes.isMinor(cause) ? Sentences.withShare(noted) : Sentences.of(noted);
+      found.add(finding(noted, concat(clauses, List.of(seconds.when()))));
     }
     if (found.isEmpty() && conditions.filter(Conditions::isMildThrottling).isPresent()) {
-      found.add(conditions.get().finding(causes.whyUnknown(), seconds.when()));
+      found.add(finding(conditions.get(), causes.whyUnknown(), seconds.when()));
     } else if (conditions.isPresent()) {
       boolean comesFirst =
           ranked.stream().limit(1).anyMatch(causes::lacksProcessors)
               || (Conditions.isSevere(conditions.get())
                   && ranked.stream().allMatch(causes::isMinor));
-      found.add(comesFirst ? first : found.size(), conditions.get().finding(seconds.when()));
+      found.add(comesFirst ? first : found.size(), finding(conditions.get(), seconds.when()));
     }
     Set<String> silent = silent(series, evidence);
     List<String> unknown = tooFewDumps(dumps, seconds, silent);
@@ -126,6 +97,39 @@ record Diagnosis(
     unknown.stream().map(Fault.CauseUnknown::new).forEach(warnings::add);
     return new Diagnosis(
         found, causes.locations(), profiles, warnings, Conditions.disturbances(evidence, profiles));
+  }
+
+  /**
+   * Words a candidate.
+   *
+   * @param remarks clauses about the run, which end the evidence
+   */
+  static Finding finding(CandidateFinding candidate, String... remarks) {
+    return finding(candidate, concat(Sentences.of(candidate), List.of(remarks)));
+  }
+
+  private static Finding finding(CandidateFinding candidate, List<String> sentences) {
+    List<String> clauses = oneLineEach(sentences);
+    List<String> statements =
+        candidate.heaviest().map(it -> Sentences.of(it, candidate)).orElse(List.of());
+    CandidateFinding.Blame blame = candidate.blame();
+    int line = blame.site().map(Site::line).orElse(0);
+    return FindingData.builder(
+            clauses.getFirst(), candidate.metric(), Math.min(1, candidate.share()))
+        .evidence(clauses.subList(1, clauses.size()))
+        .statements(oneLineEach(statements))
+        .remedy(Advice.of(candidate))
+        .kind(blame.kind())
+        .method(blame.site().map(Site::method))
+        .line(line > 0 ? OptionalLong.of(line) : OptionalLong.empty())
+        .resource(Optional.of(blame.resource()).filter(name -> !name.isEmpty()))
+        .handler(Optional.of(blame.handler()).filter(name -> !name.isEmpty()))
+        .build();
+  }
+
+  /** Removes line breaks, so that a name from the target cannot forge a line. */
+  private static List<String> oneLineEach(List<String> clauses) {
+    return clauses.stream().map(each -> each.replaceAll("\\R", " ")).toList();
   }
 
   /** Returns the sources that sent nothing in the slow seconds. */
@@ -143,7 +147,7 @@ record Diagnosis(
     for (DumpHistory one : histories) {
       boolean wasSampled = one.sawLoad() || !one.beforeLoad().isEmpty();
       int dumps = one.of(RequestLines.slowSeconds(one, seconds)).size();
-      if (wasSampled && dumps < Accounting.MIN_SAMPLES && !silent.contains(one.source())) {
+      if (wasSampled && dumps < MIN_SAMPLES && !silent.contains(one.source())) {
         warnings.add(
             ("the slow seconds have %s of %s, too few to be sure. The longer a dump pauses the JVM,"
                     + " the later Orca takes the next, so run longer, and on a machine with idle"

@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import static io.orcastrike.probes.internal.diagnosis.SlowSeconds.mean;
+import static io.orcastrike.probes.internal.diagnosis.SlowSeconds.median;
 import static java.util.stream.Collectors.toMap;
 
 import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
@@ -102,10 +103,5 @@ record Evidence(
 
   private static List<Second> covered(List<Second> seconds, Map<Integer, Double> values) {
     return seconds.stream().filter(s -> values.containsKey(s.slot().fromSecond())).toList();
-  }
-
-  /** Returns the highest value that at least half of the items reach. */
-  static <T> double median(List<T> items, ToDoubleFunction<T> value) {
-    return items.stream().mapToDouble(value).sorted().toArray()[items.size() / 2];
   }
 }

@@ -1,5 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
+
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.probes.internal.profile.ThreadDump;
@@ -47,9 +50,9 @@ record Holders(Threads all, int dumps, boolean areInferred, boolean areJobs) {
     double lent = inUse > 0 ? inUse : Bottleneck.steadyLevel(seen.stream().mapToDouble(Users::count));
     boolean fits =
         lent > 0
-            ? past.count() > Accounting.HALF * (lent - shown)
-                && past.count() <= (1 + Accounting.NOTABLE) * (lent - shown)
-            : shown < Accounting.NOTABLE;
+            ? past.count() > HALF * (lent - shown)
+                && past.count() <= (1 + NOTABLE) * (lent - shown)
+            : shown < NOTABLE;
     if (fits) {
       holders.add(past);
     }

@@ -1,18 +1,22 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import io.orcastrike.api.Cost;
+import io.orcastrike.api.Selector;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.probes.internal.profile.DumpRecorder;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.probes.internal.profile.ThreadDump;
+import io.orcastrike.result.TargetSeries;
 import io.orcastrike.spi.Analysis;
+import io.orcastrike.spi.LoadSlot;
 import io.orcastrike.spi.Probe.Recorder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Keeps the thread dumps and statements of all probes of a run, and diagnoses the run at its end.
@@ -30,7 +34,7 @@ public class Observations implements Analysis {
   public synchronized Result analyze(Run run) {
     List<DatabaseHistory> watched = List.copyOf(databases.values());
     Diagnosis diagnosis =
-        Diagnosis.of(
+        diagnose(
             run.load(),
             run.series(),
             List.copyOf(dumps.values()),
@@ -43,6 +47,37 @@ public class Observations implements Analysis {
         diagnosis.profiles(),
         Statements.of(watched, run),
         CandidateFinding.concat(diagnosis.disturbances(), diagnosis.warnings()));
+  }
+
+  /**
+   * Diagnoses a run. This is a pure function.
+   *
+   * @param load the slots after warm-up, in order
+   * @param series with points as long as the slots; they may include warm-up
+   * @param jvms the history of each JVM; one without dumps may still show where threads were pinned
+   * @param failed the parts of the load in which a threshold on time or throughput failed, with
+   *     their limits
+   * @param waits the names of the waits for a message. Only they can be held up by a listener
+   */
+  static Diagnosis diagnose(
+      List<LoadSlot> load,
+      List<TargetSeries> series,
+      List<DumpHistory> jvms,
+      List<DatabaseHistory> databases,
+      Map<Selector, Double> failed,
+      Set<String> waits) {
+    if (series.isEmpty() || load.isEmpty()) {
+      return new Diagnosis(List.of(), List.of(), List.of(), List.of(), List.of());
+    }
+    SlowSeconds seconds = SlowSeconds.of(load, failed);
+    List<DumpHistory> dumps =
+        seconds.waitedForMessages(waits)
+            ? jvms
+            : jvms.stream().map(DumpHistory::withoutListeners).toList();
+    Diagnosis together = Diagnosis.of(seconds, series, dumps, databases);
+    return new SeparateCauses(series, jvms, databases, waits)
+        .of(seconds, together)
+        .orElse(together);
   }
 
   /** Returns the recorder for the dumps of a JVM. */

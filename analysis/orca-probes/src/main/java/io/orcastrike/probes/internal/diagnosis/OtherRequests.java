@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.api.Selector;
@@ -134,7 +135,7 @@ final class OtherRequests {
     Threads rest = inHandlers.without(taken);
     Threads matching = new Threads();
     handlers.stream()
-        .filter(each -> failed.stream().anyMatch(it -> distance(each, it) <= Accounting.NOTABLE))
+        .filter(each -> failed.stream().anyMatch(it -> distance(each, it) <= NOTABLE))
         .forEach(each -> matching.add(each.without(taken)));
     Threads others = inHandlers.without(matching);
     boolean areTooMany = rest.count() > 2 * seconds.waitingInFailed();
@@ -150,7 +151,7 @@ final class OtherRequests {
     List<Threads> handlers = new ArrayList<>();
     for (Threads method : inHandlers.ranked(thread -> thread.site().handler())) {
       handlers.add(method);
-      if (method.count() > (1 + Accounting.NOTABLE) * seconds.waitingInFailed()) {
+      if (method.count() > (1 + NOTABLE) * seconds.waitingInFailed()) {
         handlers.addAll(method.ranked(thread -> thread.site().entry()));
       }
     }

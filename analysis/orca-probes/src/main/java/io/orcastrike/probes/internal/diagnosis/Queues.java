@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
@@ -111,7 +112,7 @@ final class Queues {
             .mapToDouble(Evidence::slow)
             .max()
             .orElse(1)
-        < Accounting.HALF;
+        < HALF;
   }
 
   /** Returns the calls that grew most. A higher load makes more calls even if none is slower. */

@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
-import static io.orcastrike.probes.internal.diagnosis.Accounting.MIN_SAMPLES;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
 
 import io.orcastrike.probes.internal.diagnosis.CandidateFinding.Blame;
 import io.orcastrike.probes.internal.diagnosis.WaitChains.Trail;

@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Formats;
@@ -108,7 +109,7 @@ final class Sentences {
           List.of(
               "%s seen to use the %s, so they may have leaked, or be kept between calls"
                   .formatted(
-                      it.users() < Accounting.NOTABLE ? "no thread was" : "few threads were",
+                      it.users() < NOTABLE ? "no thread was" : "few threads were",
                       lent(it.waiting())));
       case Link.Pinned it ->
           concat(

@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparingDouble;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -180,7 +182,7 @@ record SlowSeconds(
         .collect(groupingBy(Map.Entry::getKey))
         .values()
         .stream()
-        .mapToDouble(slots -> Evidence.median(slots, part -> part.getValue().latency()))
+        .mapToDouble(slots -> median(slots, part -> part.getValue().latency()))
         .max()
         .orElse(0);
   }
@@ -267,7 +269,7 @@ record SlowSeconds(
             .mapToDouble(this::waiting)
             .sum();
     double forMessages = Math.min(parts.mapToDouble(this::waiting).sum(), waiting() - inOthers);
-    return forMessages > Accounting.HALF * waitingInFailed();
+    return forMessages > HALF * waitingInFailed();
   }
 
   /**
@@ -331,7 +333,7 @@ record SlowSeconds(
     double usually = mean(slow, requests) - notDelayed;
     double atDumps = dumped.mapToDouble(inFlight::at).average().orElse(0) - notDelayed;
     // Dumps that missed nearly all of the delay say nothing about it.
-    return atDumps > Accounting.NOTABLE * usually ? usually / atDumps : 1;
+    return atDumps > NOTABLE * usually ? usually / atDumps : 1;
   }
 
   /**
@@ -402,12 +404,17 @@ record SlowSeconds(
     int half = seconds.size() / 2;
     return half < MIN_FOR_TREND
         ? 1
-        : Evidence.median(seconds.subList(half, seconds.size()), value)
-            / Math.max(1, Evidence.median(seconds.subList(0, half), value));
+        : median(seconds.subList(half, seconds.size()), value)
+            / Math.max(1, median(seconds.subList(0, half), value));
   }
 
   static double mean(List<Second> seconds, ToDoubleFunction<Second> value) {
     return seconds.stream().mapToDouble(value).average().orElse(0);
+  }
+
+  /** Returns the highest value that at least half of the items reach. */
+  static <T> double median(List<T> items, ToDoubleFunction<T> value) {
+    return items.stream().mapToDouble(value).sorted().toArray()[items.size() / 2];
   }
 
   private static double sum(List<Second> seconds, ToDoubleFunction<Second> value) {

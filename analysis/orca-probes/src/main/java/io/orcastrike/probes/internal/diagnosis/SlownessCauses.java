@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.Accounting.HALF;
-import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.api.internal.Formats;

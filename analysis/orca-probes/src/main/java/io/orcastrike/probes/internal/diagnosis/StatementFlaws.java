@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+
 import io.orcastrike.probes.internal.diagnosis.Link.Flaw;
 import io.orcastrike.probes.internal.diagnosis.Link.Statement;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Usage;
@@ -90,7 +92,7 @@ final class StatementFlaws {
             .toList();
     return wasteful.stream()
         .max(Comparator.comparingDouble(StatementFlaws::trips))
-        .filter(any -> allTrips(wasteful) > Accounting.HALF * allTrips(statements));
+        .filter(any -> allTrips(wasteful) > HALF * allTrips(statements));
   }
 
   /** Returns the statement with the most round trips and rows. */

@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
+
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
@@ -265,7 +267,7 @@ final class Threads {
   List<Threads> largeActivities() {
     List<Threads> ranked = ranked(SampledThread::activity);
     return ranked.stream()
-        .filter(each -> each.count >= Math.min(ranked.getFirst().count, Accounting.NOTABLE * count))
+        .filter(each -> each.count >= Math.min(ranked.getFirst().count, NOTABLE * count))
         .toList();
   }
 

@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.Accounting.NOTABLE;
 import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;

@@ -135,7 +135,7 @@ class ConditionsTest {
       pauses.add(new Point(from, from + 16, isSlow ? pausedSeconds / 16 : 0, isSlow ? 1 : 0));
     }
     List<TargetSeries> series = List.of(new TargetSeries(PAUSES, pauses));
-    return Diagnosis.of(load, series, List.of(), List.of(), Map.of(), Set.of()).findings();
+    return Observations.diagnose(load, series, List.of(), List.of(), Map.of(), Set.of()).findings();
   }
 
   @Test

@@ -90,7 +90,7 @@ class DatabaseFindingsTest {
   void explainsPoolOnlyIfItsConnectionsWereBusy() {
     CandidateFinding pool = suspect(Kind.CONNECTION_POOL, "main");
 
-    assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(pool.finding());
+    assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(Diagnosis.finding(pool));
     assertThat(join(Map.of(WAITER, 9, HOLDER, 1), pool))
         .extracting(Finding::kind)
         .containsExactly(Kind.DATABASE_LOCK);
@@ -120,7 +120,7 @@ class DatabaseFindingsTest {
         .extracting(Finding::text)
         .asString()
         .contains("\nin the database, 2 sessions were running \"select a from t\"\n");
-    assertThat(join(sessions, heldElsewhere)).containsExactly(heldElsewhere.finding());
+    assertThat(join(sessions, heldElsewhere)).containsExactly(Diagnosis.finding(heldElsewhere));
   }
 
   @Test
@@ -216,7 +216,7 @@ class DatabaseFindingsTest {
 
     assertThat(join(sessions, loop, pool))
         .extracting(Finding::kind, Finding::culprit, Finding::remedy)
-        .containsExactly(tuple(Kind.CONNECTION_POOL, pool.finding().culprit(), Optional.empty()));
+        .containsExactly(tuple(Kind.CONNECTION_POOL, Diagnosis.finding(pool).culprit(), Optional.empty()));
     assertThat(join(Map.of(WAITER, 9), loop, pool).getFirst().kind()).isEqualTo(Kind.DATABASE_LOCK);
   }
 
@@ -244,7 +244,7 @@ class DatabaseFindingsTest {
         new Link.Statement("select sum(a) from t", Link.Flaw.READS_TOO_MUCH, 1, 1, 90, 1, 4_000);
     CandidateFinding suspect = barePool().leadingTo(sum, new CandidateFinding.Blame(Kind.STATEMENT, ""));
 
-    assertThat(suspect.finding().remedy().orElseThrow()).contains("cache the result");
+    assertThat(Diagnosis.finding(suspect).remedy().orElseThrow()).contains("cache the result");
   }
 
   @Test
@@ -354,7 +354,7 @@ class DatabaseFindingsTest {
             .waited(1_000)
             .build();
     return new DatabaseFindings(new Threads(), slow(slot), List.of(database))
-        .addTo(List.of(others)).stream().map(each -> each.finding()).toList();
+        .addTo(List.of(others)).stream().map(Diagnosis::finding).toList();
   }
 
   private static CandidateFinding suspect(Kind kind, String resource) {

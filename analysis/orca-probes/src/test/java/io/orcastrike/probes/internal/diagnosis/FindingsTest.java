@@ -56,7 +56,7 @@ class FindingsTest {
     assertThat(target.findings(false)).isEmpty();
     assertThat(target.findings(true)).isEmpty();
     assertThat(
-            Diagnosis.of(
+            Observations.diagnose(
                     List.of(), List.of(), List.of(), List.of(), Map.of(Selector.ALL, 0.5), Set.of())
                 .findings())
         .isEmpty();

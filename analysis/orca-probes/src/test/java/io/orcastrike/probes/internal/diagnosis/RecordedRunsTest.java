@@ -89,7 +89,7 @@ class RecordedRunsTest {
 
   private List<Finding> findings(List<LoadSlot> load, Map<Selector, Double> failed) {
     var any = new TargetSeries(new TargetMetric("jvm", "threads", NUMBER, "threads"), List.of());
-    return Diagnosis.of(load, List.of(any), List.of(dumps), List.of(), failed, Set.of()).findings();
+    return Observations.diagnose(load, List.of(any), List.of(dumps), List.of(), failed, Set.of()).findings();
   }
 
   /** Both handlers have 23 threads in these dumps, so only their names tell them apart. */

@@ -225,7 +225,7 @@ final class TargetModel {
   Diagnosis diagnosis(boolean failed) {
     Map<Selector, Double> limits = new LinkedHashMap<>();
     failedParts.forEach(part -> limits.put(part, limit));
-    return Diagnosis.of(
+    return Observations.diagnose(
         IntStream.range(0, SECONDS).mapToObj(this::slot).toList(),
         series,
         dumps,
