@@ -15,7 +15,7 @@ import java.util.Optional;
  * requests were at a line of code. Of the rest, some were in the largest queue that the metrics
  * show, or in a call to another service. The remainder was not seen.
  *
- * <p>Each suspect accounts for a share of these requests. If the number of busy threads has a
+ * <p>Each candidate accounts for a share of these requests. If the number of busy threads has a
  * {@link Bottleneck}, they also account for the requests that had no thread.
  */
 final class Accounting {
@@ -42,7 +42,7 @@ final class Accounting {
     lines = new RequestLines(dumps, seconds, queues);
     double withoutThread = delayed - lines.delayed();
     pool =
-        lines.hasLimit() || withoutThread < HALF * delayed || queues.hasBacklog()
+        lines.hasBottleneck() || withoutThread < HALF * delayed || queues.hasBacklog()
             ? Optional.empty()
             : lines.poolFor(withoutThread);
     atLines = Math.min(delayed, lines.delayed() + workers());
@@ -54,7 +54,7 @@ final class Accounting {
         queues.largest(lines.waitingForPools(), it -> !(hasSlowCalls && queues.isOversized(it)));
     queued = Math.min(delayed - atLines, queue.map(Queues.Queue::growth).orElse(0.0));
     double ofCalls =
-        calls.map(Queues.Queue::growth).orElse(0.0) - queued - lines.doing(Activity.HTTP);
+        calls.map(Queues.Queue::growth).orElse(0.0) - queued - lines.count(Activity.HTTP);
     calling = Math.clamp(ofCalls, 0, Math.max(0, delayed - atLines - queued));
     unseen = Math.max(0, delayed - atLines - queued - calling);
   }
@@ -91,40 +91,40 @@ final class Accounting {
 
   /** Returns the places among threads and queues at which requests were delayed. */
   List<CandidateFinding> places() {
-    // A queue for connections is a cause of its own. Any other may be the queue of a limit.
-    boolean hasLimit = lines.hasLimit() || pool.filter(each -> each.limit() > 0).isPresent();
-    Optional<Queues.Queue> ofLimit = queue.filter(each -> hasLimit && !each.isForConnections());
-    // Calls wait for a limit only if its threads make them, or would read their responses.
+    // A queue for connections is a cause of its own. Any other may be the queue of a bottleneck.
+    boolean hasBottleneck = lines.hasBottleneck() || pool.filter(each -> each.limit() > 0).isPresent();
+    Optional<Queues.Queue> ofBottleneck = queue.filter(each -> hasBottleneck && !each.isForConnections());
+    // Calls wait for a bottleneck only if its threads make them, or would read their responses.
     boolean delaysCalls =
-        lines.limitDelaysCalls()
+        lines.bottleneckDelaysCalls()
             || pool.filter(each -> each.threads().activity() == Activity.HTTP).isPresent();
     double behind =
-        hasLimit ? unseen + (ofLimit.isPresent() ? queued : 0) + (delaysCalls ? calling : 0) : 0;
+        hasBottleneck ? unseen + (ofBottleneck.isPresent() ? queued : 0) + (delaysCalls ? calling : 0) : 0;
     Link rest =
-        ofLimit.map(Queues.Queue::link).orElse(new Link.Threadless(behind, lines.stoodStill()));
+        ofBottleneck.map(Queues.Queue::link).orElse(new Link.Threadless(behind, lines.stoodStill()));
 
-    List<CandidateFinding> suspects = new ArrayList<>(lines.suspects());
-    lines.atLimit(behind).ifPresent(it -> suspects.add(it.delaying(rest)));
+    List<CandidateFinding> candidates = new ArrayList<>(lines.candidates());
+    lines.bottleneckCandidate(behind).ifPresent(it -> candidates.add(it.delaying(rest)));
     pool.map(it -> lines.follow(it, workers() + behind))
-        .ifPresent(it -> suspects.add(hasLimit ? it.delaying(rest) : it));
-    if (ofLimit.isEmpty()) {
+        .ifPresent(it -> candidates.add(hasBottleneck ? it.delaying(rest) : it));
+    if (ofBottleneck.isEmpty()) {
       // A full queue turns the other requests away, or makes them wait in front of it.
       queue
-          .map(it -> queues.suspect(it, (it.isFull() ? queued + unseen : queued) / delayed))
-          .ifPresent(it -> addQueue(it, suspects));
+          .map(it -> queues.candidate(it, (it.isFull() ? queued + unseen : queued) / delayed))
+          .ifPresent(it -> addQueue(it, candidates));
     }
-    return suspects;
+    return candidates;
   }
 
   /** The threads that wait for a pool say more than its queue, so they take its requests. */
-  private static void addQueue(CandidateFinding queue, List<CandidateFinding> suspects) {
+  private static void addQueue(CandidateFinding queue, List<CandidateFinding> candidates) {
     String pool = queue.blame().resource();
-    suspects.stream()
+    candidates.stream()
         .filter(each -> !pool.isEmpty() && each.blame().resource().equals(pool))
         .findFirst()
         .ifPresentOrElse(
-            same -> suspects.set(suspects.indexOf(same), same.plus(queue)),
-            () -> suspects.add(queue));
+            same -> candidates.set(candidates.indexOf(same), same.plus(queue)),
+            () -> candidates.add(queue));
   }
 
   /** Returns the calls to another service, with any notable queue. */
@@ -132,7 +132,7 @@ final class Accounting {
     Optional<Link> before =
         queue.filter(any -> queued >= NOTABLE * delayed).map(Queues.Queue::link);
     return calls
-        .map(it -> queues.suspect(it, calling / delayed))
+        .map(it -> queues.candidate(it, calling / delayed))
         .map(it -> before.map(it::delaying).orElse(it));
   }
 }

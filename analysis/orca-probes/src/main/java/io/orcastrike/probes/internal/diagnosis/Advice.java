@@ -15,21 +15,21 @@ final class Advice {
 
   private Advice() {}
 
-  static Optional<String> of(CandidateFinding suspect) {
-    return suspect
+  static Optional<String> of(CandidateFinding candidate) {
+    return candidate
         .shortage()
-        .map(it -> against(it, suspect))
-        .or(() -> suspect.heaviest().flatMap(it -> ofHeaviest(it, suspect)))
-        .or(() -> ofEnd(suspect));
+        .map(it -> against(it, candidate))
+        .or(() -> candidate.heaviest().flatMap(it -> ofHeaviest(it, candidate)))
+        .or(() -> ofEnd(candidate));
   }
 
   /** Points at a heavy statement that could not be tied to the place. */
-  private static Optional<String> ofHeaviest(Link.Heaviest heaviest, CandidateFinding suspect) {
+  private static Optional<String> ofHeaviest(Link.Heaviest heaviest, CandidateFinding candidate) {
     // Without a flaw, a statement behind a full pool may be as fast as it can be.
     return heaviest
         .likeliest()
-        .filter(it -> !suspect.mentions(it) && !suspect.endsAtJobs())
-        .filter(it -> it.flaw() != Link.Flaw.NONE || suspect.blame().kind() == Kind.NETWORK_IO)
+        .filter(it -> !candidate.mentions(it) && !candidate.endsAtJobs())
+        .filter(it -> it.flaw() != Link.Flaw.NONE || candidate.blame().kind() == Kind.NETWORK_IO)
         .map(
             it ->
                 "look at %s: %s"
@@ -38,9 +38,9 @@ final class Advice {
                         ofStatement(it).orElse("read its plan with explain analyze")));
   }
 
-  private static String against(Link.Measured shortage, CandidateFinding suspect) {
+  private static String against(Link.Measured shortage, CandidateFinding candidate) {
     String cheaper =
-        suspect.blame().site().isPresent()
+        candidate.blame().site().isPresent()
             ? "make the named method cheaper"
             : "make the requests cheaper";
     return switch (shortage.metric().cause()) {
@@ -51,8 +51,8 @@ final class Advice {
     };
   }
 
-  private static Optional<String> ofEnd(CandidateFinding suspect) {
-    return switch (suspect.chain().getLast()) {
+  private static Optional<String> ofEnd(CandidateFinding candidate) {
+    return switch (candidate.chain().getLast()) {
       case Link.Statement it -> ofStatement(it);
       case Link.OfThreads it when it.threads().resource().equals(SampledThread.LOG_QUEUE) ->
           Optional.of(
@@ -60,8 +60,8 @@ final class Advice {
                   + " log's destination, or let the appender drop messages, as Logback's neverBlock"
                   + " does");
       case Link.OfThreads it
-          when notes(suspect, Link.Flaw.REPEATED)
-              && !suspect.endsAtJobs()
+          when notes(candidate, Link.Flaw.REPEATED)
+              && !candidate.endsAtJobs()
               && DatabaseFindings.computeInClient(it.threads()) ->
           Optional.of(
               "run the statement less often, since each call costs CPU time in your service. With"
@@ -75,21 +75,21 @@ final class Advice {
               "make fewer of those calls, or make them at the same time if they do not depend on"
                   + " each other");
       case Link.Holding it when it.waiting().activity() == Activity.POOL ->
-          Optional.of(ofConnections(it, suspect));
+          Optional.of(ofConnections(it, candidate));
       case Link.Holding it
           when it.waiting().waitInLibrary() && !it.threads().areCalledBy(it.waiting()) ->
           Optional.of(againstLibraryLock(it.waiting()));
       case Link.AtLine it when it.threads().waitInLibrary() ->
           Optional.of(againstLibraryLock(it.threads()));
-      case Link.AtLine it when suspect.blame().kind() == Kind.CPU && it.site().path().isEmpty() ->
+      case Link.AtLine it when candidate.blame().kind() == Kind.CPU && it.site().path().isEmpty() ->
           Optional.of(
               "look for a setting that turns off the work in %s, or caches its result. Or give that library less data"
                   .formatted(it.site().label()));
       case Link.Holding it
-          when it.waiting().activity() == Activity.LOCK && suspect.isPoolOrQueue() ->
+          when it.waiting().activity() == Activity.LOCK && candidate.isPoolOrQueue() ->
           Optional.of("move slow work out of the locked block, which keeps the pool occupied");
       case Link.OfThreads it
-          when suspect.blame().kind() == Kind.THREAD_POOL
+          when candidate.blame().kind() == Kind.THREAD_POOL
               && it.threads()
                   .only(thread -> CALLS.contains(thread.activity()))
                   .isMostOf(it.threads()) ->
@@ -128,10 +128,10 @@ final class Advice {
     };
   }
 
-  private static boolean notes(CandidateFinding suspect, Link.Flaw flaw) {
+  private static boolean notes(CandidateFinding candidate, Link.Flaw flaw) {
     return Stream.concat(
-            suspect.context().stream(),
-            suspect.heaviest().stream().flatMap(it -> it.all().limit(1)))
+            candidate.context().stream(),
+            candidate.heaviest().stream().flatMap(it -> it.all().limit(1)))
         .anyMatch(link -> link instanceof Link.Statement it && it.flaw() == flaw);
   }
 
@@ -141,12 +141,12 @@ final class Advice {
         && threads.peer().map(Peer::isSqlDatabase).orElse(true);
   }
 
-  private static String ofConnections(Link.Holding holding, CandidateFinding suspect) {
+  private static String ofConnections(Link.Holding holding, CandidateFinding candidate) {
     if (holding.wantsSecondConnection()) {
       return "do not ask for a connection while holding one, as REQUIRES_NEW does inside a"
           + " transaction, or in a listener that runs after its commit";
     }
-    if (suspect.endsAtJobs()) {
+    if (candidate.endsAtJobs()) {
       return "run fewer of those background tasks at once, or give them a pool of their own";
     }
     if (holding.holders().areInferred()) {
@@ -157,7 +157,7 @@ final class Advice {
     if (!mayWaitForDatabase(holders) && !DatabaseFindings.isUsedBy(holders)) {
       return "move that slow work out of the transaction, so that it holds no connection";
     }
-    return notes(suspect, Link.Flaw.NONE)
+    return notes(candidate, Link.Flaw.NONE)
         ? "the pool may be too small. Enlarge it if the database has capacity to spare, or make"
             + " fewer or faster calls"
         : "make fewer or faster calls while holding a connection. If they are already few and fast,"

@@ -14,7 +14,7 @@ import java.util.stream.DoubleStream;
 /**
  * A reason why requests could not get a thread.
  *
- * @param threads the number at which the busy threads stood still; 0 for other limits
+ * @param threads the number at which the busy threads stood still; 0 for other bottlenecks
  */
 record Bottleneck(Kind kind, long threads) {
   /**
@@ -28,11 +28,11 @@ record Bottleneck(Kind kind, long threads) {
   private static final double BLOCKED = 0.25;
 
   /**
-   * Returns the limit that the dumps of a JVM show.
+   * Returns the bottleneck that the dumps of a JVM show.
    *
-   * @param fast the dumps of the fast seconds. A number that was higher then is no limit
+   * @param fast the dumps of the fast seconds. A number that was higher then is no bottleneck
    * @param mostHaveNoThread whether most requests had no thread. Otherwise only an event loop is a
-   *     limit
+   *     bottleneck
    */
   static Optional<Bottleneck> of(
       List<ThreadDump> dumps,

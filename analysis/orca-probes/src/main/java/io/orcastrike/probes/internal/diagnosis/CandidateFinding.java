@@ -37,7 +37,7 @@ record CandidateFinding(
     this(metric, chain, List.of(), List.of(), share, blame);
   }
 
-  /** Creates a suspect of which only a measurement is known. */
+  /** Creates a candidate of which only a measurement is known. */
   CandidateFinding(Link.Measured link, double share) {
     this(
         link.metric(),
@@ -115,7 +115,7 @@ record CandidateFinding(
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 
-  /** Returns a copy that also accounts for the requests of another suspect. */
+  /** Returns a copy that also accounts for the requests of another candidate. */
   CandidateFinding plus(CandidateFinding other) {
     return new CandidateFinding(metric, chain, context, sources, share + other.share, blame);
   }

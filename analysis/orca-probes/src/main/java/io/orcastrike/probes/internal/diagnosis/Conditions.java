@@ -49,7 +49,7 @@ final class Conditions {
     Stream<CandidateFinding> measured =
         evidence.stream()
             .filter(one -> includes(one.metric()) && matters(one, seconds))
-            .map(one -> suspect(one, evidence));
+            .map(one -> candidate(one, evidence));
     Set<Kind> mentioned = EnumSet.noneOf(Kind.class);
     List<CandidateFinding> all =
         Stream.concat(measured, fullHeap(series, seconds).stream())
@@ -139,10 +139,10 @@ final class Conditions {
     };
   }
 
-  private static CandidateFinding suspect(Evidence one, List<Evidence> all) {
+  private static CandidateFinding candidate(Evidence one, List<Evidence> all) {
     return one.metric().cause() == Kind.CPU_CONTENTION
         ? new CandidateFinding(new Link.Measured(one.metric(), one.slow()), one.slow())
-        : one.suspect(Math.min(1, one.slow()), all);
+        : one.candidate(Math.min(1, one.slow()), all);
   }
 
   /** Returns the machine on which other processes took most of the CPU, if there is one. */

@@ -57,7 +57,7 @@ final class DatabaseFindings {
    * @param fillsPool whether it occupied most connections, so that requests may queue for one
    * @param isNotable whether it stands out from the database's usual work
    */
-  private record Cause(
+  private record SessionWork(
       String source,
       Link.Sessions sessions,
       Link end,
@@ -71,14 +71,14 @@ final class DatabaseFindings {
   private final SlowSeconds seconds;
   private final List<DatabaseHistory> databases;
   private final Map<DatabaseHistory, StatementFlaws> flaws = new HashMap<>();
-  private final Optional<Cause> busiest;
+  private final Optional<SessionWork> busiest;
   private final Optional<Link.Statement> wasteful;
 
   DatabaseFindings(Threads requests, SlowSeconds seconds, List<DatabaseHistory> databases) {
     clients = requests.only(DatabaseFindings::isUsedBy);
     this.seconds = seconds;
     this.databases = databases;
-    busiest = cause();
+    busiest = busiestWork();
     wasteful = databases.stream().flatMap(each -> flaws(each).mostWasteful().stream()).findFirst();
   }
 
@@ -86,14 +86,14 @@ final class DatabaseFindings {
     return flaws.computeIfAbsent(database, any -> new StatementFlaws(database, seconds));
   }
 
-  /** Returns the suspects with what the databases add to them, the most important first. */
+  /** Returns the candidates with what the databases add to them, the most important first. */
   List<CandidateFinding> addTo(List<CandidateFinding> others) {
     List<CandidateFinding> all = new ArrayList<>(others);
     // If statements occupy most connections, those connections have not leaked.
     all.removeIf(
         each ->
             each.blame().kind() == Kind.CONNECTION_LEAK
-                && busiest.filter(Cause::fillsPool).isPresent());
+                && busiest.filter(SessionWork::fillsPool).isPresent());
     List<CandidateFinding> symptoms = all.stream().filter(this::leadsToDatabase).toList();
     if (symptoms.isEmpty()) {
       busiest
@@ -125,16 +125,16 @@ final class DatabaseFindings {
    * Ranks a statement below any method in which most requests were seen, since it may be another
    * client's.
    */
-  private static void addAlone(Cause cause, List<CandidateFinding> all) {
+  private static void addAlone(SessionWork work, List<CandidateFinding> all) {
     long place =
         all.stream()
             .takeWhile(
                 each ->
                     (each.blame().site().isPresent() && each.isDominant())
-                        || each.share() >= cause.share)
+                        || each.share() >= work.share)
             .count();
-    TargetMetric metric = DatabaseHistory.metric(cause.source, cause.sessions.usual().state());
-    all.add((int) place, new CandidateFinding(metric, List.of(cause.end), cause.share, blame(cause.end)));
+    TargetMetric metric = DatabaseHistory.metric(work.source, work.sessions.usual().state());
+    all.add((int) place, new CandidateFinding(metric, List.of(work.end), work.share, blame(work.end)));
   }
 
   /** The share of a small place is not that of a statement, so only a lock continues its chain. */
@@ -149,8 +149,8 @@ final class DatabaseFindings {
     Optional<Threads> threads = start.lastThreads();
     if (threads.isEmpty()) {
       return busiest
-          .filter(Cause::isNotable)
-          .map(Cause::end)
+          .filter(SessionWork::isNotable)
+          .map(SessionWork::end)
           .or(() -> wasteful)
           .filter(any -> start.blame().kind() == Kind.CONNECTION_POOL);
     }
@@ -174,7 +174,7 @@ final class DatabaseFindings {
     // Some sessions worked for these threads only if the other threads cannot account for them all.
     return busiest
         .filter(it -> it.sessions.count() - elsewhere >= NOTABLE * count)
-        .map(Cause::end);
+        .map(SessionWork::end);
   }
 
   private Link heaviest(CandidateFinding place) {
@@ -353,11 +353,11 @@ final class DatabaseFindings {
   /**
    * A statement may need all that it reads, as a sum does, so it must also take most of the time.
    */
-  private static boolean occupiesMostOf(CandidateFinding start, Cause cause) {
+  private static boolean occupiesMostOf(CandidateFinding start, SessionWork work) {
     return start
         .lastThreads()
-        .map(threads -> cause.sessions.count() >= HALF * threads.count())
-        .orElse(cause.share >= HALF);
+        .map(threads -> work.sessions.count() >= HALF * threads.count())
+        .orElse(work.share >= HALF);
   }
 
   private static Blame blame(Link end) {
@@ -387,17 +387,17 @@ final class DatabaseFindings {
     return Optional.empty();
   }
 
-  private Optional<Cause> cause() {
+  private Optional<SessionWork> busiestWork() {
     return databases.stream()
-        .flatMap(database -> cause(database).stream())
-        .max(comparingDouble(Cause::share));
+        .flatMap(database -> busiestWork(database).stream())
+        .max(comparingDouble(SessionWork::share));
   }
 
   /**
    * Returns the statement or lock wait that accounts for at least half of the additional busy
    * sessions in the slow seconds.
    */
-  private Optional<Cause> cause(DatabaseHistory database) {
+  private Optional<SessionWork> busiestWork(DatabaseHistory database) {
     int samples = database.samples(seconds.isSlow()).size();
     Map<Session, Double> slow = mean(database, seconds.isSlow());
     Map<Session, Double> fast = mean(database, seconds.isFast());
@@ -434,7 +434,7 @@ final class DatabaseFindings {
             .map(Link.class::cast)
             .orElse(sessions);
     return Optional.of(
-        new Cause(
+        new SessionWork(
             database.source(),
             sessions,
             end,

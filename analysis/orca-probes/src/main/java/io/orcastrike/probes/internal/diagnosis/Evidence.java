@@ -95,8 +95,8 @@ record Evidence(
         .collect(toMap(each -> each.metric.source(), amount::applyAsDouble, Math::max));
   }
 
-  /** Returns a suspect that quotes this series, and names its source if there are several. */
-  CandidateFinding suspect(double share, List<Evidence> all) {
+  /** Returns a candidate that quotes this series, and names its source if there are several. */
+  CandidateFinding candidate(double share, List<Evidence> all) {
     return new CandidateFinding(new Link.Measured(metric, slow), share)
         .on(inAllSources(all, Evidence::slow));
   }

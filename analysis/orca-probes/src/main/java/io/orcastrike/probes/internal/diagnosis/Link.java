@@ -35,7 +35,7 @@ sealed interface Link {
    *
    * @param site where they are, or the line that logs while they wait for their turn
    */
-  record AtLine(Threads threads, Site site, Optional<Bottleneck> limit) implements OfThreads {}
+  record AtLine(Threads threads, Site site, Optional<Bottleneck> bottleneck) implements OfThreads {}
 
   /** Request threads in one method, which are spread over its lines and calls. */
   record InParts(Breakdown breakdown) implements OfThreads {
@@ -51,7 +51,7 @@ sealed interface Link {
    * @param queue the metric that counts them, if they wait for a pool
    * @param users how many threads used that pool
    */
-  record Waiting(Threads threads, Optional<TargetMetric> queue, double users, Optional<Bottleneck> limit)
+  record Waiting(Threads threads, Optional<TargetMetric> queue, double users, Optional<Bottleneck> bottleneck)
       implements OfThreads {}
 
   /** The threads that hold what others wait for. */

@@ -165,7 +165,7 @@ final class Queues {
             && number.slow() <= MAX_OF_REQUESTS * seconds.waiting());
   }
 
-  CandidateFinding suspect(Queue queue, double share) {
+  CandidateFinding candidate(Queue queue, double share) {
     TargetMetric metric = queue.fullest.metric();
     OptionalDouble users =
         evidence.stream()

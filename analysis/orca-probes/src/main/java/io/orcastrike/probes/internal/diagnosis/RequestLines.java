@@ -4,7 +4,7 @@ import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
 
 import io.orcastrike.probes.internal.diagnosis.CandidateFinding.Blame;
-import io.orcastrike.probes.internal.diagnosis.WaitChains.Trail;
+import io.orcastrike.probes.internal.diagnosis.WaitChains.Chain;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.probes.internal.profile.SampledThread;
@@ -37,15 +37,15 @@ final class RequestLines {
   private static final int OVERLOAD = 5;
 
   private final SlowSeconds seconds;
-  private final WaitChains trails;
+  private final WaitChains waitChains;
   private final List<ThreadDump> slowDumps = new ArrayList<>();
   private final Map<String, Threads> bySource = new LinkedHashMap<>();
   private final Threads slow = new Threads();
 
-  /** The threads of the JVMs that were at a limit. Their number could not rise, so all count. */
-  private final Threads limited = new Threads();
+  /** The threads of the JVMs with a bottleneck. Their number could not rise, so all count. */
+  private final Threads atBottleneck = new Threads();
 
-  private Optional<Bottleneck> limit = Optional.empty();
+  private Optional<Bottleneck> bottleneck = Optional.empty();
 
   /** The increase of all other threads, including those at lines too rare to be blamed. */
   private final double totalIncrease;
@@ -65,13 +65,13 @@ final class RequestLines {
    * @param name a method or a resource
    * @param isBehindLock whether the threads wait for a lock whose owner is in that method
    */
-  private record Cause(String name, boolean isBehindLock) {}
+  private record Holdup(String name, boolean isBehindLock) {}
 
-  private record Group(String cause, Threads threads, double increase) {}
+  private record Group(String holdup, Threads threads, double increase) {}
 
   RequestLines(List<DumpHistory> histories, SlowSeconds seconds, Queues queues) {
     this.seconds = seconds;
-    this.trails = new WaitChains(queues);
+    this.waitChains = new WaitChains(queues);
     Map<DumpHistory, List<ThreadDump>> jvms = new LinkedHashMap<>();
     histories.stream()
         .filter(DumpHistory::sawLoad)
@@ -93,7 +93,7 @@ final class RequestLines {
           Threads threads = Threads.of(dumps).only(selected);
           List<ThreadDump> calm = history.of(seconds.isFast());
           bySource.put(history.source(), threads);
-          trails.add(history, dumps, calm);
+          waitChains.add(history, dumps, calm);
           Optional<Bottleneck> own =
               Bottleneck.of(dumps, calm, selected, mostHaveNoThread)
                   .filter(
@@ -101,9 +101,9 @@ final class RequestLines {
                           it.kind() != Kind.THREAD_POOL
                               || jvms.size() > 1
                               || !queues.hasSpareThreads());
-          limit = limit.or(() -> own);
+          bottleneck = bottleneck.or(() -> own);
           if (own.isPresent()) {
-            limited.add(threads);
+            atBottleneck.add(threads);
           } else {
             Threads idle = Threads.of(history.beforeLoad());
             // The fast seconds, if they have dumps, already show who waits there anyway.
@@ -112,20 +112,20 @@ final class RequestLines {
           }
         });
     totalIncrease = weight * (free.count() - fast.only(selected).count());
-    Function<SampledThread, Cause> causes =
-        widened(causes(), free, fast, Math.max(seconds.delayed(), totalIncrease) / weight);
-    Map<Cause, Threads> before = fast.by(causes);
+    Function<SampledThread, Holdup> holdups =
+        widened(holdups(), free, fast, Math.max(seconds.delayed(), totalIncrease) / weight);
+    Map<Holdup, Threads> before = fast.by(holdups);
     double ownShare = shareOutsideHandlers(free, weight);
-    free.by(causes)
+    free.by(holdups)
         .forEach(
-            (cause, now) ->
+            (holdup, now) ->
                 groups.add(
                     new Group(
-                        cause.name,
+                        holdup.name,
                         now,
                         weight
                             * (now.site().path().isEmpty() ? ownShare : 1)
-                            * (now.count() - before.getOrDefault(cause, new Threads()).count()))));
+                            * (now.count() - before.getOrDefault(holdup, new Threads()).count()))));
     double gained = groups.stream().mapToDouble(group -> Math.max(0, group.increase)).sum();
     whole = Math.max(seconds.delayed(), gained / Math.max(1, jvms.size()));
     groups.removeIf(group -> group.increase <= 0 || mayBeChance(group));
@@ -179,50 +179,50 @@ final class RequestLines {
   }
 
   /**
-   * Returns the function that gives a thread its cause. Not every dump shows a lock's owner. A
-   * thread whose owner is unknown gets the cause of other threads that wait at the same line.
+   * Returns the function that gives a thread its holdup. Not every dump shows a lock's owner. A
+   * thread whose owner is unknown gets the holdup of other threads that wait at the same line.
    */
-  private Function<SampledThread, Cause> causes() {
-    Map<String, Cause> owners = new HashMap<>();
+  private Function<SampledThread, Holdup> holdups() {
+    Map<String, Holdup> owners = new HashMap<>();
     slow.only(thread -> thread.activity() == Activity.LOCK && thread.blocker() != null)
         .only(thread -> !thread.isStuck())
         .by(thread -> thread.site().label())
         .forEach(
-            (line, waiting) -> owners.put(line, cause(waiting.usual(RequestLines::cause).any())));
+            (line, waiting) -> owners.put(line, holdup(waiting.usual(RequestLines::holdup).any())));
     return thread ->
         thread.activity() == Activity.LOCK && thread.blocker() == null
-            ? owners.getOrDefault(thread.site().label(), cause(thread))
-            : cause(thread);
+            ? owners.getOrDefault(thread.site().label(), holdup(thread))
+            : holdup(thread);
   }
 
   /**
-   * Gives one cause to all threads below the deepest method that has half of the delayed ones.
+   * Gives one holdup to all threads below the deepest method that has half of the delayed ones.
    *
    * @param delayed how many threads all delayed requests would have
    */
-  private static Function<SampledThread, Cause> widened(
-      Function<SampledThread, Cause> causes, Threads slow, Threads fast, double delayed) {
+  private static Function<SampledThread, Holdup> widened(
+      Function<SampledThread, Holdup> holdups, Threads slow, Threads fast, double delayed) {
     Optional<String> method = Breakdown.deepest(slow, fast, HALF * delayed).map(Breakdown::method);
     return thread ->
         method
             .filter(name -> Breakdown.methodsOf(thread).contains(name))
-            .map(name -> new Cause(name, false))
-            .orElseGet(() -> causes.apply(thread));
+            .map(name -> new Holdup(name, false))
+            .orElseGet(() -> holdups.apply(thread));
   }
 
-  private static Cause cause(SampledThread thread) {
+  private static Holdup holdup(SampledThread thread) {
     SampledThread blocker = thread.blocker();
     if (thread.activity().waitsForPool() || thread.activity() == Activity.LOGGING) {
-      return new Cause(thread.resource(), false);
+      return new Holdup(thread.resource(), false);
     }
     return blocker == null
-        ? new Cause(thread.site().method(), false)
-        : new Cause(cause(blocker).name(), thread.activity() == Activity.LOCK);
+        ? new Holdup(thread.site().method(), false)
+        : new Holdup(holdup(blocker).name(), thread.activity() == Activity.LOCK);
   }
 
   /** Returns how many of the delayed requests had a thread. */
   double delayed() {
-    return limited.count()
+    return atBottleneck.count()
         + Math.max(totalIncrease, groups.stream().mapToDouble(Group::increase).sum());
   }
 
@@ -231,52 +231,52 @@ final class RequestLines {
   }
 
   /** Returns how many threads had an activity in the slow seconds. */
-  double doing(Activity activity) {
+  double count(Activity activity) {
     return slow.only(thread -> thread.activity() == activity).count();
   }
 
   double waitingForPools() {
-    return doing(Activity.POOL) + doing(Activity.PERMIT);
+    return count(Activity.POOL) + count(Activity.PERMIT);
   }
 
   /** Tells whether the threads stood still. A limit on the rate of requests has the same effect. */
   boolean stoodStill() {
-    return limit.filter(it -> it.kind() == Kind.THREAD_POOL).isPresent();
+    return bottleneck.filter(it -> it.kind() == Kind.THREAD_POOL).isPresent();
   }
 
   boolean wereWatched() {
     return !bySource.isEmpty();
   }
 
-  boolean hasLimit() {
-    return limit.isPresent();
+  boolean hasBottleneck() {
+    return bottleneck.isPresent();
   }
 
-  /** Tells whether a limit would also make calls to other services take longer. */
-  boolean limitDelaysCalls() {
-    return limit
+  /** Tells whether a bottleneck would also make calls to other services take longer. */
+  boolean bottleneckDelaysCalls() {
+    return bottleneck
         .filter(
             it ->
                 it.kind() != Kind.THREAD_POOL
-                    || limited.activity() == Activity.HTTP
-                    || limited.activity() == Activity.RUNNING)
+                    || atBottleneck.activity() == Activity.HTTP
+                    || atBottleneck.activity() == Activity.RUNNING)
         .isPresent();
   }
 
   /** Returns a pool that may be working for so many requests without a thread. */
   Optional<BusyPool> poolFor(double requests) {
-    return trails.poolFor(requests, "");
+    return waitChains.poolFor(requests, "");
   }
 
   /**
-   * Returns a suspect for each cause. The threads that hold a lock or a connection and those that
+   * Returns a candidate for each cause. The threads that hold a lock or a connection and those that
    * wait for them are one cause, which the larger group describes.
    */
-  List<CandidateFinding> suspects() {
+  List<CandidateFinding> candidates() {
     Map<Object, CandidateFinding> byMethod = new LinkedHashMap<>();
     for (Group group : groups) {
       if (group.threads.only(SampledThread::isStuck).count() == 0) {
-        CandidateFinding next = suspect(group);
+        CandidateFinding next = candidate(group);
         Object blamed =
             next.blame()
                 .site()
@@ -288,64 +288,64 @@ final class RequestLines {
     return List.copyOf(byMethod.values());
   }
 
-  /** Returns the suspect for the threads at a limit, and the requests that wait for them. */
-  Optional<CandidateFinding> atLimit(double waiting) {
-    return limit.map(any -> suspect(limited.usual(causes()), limited.count() + waiting, limit));
+  /** Returns the candidate for the threads at a bottleneck, and the requests that wait for them. */
+  Optional<CandidateFinding> bottleneckCandidate(double waiting) {
+    return bottleneck.map(any -> candidate(atBottleneck.usual(holdups()), atBottleneck.count() + waiting, bottleneck));
   }
 
   CandidateFinding follow(BusyPool pool, double requests) {
-    Trail trail = trails.follow(pool);
+    Chain chain = waitChains.follow(pool);
     Map<String, Double> sources = new HashMap<>();
     bySource
         .keySet()
         .forEach(source -> sources.put(source, source.equals(pool.source()) ? 1.0 : 0));
-    Blame blame = new Blame(trail.kind(), trail.resource(), trail.site(), "");
+    Blame blame = new Blame(chain.kind(), chain.resource(), chain.site(), "");
     return new CandidateFinding(
             ThreadDump.Pool.metric(pool.source()),
-            trail.links(),
+            chain.links(),
             requests / seconds.delayed(),
             blame)
         .on(sources);
   }
 
-  private CandidateFinding suspect(Group group) {
-    Breakdown inside = Breakdown.of(group.cause, group.threads);
+  private CandidateFinding candidate(Group group) {
+    Breakdown inside = Breakdown.of(group.holdup, group.threads);
     Threads lead = group.threads.usual(SampledThread::activity);
     if (!inside.threads().isMostOf(group.threads)
         || !inside.isSpread()
-        || (lead.isMostOf(group.threads) && !trails.follow(lead).links().isEmpty())) {
-      return suspect(group.threads, group.increase, Optional.empty());
+        || (lead.isMostOf(group.threads) && !waitChains.follow(lead).links().isEmpty())) {
+      return candidate(group.threads, group.increase, Optional.empty());
     }
     Threads all = inside.inMethod();
     Threads usual = all.usual(SampledThread::activity);
     Blame blame =
         new Blame(
             usual.activity().cause(), usual.resource(), Optional.of(all.site()), all.handler());
-    return suspect(inside.threads(), group.increase, List.of(new Link.InParts(inside)), blame);
+    return candidate(inside.threads(), group.increase, List.of(new Link.InParts(inside)), blame);
   }
 
-  private CandidateFinding suspect(Threads threads, double requests, Optional<Bottleneck> reached) {
+  private CandidateFinding candidate(Threads threads, double requests, Optional<Bottleneck> bottleneck) {
     Threads lead = threads.usual(SampledThread::activity);
-    Trail trail = trails.follow(lead);
-    boolean endsHere = trail.links().isEmpty();
+    Chain chain = waitChains.follow(lead);
+    boolean endsHere = chain.links().isEmpty();
     Link first =
         endsHere
-            ? new Link.AtLine(threads, trail.site().orElseThrow(), reached)
-            : trails.waiting(lead, reached);
-    List<Link> chain = CandidateFinding.concat(List.of(first), trail.links());
+            ? new Link.AtLine(threads, chain.site().orElseThrow(), bottleneck)
+            : waitChains.waiting(lead, bottleneck);
+    List<Link> links = CandidateFinding.concat(List.of(first), chain.links());
     // More threads do not help if the processors are the limit.
     Kind kind =
-        reached
-            .filter(any -> endsHere && trail.kind() != Kind.CPU)
+        bottleneck
+            .filter(any -> endsHere && chain.kind() != Kind.CPU)
             .map(Bottleneck::kind)
-            .orElse(trail.kind());
+            .orElse(chain.kind());
     // A leak, or a lack of carriers, holds up every handler alike.
     boolean holdsUpAll = kind == Kind.CONNECTION_LEAK || lead.activity() == Activity.CARRIER;
-    Blame blame = new Blame(kind, trail.resource(), trail.site(), holdsUpAll ? "" : lead.handler());
-    return suspect(threads, requests, chain, blame);
+    Blame blame = new Blame(kind, chain.resource(), chain.site(), holdsUpAll ? "" : lead.handler());
+    return candidate(threads, requests, links, blame);
   }
 
-  private CandidateFinding suspect(Threads threads, double requests, List<Link> chain, Blame blame) {
+  private CandidateFinding candidate(Threads threads, double requests, List<Link> chain, Blame blame) {
     Map<String, Double> sources = new LinkedHashMap<>();
     bySource.forEach((source, all) -> sources.put(source, all.only(threads::contains).count()));
     String fullest = Collections.max(sources.entrySet(), Map.Entry.comparingByValue()).getKey();

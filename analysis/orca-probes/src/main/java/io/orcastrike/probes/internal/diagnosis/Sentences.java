@@ -32,23 +32,23 @@ final class Sentences {
   private Sentences() {}
 
   /** Returns the clauses of a finding, the culprit first. */
-  static List<String> of(CandidateFinding suspect) {
+  static List<String> of(CandidateFinding candidate) {
     List<String> clauses = new ArrayList<>();
-    concat(suspect.chain().reversed(), suspect.context()).forEach(link -> clauses.addAll(of(link)));
-    clauses.set(0, clauses.getFirst() + where(suspect.sources()));
+    concat(candidate.chain().reversed(), candidate.context()).forEach(link -> clauses.addAll(of(link)));
+    clauses.set(0, clauses.getFirst() + where(candidate.sources()));
     return clauses;
   }
 
   /** The same, with a first clause that has the share of the delay, and suits a list of places. */
-  static List<String> withShare(CandidateFinding suspect) {
-    String share = Math.round(100 * suspect.share()) + "% of the delay";
-    List<String> clauses = of(suspect);
-    if (suspect.chain().getLast() instanceof Link.AtLine end && end.limit().isEmpty()) {
-      String doing =
+  static List<String> withShare(CandidateFinding candidate) {
+    String share = Math.round(100 * candidate.share()) + "% of the delay";
+    List<String> clauses = of(candidate);
+    if (candidate.chain().getLast() instanceof Link.AtLine end && end.bottleneck().isEmpty()) {
+      String activities =
           end.threads().largeActivities().stream().map(Sentences::briefly).collect(joining(" or "));
       clauses.addFirst(
           "%s was in %s, %s%s"
-              .formatted(share, end.site().label(), doing, where(suspect.sources())));
+              .formatted(share, end.site().label(), activities, where(candidate.sources())));
     } else {
       clauses.set(0, clauses.getFirst() + " (" + share + ")");
     }
@@ -63,12 +63,12 @@ final class Sentences {
   }
 
   /**
-   * Returns a clause for each of the heaviest statements that a suspect's other clauses leave out.
+   * Returns a clause for each of the heaviest statements that a candidate's other clauses leave out.
    */
-  static List<String> of(Link.Heaviest heaviest, CandidateFinding suspect) {
+  static List<String> of(Link.Heaviest heaviest, CandidateFinding candidate) {
     return heaviest
         .all()
-        .filter(each -> !suspect.mentions(each))
+        .filter(each -> !candidate.mentions(each))
         .map(
             each ->
                 "%s, %s, ran %s"
@@ -98,13 +98,13 @@ final class Sentences {
       case Link.AtLine it -> atLine(it);
       case Link.InParts it -> inParts(it.breakdown());
       case Link.Waiting it ->
-          concat(List.of(waiting(it)), it.limit().map(Sentences::limit).stream().toList());
+          concat(List.of(waiting(it)), it.bottleneck().map(Sentences::bottleneck).stream().toList());
       case Link.Holding it ->
           holders(
               it.holders(),
               held(it.waiting()),
-              it.wantsSecondConnection() ? "waiting for a second connection" : doing(it.threads()));
-      case Link.Working it -> holders(it.workers(), kept(it.pool()), doing(it.threads()));
+              it.wantsSecondConnection() ? "waiting for a second connection" : activities(it.threads()));
+      case Link.Working it -> holders(it.workers(), kept(it.pool()), activities(it.threads()));
       case Link.Unused it ->
           List.of(
               "%s seen to use the %s, so they may have leaked, or be kept between calls"
@@ -152,11 +152,11 @@ final class Sentences {
         : ", which had %s in use".formatted(Formats.count(Math.round(number.getAsDouble())));
   }
 
-  private static String limit(Bottleneck limit) {
-    return switch (limit.kind()) {
+  private static String bottleneck(Bottleneck bottleneck) {
+    return switch (bottleneck.kind()) {
       case EVENT_LOOP -> "an event loop was blocked";
       case CARRIER_THREAD -> "all carrier threads were busy";
-      default -> "requests were limited to " + Formats.plural(limit.threads(), "thread");
+      default -> "requests were limited to " + Formats.plural(bottleneck.threads(), "thread");
     };
   }
 
@@ -166,14 +166,14 @@ final class Sentences {
     String library =
         lead.libraryCall().filter(any -> isOwn).map(name -> name + ", called from ").orElse("");
     String subject =
-        link.limit().map(it -> limit(it) + ", most often").orElse(were(lead.count(), "thread"));
+        link.bottleneck().map(it -> bottleneck(it) + ", most often").orElse(were(lead.count(), "thread"));
     List<String> clauses = new ArrayList<>();
     clauses.add(
         "%s %s in %s%s".formatted(subject, lead.description(), library, link.site().label()));
     clauses.addAll(isOwn ? lead.callers() : List.of());
     link.threads().largeActivities().stream()
         .skip(1)
-        .forEach(other -> clauses.add(were(other.count(), "thread") + " " + other.doing()));
+        .forEach(other -> clauses.add(were(other.count(), "thread") + " " + other.descriptionWithCall()));
     return clauses;
   }
 
@@ -223,7 +223,7 @@ final class Sentences {
             : "");
   }
 
-  private static List<String> holders(Holders holders, String action, String doing) {
+  private static List<String> holders(Holders holders, String action, String activities) {
     if (!holders.haveMethod()) {
       return List.of("several methods " + action);
     }
@@ -233,11 +233,11 @@ final class Sentences {
         holders.named().isMostOf(holders.all())
             ? label
             : "several methods, most often " + label + ",";
-    return concat(List.of("%s %s while %s".formatted(subject, action, doing)), usual.callers());
+    return concat(List.of("%s %s while %s".formatted(subject, action, activities)), usual.callers());
   }
 
-  private static String doing(Threads threads) {
-    return threads.largeActivities().stream().map(Threads::doing).collect(joining(" or "));
+  private static String activities(Threads threads) {
+    return threads.largeActivities().stream().map(Threads::descriptionWithCall).collect(joining(" or "));
   }
 
   /** The frame in which threads wait for a lock tells what the lock guards, such as a cache. */

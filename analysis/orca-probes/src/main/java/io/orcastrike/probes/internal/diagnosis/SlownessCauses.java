@@ -122,7 +122,7 @@ final class SlownessCauses {
     return ofKind(Kind.PAUSED)
         .filter(one -> seconds.explainedByPauses(one.excess()) >= HALF)
         .max(comparingDouble(Evidence::excess))
-        .map(one -> withPinningCode(one.suspect(one.excess(), evidence)));
+        .map(one -> withPinningCode(one.candidate(one.excess(), evidence)));
   }
 
   /** Adds to a pause by pinned threads where they were pinned longest, if that is known. */
@@ -142,13 +142,13 @@ final class SlownessCauses {
   }
 
   /**
-   * Returns the fullest capacity, if it was used up in the slow seconds only. It is a limit too.
+   * Returns the fullest capacity, if it was used up in the slow seconds only. It is a bottleneck too.
    */
   private Optional<CandidateFinding> fullCapacity() {
     return ofKind(Kind.SHARE)
         .filter(use -> use.slow() >= Conditions.FULL && use.slow() - use.before() >= NOTABLE)
         .max(comparingDouble(Evidence::excess))
-        .map(use -> use.suspect(use.excess(), evidence));
+        .map(use -> use.candidate(use.excess(), evidence));
   }
 
   private Stream<Evidence> ofKind(Kind kind) {

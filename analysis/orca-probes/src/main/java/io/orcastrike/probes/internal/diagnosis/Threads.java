@@ -272,7 +272,7 @@ final class Threads {
   }
 
   /** Returns their description with their library method, such as {@code sleeping in Retry.run}. */
-  String doing() {
+  String descriptionWithCall() {
     // The description of a wait for a pool already has the pool's name.
     return description()
         + libraryCall()

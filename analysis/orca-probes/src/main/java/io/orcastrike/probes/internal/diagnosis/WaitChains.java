@@ -37,7 +37,7 @@ final class WaitChains {
    * @param links the culprit last; none if it leads to no other thread
    * @param site the place to blame
    */
-  record Trail(List<Link> links, Kind kind, String resource, Optional<Site> site) {}
+  record Chain(List<Link> links, Kind kind, String resource, Optional<Site> site) {}
 
   WaitChains(Queues queues) {
     this.queues = queues;
@@ -53,9 +53,9 @@ final class WaitChains {
   }
 
   /** Returns the link for threads whose wait leads to other threads. */
-  Link waiting(Threads threads, Optional<Bottleneck> limit) {
+  Link waiting(Threads threads, Optional<Bottleneck> bottleneck) {
     double users = threads.activity().waitsForPool() ? users(threads).all().count() : 0;
-    return new Link.Waiting(threads, queue(threads), users, limit);
+    return new Link.Waiting(threads, queue(threads), users, bottleneck);
   }
 
   private Optional<TargetMetric> queue(Threads waiting) {
@@ -101,20 +101,20 @@ final class WaitChains {
   }
 
   /** Finds the threads that hold what the given threads wait for. These must have one activity. */
-  Trail follow(Threads waiting) {
+  Chain follow(Threads waiting) {
     return follow(waiting, new HashSet<>());
   }
 
   /** Finds what the busy threads of a pool are doing or waiting for. */
-  Trail follow(BusyPool pool) {
+  Chain follow(BusyPool pool) {
     return follow(pool, new HashSet<>());
   }
 
-  private Trail follow(Threads waiting, Set<String> visitedPools) {
+  private Chain follow(Threads waiting, Set<String> visitedPools) {
     Activity activity = waiting.activity();
     String resource = queue(waiting).map(TargetMetric::resource).orElse(waiting.resource());
     Site own = waiting.inUsualMethod().site();
-    Trail here = new Trail(List.of(), activity.cause(), resource, Optional.of(own));
+    Chain here = new Chain(List.of(), activity.cause(), resource, Optional.of(own));
     if (activity == Activity.THREAD) {
       return poolFor(waiting.count(), own.method())
           .filter(pool -> !visitedPools.contains(pool.pool()))
@@ -128,7 +128,7 @@ final class WaitChains {
       if (blockers.count() < Math.max(NOTABLE, queues.mostInUse(waiting, dumpsOf(waiting)) / 2)) {
         // A request can also keep a connection without its stack showing it, so no method is named.
         Link unused = new Link.Unused(waiting, blockers.count());
-        return new Trail(List.of(unused), Kind.CONNECTION_LEAK, resource, Optional.empty());
+        return new Chain(List.of(unused), Kind.CONNECTION_LEAK, resource, Optional.empty());
       }
       if (!visitedPools.add(resource)) {
         return here;
@@ -136,7 +136,7 @@ final class WaitChains {
     } else if (blockers.count() < NOTABLE * waiting.count()) {
       return here;
     }
-    Trail next =
+    Chain next =
         activity == Activity.LOGGING
             ? follow(blockers.usual(SampledThread::activity), visitedPools)
             : through(new Link.Holding(waiting, holders), holders, activity, visitedPools);
@@ -144,16 +144,16 @@ final class WaitChains {
     // carrier, or for a thread that needs one, is only a symptom.
     boolean lacksCarrier = activity == Activity.CARRIER || blockers.activity() == Activity.CARRIER;
     Kind kind = lacksCarrier && next.kind() == Kind.CPU ? Kind.CPU : activity.cause();
-    return new Trail(next.links(), kind, resource, next.site());
+    return new Chain(next.links(), kind, resource, next.site());
   }
 
-  private Trail follow(BusyPool pool, Set<String> visitedPools) {
+  private Chain follow(BusyPool pool, Set<String> visitedPools) {
     visitedPools.add(pool.pool());
     Holders workers = new Holders(pool.threads(), slowDumps);
-    Trail next = through(new Link.Working(pool, workers), workers, Activity.THREAD, visitedPools);
+    Chain next = through(new Link.Working(pool, workers), workers, Activity.THREAD, visitedPools);
     boolean isVictim = next.kind() == Kind.CONNECTION_POOL || next.kind() == Kind.CONNECTION_LEAK;
     return pool.limit() > 0 && !isVictim
-        ? new Trail(next.links(), Kind.THREAD_POOL, pool.pool(), next.site())
+        ? new Chain(next.links(), Kind.THREAD_POOL, pool.pool(), next.site())
         : next;
   }
 
@@ -162,17 +162,17 @@ final class WaitChains {
    *
    * @param awaited the activity of those who wait for the holders
    */
-  private Trail through(Link link, Holders holders, Activity awaited, Set<String> visitedPools) {
+  private Chain through(Link link, Holders holders, Activity awaited, Set<String> visitedPools) {
     if (!holders.haveMethod()) {
-      return new Trail(List.of(link), holders.all().activity().cause(), "", Optional.empty());
+      return new Chain(List.of(link), holders.all().activity().cause(), "", Optional.empty());
     }
     Threads usual = holders.named().usual(SampledThread::activity);
     // The users of a pool need a carrier too, so following a carrier's holder to them is a circle.
     if (awaited == Activity.CARRIER && usual.activity().waitsForPool()) {
-      return new Trail(List.of(link), awaited.cause(), "", Optional.of(usual.site()));
+      return new Chain(List.of(link), awaited.cause(), "", Optional.of(usual.site()));
     }
-    Trail next = follow(usual, visitedPools);
-    return new Trail(
+    Chain next = follow(usual, visitedPools);
+    return new Chain(
         concat(List.of(link), next.links()), next.kind(), next.resource(), next.site());
   }
 }

@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 /**
  * A frame with all that its name tells, which is worked out once.
  *
+ * @param location its class, method and line
  * @param library such as {@code org.hibernate}, or {@code the JDK}
  */
-record ClassifiedFrame(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
+record ClassifiedFrame(Frame location, Set<Role> roles, Optional<Peer> peer, String library) {
   private static final int MAX_NAME = 200;
   private static final Pattern LAMBDA = Pattern.compile("lambda\\$(\\w+)\\$.*");
   private static final Pattern LIBRARY =
@@ -78,11 +79,11 @@ record ClassifiedFrame(Frame frame, Set<Role> roles, Optional<Peer> peer, String
 
   /** Returns the full name of its method. */
   String name() {
-    return frame.type() + "." + frame.method();
+    return location.type() + "." + location.method();
   }
 
   Site asSite() {
-    return new Site(name(), frame.label());
+    return new Site(name(), location.label());
   }
 
   boolean is(Role role) {
@@ -91,14 +92,14 @@ record ClassifiedFrame(Frame frame, Set<Role> roles, Optional<Peer> peer, String
 
   /** Tells whether it is in the same method, and not at an earlier line. */
   boolean isAtOrAfter(ClassifiedFrame other) {
-    return frame.line() >= other.frame.line()
-        && frame.method().equals(other.frame.method())
-        && frame.type().equals(other.frame.type());
+    return location.line() >= other.location.line()
+        && location.method().equals(other.location.method())
+        && location.type().equals(other.location.type());
   }
 
   /** Tells whether it is in the same method, at an earlier line. */
   boolean isBefore(ClassifiedFrame other) {
-    return frame.line() < other.frame.line() && other.isAtOrAfter(this);
+    return location.line() < other.location.line() && other.isAtOrAfter(this);
   }
 
   /** Tells whether it is in a client, or in code that every call to a client passes through. */
@@ -107,6 +108,6 @@ record ClassifiedFrame(Frame frame, Set<Role> roles, Optional<Peer> peer, String
   }
 
   boolean isApplication() {
-    return frame.application();
+    return location.application();
   }
 }

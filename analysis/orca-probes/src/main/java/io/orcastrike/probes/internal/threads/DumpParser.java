@@ -36,7 +36,7 @@ final class DumpParser {
   private static final String STATE = "java.lang.Thread.State: ";
 
   private final List<String> packages;
-  private final Map<String, Optional<ClassifiedFrame>> calls = new HashMap<>();
+  private final Map<String, Optional<ClassifiedFrame>> frames = new HashMap<>();
 
   DumpParser(List<String> packages) {
     this.packages = packages;
@@ -95,14 +95,14 @@ final class DumpParser {
     } else if (line.startsWith(STATE)) {
       thread.state = line.substring(STATE.length()).split(" ", 2)[0];
     } else if (line.startsWith("Mounted virtual thread")) {
-      thread.calls.clear();
+      thread.frames.clear();
     } else {
-      if (calls.size() >= MAX_CACHED) {
-        calls.clear();
+      if (frames.size() >= MAX_CACHED) {
+        frames.clear();
       }
-      Optional<ClassifiedFrame> call = calls.computeIfAbsent(line, this::frame);
-      call.ifPresent(thread.calls::add);
-      thread.isCarrying |= call.isPresent() && call.get().is(Role.CARRIER);
+      Optional<ClassifiedFrame> frame = frames.computeIfAbsent(line, this::frame);
+      frame.ifPresent(thread.frames::add);
+      thread.isCarrying |= frame.isPresent() && frame.get().is(Role.CARRIER);
     }
   }
 

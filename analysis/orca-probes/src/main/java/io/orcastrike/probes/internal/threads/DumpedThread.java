@@ -14,8 +14,8 @@ final class DumpedThread {
 
   final long id;
   final String name;
-  final List<ClassifiedFrame> calls = new ArrayList<>();
-  final Stack stack = new Stack(calls);
+  final List<ClassifiedFrame> frames = new ArrayList<>();
+  final Stack stack = new Stack(frames);
   final Set<String> heldMonitors = new HashSet<>();
   boolean isVirtual;
 
@@ -40,7 +40,7 @@ final class DumpedThread {
 
   boolean handlesRequest() {
     return stack.has(Role.DISPATCHER)
-        || (stack.has(Role.NETTY_READ) && calls.stream().anyMatch(ClassifiedFrame::isApplication));
+        || (stack.has(Role.NETTY_READ) && frames.stream().anyMatch(ClassifiedFrame::isApplication));
   }
 
   /** The JDK starts each of these threads when a virtual thread first needs it. */

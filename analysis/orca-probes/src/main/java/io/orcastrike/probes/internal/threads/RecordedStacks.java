@@ -19,7 +19,7 @@ public final class RecordedStacks {
   private static final int MAX_CACHED = 20_000;
 
   private final List<String> packages;
-  private final Map<List<?>, Optional<ClassifiedFrame>> calls = new HashMap<>();
+  private final Map<List<?>, Optional<ClassifiedFrame>> frames = new HashMap<>();
 
   // The events of a chunk share their stack traces.
   private final Map<RecordedStackTrace, Stack> stacks = new WeakHashMap<>();
@@ -44,21 +44,21 @@ public final class RecordedStacks {
    */
   public Optional<Site> method(RecordedStackTrace trace) {
     Stack stack = stack(trace);
-    return trace.isTruncated() && stack.ownCalls().isEmpty()
+    return trace.isTruncated() && stack.ownFrames().isEmpty()
         ? Optional.empty()
         : Optional.of(stack.method());
   }
 
   private Stack stack(RecordedStackTrace trace) {
-    if (calls.size() > MAX_CACHED) {
-      calls.clear();
+    if (frames.size() > MAX_CACHED) {
+      frames.clear();
     }
     return stacks.computeIfAbsent(
         trace,
-        any -> new Stack(trace.getFrames().stream().flatMap(at -> call(at).stream()).toList()));
+        any -> new Stack(trace.getFrames().stream().flatMap(at -> classify(at).stream()).toList()));
   }
 
-  private Optional<ClassifiedFrame> call(RecordedFrame frame) {
+  private Optional<ClassifiedFrame> classify(RecordedFrame frame) {
     RecordedMethod method = frame.getMethod();
     if (method == null || method.getType() == null) {
       return Optional.empty();
@@ -66,7 +66,7 @@ public final class RecordedStacks {
     String type = method.getType().getName();
     String name = method.getName();
     int line = frame.getLineNumber();
-    return calls.computeIfAbsent(
+    return frames.computeIfAbsent(
         List.of(type, name, line),
         key ->
             ClassifiedFrame.isGenerated(type)

@@ -96,14 +96,14 @@ final class RequestThreads {
     Set<ClassifiedFrame> asking =
         all.stream()
             .filter(this::waitsForConnection)
-            .flatMap(thread -> thread.stack.outsideDataSource().calls().stream().limit(1))
+            .flatMap(thread -> thread.stack.outsideDataSource().frames().stream().limit(1))
             .filter(ClassifiedFrame::isApplication)
             .collect(toSet());
     return all.stream()
         .filter(
             thread ->
                 showsConnection(thread)
-                    || asking.stream().anyMatch(at -> thread.calls.stream().anyMatch(at::isBefore)))
+                    || asking.stream().anyMatch(at -> thread.frames.stream().anyMatch(at::isBefore)))
         .toList();
   }
 
@@ -113,7 +113,7 @@ final class RequestThreads {
     if (waitsForConnection(thread)) {
       Stack asking = stack.outsideDataSource();
       Stack libraries = asking.insideLibraries();
-      boolean asksAnew = libraries.calls().isEmpty() || libraries.has(Role.BEGINS_TRANSACTION);
+      boolean asksAnew = libraries.frames().isEmpty() || libraries.has(Role.BEGINS_TRANSACTION);
       return asking.has(Role.INSIDE_TRANSACTION)
           || (asksAnew && asking.outsideNewTransaction().has(Role.TRANSACTION));
     }
@@ -121,7 +121,7 @@ final class RequestThreads {
   }
 
   private boolean waitsForConnection(DumpedThread thread) {
-    return onStack(thread).activity() == Activity.POOL;
+    return onStack(thread).kind() == Activity.POOL;
   }
 
   /**
@@ -129,7 +129,7 @@ final class RequestThreads {
    * connections.
    */
   private Candidates candidates(ThreadActivity wait) {
-    boolean isDatabase = wait.activity() == Activity.POOL;
+    boolean isDatabase = wait.kind() == Activity.POOL;
     List<DumpedThread> shown = isDatabase ? borrowers() : List.of();
     Set<DumpedThread> others = new LinkedHashSet<>(all);
     shown.forEach(others::remove);
@@ -137,7 +137,7 @@ final class RequestThreads {
     Set<DumpedThread> past = new LinkedHashSet<>();
     all.stream()
         .filter(thread -> onStack(thread).equals(wait))
-        .map(thread -> thread.stack.ownCalls().stream().limit(MAX_CALLERS).toList())
+        .map(thread -> thread.stack.ownFrames().stream().limit(MAX_CALLERS).toList())
         .distinct()
         .limit(MAX_WAITING_LINES)
         .forEach(asking -> past.addAll(pastTheWait(asking, others)));
@@ -156,8 +156,8 @@ final class RequestThreads {
     List<DumpedThread> found = List.of();
     for (int depth = 0; depth < asking.size() && found.isEmpty(); depth++) {
       ClassifiedFrame line = asking.get(depth);
-      Predicate<ClassifiedFrame> isPast = depth < 2 ? call -> call.isAtOrAfter(line) : line::isBefore;
-      found = others.stream().filter(thread -> thread.calls.stream().anyMatch(isPast)).toList();
+      Predicate<ClassifiedFrame> isPast = depth < 2 ? frame -> frame.isAtOrAfter(line) : line::isBefore;
+      found = others.stream().filter(thread -> thread.frames.stream().anyMatch(isPast)).toList();
     }
     return found;
   }
@@ -182,7 +182,7 @@ final class RequestThreads {
   List<DumpedThread> withUnknownOwner() {
     return all.stream()
         .filter(thread -> !thread.isVirtual && thread.monitorType.isEmpty())
-        .filter(thread -> !thread.awaited.isEmpty() && doing(thread).activity() == Activity.LOCK)
+        .filter(thread -> !thread.awaited.isEmpty() && activity(thread).kind() == Activity.LOCK)
         .toList();
   }
 
@@ -204,11 +204,11 @@ final class RequestThreads {
 
   private List<DumpedThread> furtherOn(DumpedThread waiter) {
     ClassifiedFrame locking =
-        waiter.calls.get(
-            Math.min(waiter.stack.insideJdk().calls().size(), waiter.calls.size() - 1));
+        waiter.frames.get(
+            Math.min(waiter.stack.insideJdk().frames().size(), waiter.frames.size() - 1));
     return requests.stream()
         .filter(thread -> !thread.awaited.equals(waiter.awaited))
-        .filter(thread -> thread.calls.stream().anyMatch(call -> call.isAtOrAfter(locking)))
+        .filter(thread -> thread.frames.stream().anyMatch(frame -> frame.isAtOrAfter(locking)))
         .toList();
   }
 
@@ -221,7 +221,7 @@ final class RequestThreads {
             .filter(
                 thread ->
                     thread.stack.has(Role.EVENT_LOOP)
-                        && doing(thread).activity() != Activity.RUNNING)
+                        && activity(thread).kind() != Activity.RUNNING)
             .count();
     Map<SampledThread, Integer> threads = samples(requests);
     List<Pool> pools =
@@ -253,9 +253,9 @@ final class RequestThreads {
     Stack jdk = stack.insideJdk();
     // An idle listener is a task too, which waits for the broker.
     boolean hasTask = stack.has(Role.TASK) && !thread.isListener();
-    return (hasTask || thread.calls.stream().anyMatch(ClassifiedFrame::isApplication))
-        && jdk.calls().size() < thread.calls.size()
-        && !(jdk.has(Role.TAKES_WORK) && doing(thread).activity() == Activity.THREAD)
+    return (hasTask || thread.frames.stream().anyMatch(ClassifiedFrame::isApplication))
+        && jdk.frames().size() < thread.frames.size()
+        && !(jdk.has(Role.TAKES_WORK) && activity(thread).kind() == Activity.THREAD)
         && !stack.has(Role.BACKGROUND)
         && !thread.handlesRequest();
   }
@@ -267,16 +267,16 @@ final class RequestThreads {
   }
 
   private SampledThread sample(DumpedThread thread, int depth) {
-    ThreadActivity doing = doing(thread);
-    DumpedThread blocker = depth < MAX_CHAIN ? blocker(thread, doing) : null;
+    ThreadActivity activity = activity(thread);
+    DumpedThread blocker = depth < MAX_CHAIN ? blocker(thread, activity) : null;
     return new SampledThread(
         thread.stack.folded(),
         thread.stack.outsideLogger().site(),
         libraryMethods(thread),
-        doing.activity(),
-        doing.description(),
-        doing.resource(),
-        doing.peer(),
+        activity.kind(),
+        activity.description(),
+        activity.resource(),
+        activity.peer(),
         blocker == null ? null : sample(blocker, depth + 1));
   }
 
@@ -284,13 +284,13 @@ final class RequestThreads {
    * A monitor is taken by the innermost method, even if that is in a basic class such as Hashtable.
    */
   private List<String> libraryMethods(DumpedThread thread) {
-    List<String> methods = thread.stack.libraryMethods(onStack(thread).activity());
+    List<String> methods = thread.stack.libraryMethods(onStack(thread).kind());
     boolean locksInJdk =
         !thread.monitorType.isEmpty()
             && thread.stack.topIs(Role.BASIC)
             && !thread.stack.topIs(Role.PARK);
     return methods.isEmpty() && locksInJdk
-        ? List.of(thread.stack.insideJdk().calls().getLast().frame().label())
+        ? List.of(thread.stack.insideJdk().frames().getLast().location().label())
         : methods;
   }
 
@@ -299,7 +299,7 @@ final class RequestThreads {
    * carriers are busy, that is assumed unless its state says otherwise. On a socket the state says
    * nothing, because the JDK's pollers need a carrier too.
    */
-  private ThreadActivity doing(DumpedThread thread) {
+  private ThreadActivity activity(DumpedThread thread) {
     return thread.stack.topIs(Role.UNMOUNTED) && isReady(thread)
         ? new ThreadActivity(Activity.CARRIER)
         : onStack(thread);
@@ -314,11 +314,11 @@ final class RequestThreads {
     return thread.state.equals("RUNNABLE") || (isUnknown && areCarriersBusy);
   }
 
-  private @Nullable DumpedThread blocker(DumpedThread thread, ThreadActivity doing) {
-    return switch (doing.activity()) {
+  private @Nullable DumpedThread blocker(DumpedThread thread, ThreadActivity activity) {
+    return switch (activity.kind()) {
       case LOCK -> owners.get(thread.awaited);
       case POOL, PERMIT ->
-          inTurn(users.computeIfAbsent(doing.resource(), any -> candidates(doing)).likeliest());
+          inTurn(users.computeIfAbsent(activity.resource(), any -> candidates(activity)).likeliest());
       case LOGGING -> thread.awaited.isEmpty() ? null : inTurn(logging);
       case CARRIER -> inTurn(mounted);
       default -> null;

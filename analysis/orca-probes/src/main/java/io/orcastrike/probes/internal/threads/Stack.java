@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** A thread's stack, innermost frame first. */
-record Stack(List<ClassifiedFrame> calls) {
+record Stack(List<ClassifiedFrame> frames) {
   private static final int MAX_FOLDED = 64;
 
   boolean has(Role role) {
@@ -20,64 +20,64 @@ record Stack(List<ClassifiedFrame> calls) {
   }
 
   Optional<ClassifiedFrame> first(Role role) {
-    return calls.stream().filter(call -> call.is(role)).findFirst();
+    return frames.stream().filter(frame -> frame.is(role)).findFirst();
   }
 
   boolean topIs(Role role) {
-    return !calls.isEmpty() && calls.getFirst().is(role);
+    return !frames.isEmpty() && frames.getFirst().is(role);
   }
 
   /** Returns the innermost frames, as far as they are the JDK's. */
   Stack insideJdk() {
-    return new Stack(calls.stream().takeWhile(call -> call.is(Role.JDK)).toList());
+    return new Stack(frames.stream().takeWhile(frame -> frame.is(Role.JDK)).toList());
   }
 
   /** Returns the frames that the application has called, up to the server's at most. */
   Stack insideLibraries() {
     return new Stack(
-        calls.stream()
-            .takeWhile(call -> !call.isApplication() && !call.is(Role.DISPATCHER))
+        frames.stream()
+            .takeWhile(frame -> !frame.isApplication() && !frame.is(Role.DISPATCHER))
             .toList());
   }
 
   /** Leaves out a transaction that is just beginning, up to the code that asked for it. */
   Stack outsideNewTransaction() {
     return new Stack(
-        outside(call -> call.is(Role.BEGINS_TRANSACTION)).calls.stream()
+        outside(frame -> frame.is(Role.BEGINS_TRANSACTION)).frames.stream()
             .dropWhile(
-                call -> !call.isApplication() && (call.is(Role.JDK) || call.is(Role.LIBRARY)))
+                frame -> !frame.isApplication() && (frame.is(Role.JDK) || frame.is(Role.LIBRARY)))
             .toList());
   }
 
   /** Leaves out how it gets a connection, which may be through a data source of the application. */
   Stack outsideDataSource() {
-    return outside(call -> call.frame().method().equals("getConnection"));
+    return outside(frame -> frame.location().method().equals("getConnection"));
   }
 
   /** Leaves out what a logger has called, which may be an appender of the application. */
   Stack outsideLogger() {
-    return outside(call -> call.is(Role.LOGGER));
+    return outside(frame -> frame.is(Role.LOGGER));
   }
 
   private Stack outside(Predicate<ClassifiedFrame> outermost) {
-    return new Stack(calls.reversed().stream().takeWhile(outermost.negate()).toList().reversed());
+    return new Stack(frames.reversed().stream().takeWhile(outermost.negate()).toList().reversed());
   }
 
   /** Returns the application's frames, without filters and aspects that only pass a request on. */
-  List<ClassifiedFrame> ownCalls() {
+  List<ClassifiedFrame> ownFrames() {
     List<ClassifiedFrame> own = new ArrayList<>();
     int insideAspect = -1;
-    for (int at = 0; at < calls.size(); at++) {
-      ClassifiedFrame call = calls.get(at);
-      if (call.isApplication()) {
-        if (at == 0 || !calls.get(at - 1).is(Role.PROCEED)) {
-          own.add(call);
+    for (int at = 0; at < frames.size(); at++) {
+      ClassifiedFrame frame = frames.get(at);
+      if (frame.isApplication()) {
+        if (at == 0 || !frames.get(at - 1).is(Role.PROCEED)) {
+          own.add(frame);
         }
-      } else if (call.is(Role.CHAIN) || (call.is(Role.DISPATCHER) && !own.isEmpty())) {
+      } else if (frame.is(Role.CHAIN) || (frame.is(Role.DISPATCHER) && !own.isEmpty())) {
         break;
-      } else if (call.is(Role.JOIN_POINT)) {
+      } else if (frame.is(Role.JOIN_POINT)) {
         insideAspect = own.size();
-      } else if (call.is(Role.ADVICE) && insideAspect >= 0) {
+      } else if (frame.is(Role.ADVICE) && insideAspect >= 0) {
         own.subList(insideAspect, own.size()).clear();
         insideAspect = -1;
       }
@@ -87,12 +87,12 @@ record Stack(List<ClassifiedFrame> calls) {
 
   /** Returns the application's innermost method without line and caller, or else the library. */
   Site method() {
-    return ownCalls().stream()
+    return ownFrames().stream()
         .findFirst()
         .map(
-            call -> {
-              Frame frame = new Frame(call.frame().type(), call.frame().method(), 0, true);
-              return new Site(call.name(), frame.label());
+            frame -> {
+              Frame method = new Frame(frame.location().type(), frame.location().method(), 0, true);
+              return new Site(frame.name(), method.label());
             })
         .orElseGet(this::library);
   }
@@ -102,17 +102,17 @@ record Stack(List<ClassifiedFrame> calls) {
    * library.
    */
   Site site() {
-    List<ClassifiedFrame> own = ownCalls();
+    List<ClassifiedFrame> own = ownFrames();
     if (own.isEmpty()) {
       return filter().or(this::calledByLibrary).orElseGet(this::library);
     }
-    return Site.of(withoutMiddle(own.reversed().stream().map(ClassifiedFrame::frame).toList()));
+    return Site.of(withoutMiddle(own.reversed().stream().map(ClassifiedFrame::location).toList()));
   }
 
   /** Returns the innermost method of the filter that the innermost chain called. */
   private Optional<Site> filter() {
-    return calls.stream().takeWhile(call -> !call.is(Role.CHAIN)).toList().reversed().stream()
-        .takeWhile(call -> call.is(Role.FILTER))
+    return frames.stream().takeWhile(frame -> !frame.is(Role.CHAIN)).toList().reversed().stream()
+        .takeWhile(frame -> frame.is(Role.FILTER))
         .reduce((outer, inner) -> inner)
         .filter(any -> has(Role.CHAIN))
         .map(ClassifiedFrame::asSite);
@@ -124,11 +124,11 @@ record Stack(List<ClassifiedFrame> calls) {
    */
   private Optional<Site> calledByLibrary() {
     List<ClassifiedFrame> handling =
-        calls.stream()
-            .takeWhile(call -> !call.is(Role.CHAIN))
-            .filter(call -> !call.is(Role.JDK))
+        frames.stream()
+            .takeWhile(frame -> !frame.is(Role.CHAIN))
+            .filter(frame -> !frame.is(Role.JDK))
             .toList();
-    List<ClassifiedFrame> server = handling.stream().takeWhile(call -> call.is(Role.SERVER)).toList();
+    List<ClassifiedFrame> server = handling.stream().takeWhile(frame -> frame.is(Role.SERVER)).toList();
     return has(Role.CHAIN)
             && server.size() < handling.size()
             && new Stack(server).has(Role.DISPATCHER)
@@ -139,11 +139,11 @@ record Stack(List<ClassifiedFrame> calls) {
   /** Returns the library that the server called, such as a template engine, or else the server. */
   private Site library() {
     List<ClassifiedFrame> others =
-        calls.stream().filter(call -> !call.is(Role.JDK) && !call.isApplication()).toList();
-    List<ClassifiedFrame> called = others.stream().takeWhile(call -> !call.is(Role.DISPATCHER)).toList();
+        frames.stream().filter(frame -> !frame.is(Role.JDK) && !frame.isApplication()).toList();
+    List<ClassifiedFrame> called = others.stream().takeWhile(frame -> !frame.is(Role.DISPATCHER)).toList();
     String name =
         called.reversed().stream()
-            .filter(call -> !call.is(Role.SERVER))
+            .filter(frame -> !frame.is(Role.SERVER))
             .findFirst()
             .or(() -> others.stream().findFirst())
             .map(ClassifiedFrame::library)
@@ -156,18 +156,18 @@ record Stack(List<ClassifiedFrame> calls) {
    * carry out a wait are left out, so that the last one is the method that decided to wait.
    */
   List<String> libraryMethods(Activity activity) {
-    List<ClassifiedFrame> inside = insideLibraries().calls;
+    List<ClassifiedFrame> inside = insideLibraries().frames;
     boolean isInClient =
         (activity == Activity.HTTP || activity == Activity.SOCKET)
-            && inside.stream().anyMatch(call -> call.peer().isPresent());
+            && inside.stream().anyMatch(frame -> frame.peer().isPresent());
     return inside.stream()
-        .filter(call -> !call.is(Role.BASIC))
-        .filter(call -> activity != Activity.RUNNING || !call.is(Role.PROXY))
-        .dropWhile(call -> call.is(Role.SLEEP) || (isInClient && call.isPlumbing()))
+        .filter(frame -> !frame.is(Role.BASIC))
+        .filter(frame -> activity != Activity.RUNNING || !frame.is(Role.PROXY))
+        .dropWhile(frame -> frame.is(Role.SLEEP) || (isInClient && frame.isPlumbing()))
         .toList()
         .reversed()
         .stream()
-        .map(call -> call.frame().label())
+        .map(frame -> frame.location().label())
         .distinct()
         .toList();
   }
@@ -178,39 +178,39 @@ record Stack(List<ClassifiedFrame> calls) {
    */
   List<Frame> folded() {
     List<ClassifiedFrame> inside =
-        insideLibraries().calls.stream().filter(call -> !call.is(Role.BASIC)).toList();
+        insideLibraries().frames.stream().filter(frame -> !frame.is(Role.BASIC)).toList();
     Set<Frame> innermost =
         inside.stream()
-            .takeWhile(call -> call.library().equals(inside.getFirst().library()))
-            .map(ClassifiedFrame::frame)
+            .takeWhile(frame -> frame.library().equals(inside.getFirst().library()))
+            .map(ClassifiedFrame::location)
             .collect(Collectors.toCollection(HashSet::new));
-    List<Frame> frames = new ArrayList<>();
+    List<Frame> kept = new ArrayList<>();
     Set<String> entered = new HashSet<>();
-    int depth = insideLibraries().calls.size();
+    int depth = insideLibraries().frames.size();
     String site = site().method();
-    for (int at = calls.size() - 1; at >= 0; at--) {
-      ClassifiedFrame call = calls.get(at);
-      if (call.isApplication()) {
+    for (int at = frames.size() - 1; at >= 0; at--) {
+      ClassifiedFrame frame = frames.get(at);
+      if (frame.isApplication()) {
         entered.clear();
       }
-      boolean isInnermost = at < depth && innermost.remove(call.frame());
+      boolean isInnermost = at < depth && innermost.remove(frame.location());
       boolean isNew =
-          call.isApplication()
-              || entered.add(call.library())
+          frame.isApplication()
+              || entered.add(frame.library())
               || isInnermost
-              || call.name().equals(site);
-      if (isNew && (frames.isEmpty() || !frames.getLast().equals(call.frame()))) {
-        frames.add(call.frame());
+              || frame.name().equals(site);
+      if (isNew && (kept.isEmpty() || !kept.getLast().equals(frame.location()))) {
+        kept.add(frame.location());
       }
     }
-    return withoutMiddle(frames);
+    return withoutMiddle(kept);
   }
 
   private static List<Frame> withoutMiddle(List<Frame> all) {
-    List<Frame> frames = new ArrayList<>(all);
-    if (frames.size() > MAX_FOLDED) {
-      frames.subList(MAX_FOLDED / 2, frames.size() - MAX_FOLDED / 2).clear();
+    List<Frame> kept = new ArrayList<>(all);
+    if (kept.size() > MAX_FOLDED) {
+      kept.subList(MAX_FOLDED / 2, kept.size() - MAX_FOLDED / 2).clear();
     }
-    return List.copyOf(frames);
+    return List.copyOf(kept);
   }
 }

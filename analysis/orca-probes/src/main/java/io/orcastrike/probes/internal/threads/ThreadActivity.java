@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a thread is doing, as far as its own stack tells. */
-record ThreadActivity(Activity activity, String description, String resource, Optional<Peer> peer) {
-  ThreadActivity(Activity activity, String description, String resource) {
-    this(activity, description, resource, Optional.empty());
+record ThreadActivity(Activity kind, String description, String resource, Optional<Peer> peer) {
+  ThreadActivity(Activity kind, String description, String resource) {
+    this(kind, description, resource, Optional.empty());
   }
 
-  ThreadActivity(Activity activity) {
-    this(activity, activity.description(), "");
+  ThreadActivity(Activity kind) {
+    this(kind, kind.description(), "");
   }
 
   /**
@@ -26,17 +26,17 @@ record ThreadActivity(Activity activity, String description, String resource, Op
     if (thread.isDeadlocked) {
       return new ThreadActivity(Activity.DEADLOCK);
     }
-    ThreadActivity doing = innermost(thread, hikariPool);
+    ThreadActivity activity = innermost(thread, hikariPool);
     if (!thread.stack.has(Role.LOGGER)) {
-      return doing;
+      return activity;
     }
-    if (doing.activity != Activity.RUNNING && thread.stack.has(Role.LOG_QUEUE)) {
+    if (activity.kind != Activity.RUNNING && thread.stack.has(Role.LOG_QUEUE)) {
       return new ThreadActivity(
           Activity.LOGGING,
           "waiting for room in " + SampledThread.LOG_QUEUE,
           SampledThread.LOG_QUEUE);
     }
-    String detail = doing.activity == Activity.RUNNING ? "" : ", " + doing.description;
+    String detail = activity.kind == Activity.RUNNING ? "" : ", " + activity.description;
     return new ThreadActivity(Activity.LOGGING, "logging" + detail, "the log");
   }
 
@@ -65,13 +65,13 @@ record ThreadActivity(Activity activity, String description, String resource, Op
     Stack jdk = stack.insideJdk();
     Optional<ClassifiedFrame> lock = jdk.first(Role.LOCK);
     // The application's innermost frame may be a pool of its own.
-    int inside = Math.min(stack.calls().size(), stack.insideLibraries().calls().size() + 1);
-    Optional<ClassifiedFrame> pool = new Stack(stack.calls().subList(0, inside)).first(Role.POOL);
+    int inside = Math.min(stack.frames().size(), stack.insideLibraries().frames().size() + 1);
+    Optional<ClassifiedFrame> pool = new Stack(stack.frames().subList(0, inside)).first(Role.POOL);
     if (jdk.has(Role.SLEEP) && pool.isEmpty()) { // some pools wait by polling
       return new ThreadActivity(Activity.SLEEP);
     }
     if (lock.isPresent() && !jdk.has(Role.SIGNAL)) {
-      return lock(ClassifiedFrame.simpleName(Site.topLevelType(lock.get().frame())));
+      return lock(ClassifiedFrame.simpleName(Site.topLevelType(lock.get().location())));
     }
     if (jdk.has(Role.SOCKET)) {
       return ofPeer(stack).orElse(new ThreadActivity(Activity.SOCKET));
@@ -94,7 +94,7 @@ record ThreadActivity(Activity activity, String description, String resource, Op
   private static ThreadActivity pool(Stack stack, ClassifiedFrame pool, String hikariPool) {
     boolean isDatabase = stack.insideLibraries().has(Role.DATA_SOURCE);
     String name =
-        Stream.of(ClassifiedFrame.simpleName(pool.frame().type()).split("\\$"))
+        Stream.of(ClassifiedFrame.simpleName(pool.location().type()).split("\\$"))
             .filter(part -> part.contains("Pool"))
             .findFirst()
             .map(type -> type.equals(RequestThreads.HIKARI) ? hikariPool : type)
@@ -105,14 +105,14 @@ record ThreadActivity(Activity activity, String description, String resource, Op
         isDatabase ? Activity.POOL : Activity.PERMIT,
         "waiting for %s from %s"
             .formatted(
-                isDatabase || pool.frame().label().contains("Conn") ? connection : "an object",
+                isDatabase || pool.location().label().contains("Conn") ? connection : "an object",
                 name),
         name);
   }
 
   private static Optional<ThreadActivity> ofPeer(Stack stack) {
-    return stack.insideLibraries().calls().stream()
-        .flatMap(call -> call.peer().stream())
+    return stack.insideLibraries().frames().stream()
+        .flatMap(frame -> frame.peer().stream())
         .findFirst()
         .map(
             peer ->

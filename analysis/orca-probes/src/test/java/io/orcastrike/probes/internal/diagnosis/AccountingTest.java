@@ -36,7 +36,7 @@ class AccountingTest {
     return second -> second < 15 ? 0 : value;
   }
 
-  /** Returns a number of threads that varies around a mean, so that it is no limit. */
+  /** Returns a number of threads that varies around a mean, so that it is no bottleneck. */
   private static IntFunction<Map<SampledThread, Integer>> about(int mean, SampledThread thread) {
     return second -> second < 15 ? Map.of() : Map.of(thread, mean + mean / 2 * (second % 3 - 1));
   }
@@ -127,7 +127,7 @@ class AccountingTest {
   }
 
   @Test
-  void joinsALimitAndItsQueue() {
+  void joinsABottleneckAndItsQueue() {
     target
         .threads(second -> Map.of(RESERVE, 1))
         .series(QUEUE, "waiting for a worker", inSlowSeconds(190));
@@ -196,7 +196,7 @@ class AccountingTest {
   }
 
   @Test
-  void takesSteadyThreadsForNoLimitIfTheServerHadManyMore() {
+  void takesSteadyThreadsForNoBottleneckIfTheServerHadManyMore() {
     var usage =
         new TargetMetric("metrics", "", TargetMetric.Kind.SHARE, "")
             .withCause(Finding.Kind.THREAD_POOL);
@@ -207,7 +207,7 @@ class AccountingTest {
   }
 
   @Test
-  void takesNoSingleLibraryThreadForALimit() {
+  void takesNoSingleLibraryThreadForABottleneck() {
     var tidying =
         new SampledThread(
             List.of(), new Site("okhttp3", "okhttp3"), Activity.HTTP, "waiting", "", null);

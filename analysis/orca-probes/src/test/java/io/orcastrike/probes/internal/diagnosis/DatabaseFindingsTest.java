@@ -77,7 +77,7 @@ class DatabaseFindingsTest {
 
   @Test
   void continuesFindingThatEndsAtTheDatabase() {
-    List<Finding> findings = join(Map.of(SCAN, 8), suspect(Kind.NETWORK_IO, "PostgreSQL"));
+    List<Finding> findings = join(Map.of(SCAN, 8), candidate(Kind.NETWORK_IO, "PostgreSQL"));
 
     assertThat(findings).extracting(Finding::kind).containsExactly(Kind.STATEMENT);
     assertThat(findings.getFirst().method()).contains("Pets.find");
@@ -88,20 +88,20 @@ class DatabaseFindingsTest {
 
   @Test
   void explainsPoolOnlyIfItsConnectionsWereBusy() {
-    CandidateFinding pool = suspect(Kind.CONNECTION_POOL, "main");
+    CandidateFinding pool = candidate(Kind.CONNECTION_POOL, "main");
 
     assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(Diagnosis.finding(pool));
     assertThat(join(Map.of(WAITER, 9, HOLDER, 1), pool))
         .extracting(Finding::kind)
         .containsExactly(Kind.DATABASE_LOCK);
-    assertThat(join(Map.of(SCAN, 10), suspect(Kind.CONNECTION_LEAK, "main")))
+    assertThat(join(Map.of(SCAN, 10), candidate(Kind.CONNECTION_LEAK, "main")))
         .extracting(Finding::kind)
         .containsExactly(Kind.STATEMENT);
   }
 
   @Test
   void keepsBlameOnPoolWhoseConnectionsRunStatement() {
-    assertThat(join(Map.of(SCAN, 10), suspect(Kind.CONNECTION_POOL, "main")))
+    assertThat(join(Map.of(SCAN, 10), candidate(Kind.CONNECTION_POOL, "main")))
         .singleElement()
         .returns(Kind.CONNECTION_POOL, Finding::kind)
         .returns(Optional.of("main"), Finding::resource)
@@ -113,7 +113,7 @@ class DatabaseFindingsTest {
   @Test
   void namesStatementThatTakesMostOfTheDatabasesTimeOnFewConnections() {
     Map<Session, Integer> sessions = Map.of(SCAN, 2, HOLDER, 8);
-    CandidateFinding heldElsewhere = suspect(Kind.CONNECTION_POOL, "main");
+    CandidateFinding heldElsewhere = candidate(Kind.CONNECTION_POOL, "main");
 
     assertThat(join(sessions, barePool()))
         .singleElement()
@@ -127,12 +127,12 @@ class DatabaseFindingsTest {
   void putsLockBeforeThePoolThatItEmptied() {
     Map<Session, Integer> sessions = Map.of(WAITER, 4, HOLDER, 1, IDLE, 5);
 
-    assertThat(join(sessions, barePool(), suspect(Kind.NETWORK_IO, "PostgreSQL")))
+    assertThat(join(sessions, barePool(), candidate(Kind.NETWORK_IO, "PostgreSQL")))
         .extracting(Finding::kind, Finding::method)
         .containsExactly(
             tuple(Kind.DATABASE_LOCK, Optional.of("Pets.find")),
             tuple(Kind.CONNECTION_POOL, Optional.empty()));
-    assertThat(join(sessions, suspect(Kind.CONNECTION_POOL, "main")))
+    assertThat(join(sessions, candidate(Kind.CONNECTION_POOL, "main")))
         .extracting(Finding::kind)
         .containsExactly(Kind.DATABASE_LOCK);
   }
@@ -169,7 +169,7 @@ class DatabaseFindingsTest {
 
   @Test
   void saysHowOftenAStatementInALoopRan() {
-    CandidateFinding waiting = suspect(Kind.NETWORK_IO, "PostgreSQL");
+    CandidateFinding waiting = candidate(Kind.NETWORK_IO, "PostgreSQL");
 
     assertThat(join(Map.of(IDLE, 1), new Usage(30_000, 0, 0, 100), waiting).getFirst().text())
         .startsWith("the database ran \"select a from t\" about 300 times for each iteration");
@@ -193,7 +193,7 @@ class DatabaseFindingsTest {
       long calls, long rows, long blocks, Kind kind, String text) {
     Usage usage = new Usage(calls, rows, blocks, 9_000);
 
-    assertThat(join(Map.of(SCAN, 9), usage, suspect(Kind.CONNECTION_POOL, "main")))
+    assertThat(join(Map.of(SCAN, 9), usage, candidate(Kind.CONNECTION_POOL, "main")))
         .singleElement()
         .returns(kind, Finding::kind)
         .extracting(Finding::text)
@@ -211,7 +211,7 @@ class DatabaseFindingsTest {
             3,
             new Session(State.RUNNING, "select d", null),
             3);
-    CandidateFinding pool = suspect(Kind.CONNECTION_POOL, "main");
+    CandidateFinding pool = candidate(Kind.CONNECTION_POOL, "main");
     Usage loop = new Usage(2_500, 2_500, 0, 10);
 
     assertThat(join(sessions, loop, pool))
@@ -223,7 +223,7 @@ class DatabaseFindingsTest {
   @Test
   void blamesLoopRatherThanItsCommits() {
     Map<Session, Integer> sessions = Map.of(new Session(State.RUNNING, "COMMIT …", null), 9);
-    CandidateFinding pool = suspect(Kind.CONNECTION_POOL, "main");
+    CandidateFinding pool = candidate(Kind.CONNECTION_POOL, "main");
 
     assertThat(join(sessions, new Usage(2_500, 2_500, 0, 10), pool).getFirst().resource())
         .contains(SCAN.statement());
@@ -233,7 +233,7 @@ class DatabaseFindingsTest {
   void keepsBlameOnPoolIfStatementThatReadsMuchTakesLittleOfItsTime() {
     Usage usage = new Usage(100, 100, 400_000, 3_000);
 
-    assertThat(join(Map.of(SCAN, 3, IDLE, 7), usage, suspect(Kind.CONNECTION_POOL, "main")))
+    assertThat(join(Map.of(SCAN, 3, IDLE, 7), usage, candidate(Kind.CONNECTION_POOL, "main")))
         .singleElement()
         .returns(Kind.CONNECTION_POOL, Finding::kind);
   }
@@ -242,9 +242,9 @@ class DatabaseFindingsTest {
   void doesNotAssumeThatAnAggregateLacksAnIndex() {
     Link sum =
         new Link.Statement("select sum(a) from t", Link.Flaw.READS_TOO_MUCH, 1, 1, 90, 1, 4_000);
-    CandidateFinding suspect = barePool().leadingTo(sum, new CandidateFinding.Blame(Kind.STATEMENT, ""));
+    CandidateFinding candidate = barePool().leadingTo(sum, new CandidateFinding.Blame(Kind.STATEMENT, ""));
 
-    assertThat(Diagnosis.finding(suspect).remedy().orElseThrow()).contains("cache the result");
+    assertThat(Diagnosis.finding(candidate).remedy().orElseThrow()).contains("cache the result");
   }
 
   @Test
@@ -325,7 +325,7 @@ class DatabaseFindingsTest {
   }
 
   private static CandidateFinding barePool() {
-    return suspect(new CandidateFinding.Blame(Kind.CONNECTION_POOL, "main"));
+    return candidate(new CandidateFinding.Blame(Kind.CONNECTION_POOL, "main"));
   }
 
   private static TargetModel spike() {
@@ -357,12 +357,12 @@ class DatabaseFindingsTest {
         .addTo(List.of(others)).stream().map(Diagnosis::finding).toList();
   }
 
-  private static CandidateFinding suspect(Kind kind, String resource) {
-    return suspect(
+  private static CandidateFinding candidate(Kind kind, String resource) {
+    return candidate(
         new CandidateFinding.Blame(kind, resource, Optional.of(new Site("Pets.find", "Pets.find")), ""));
   }
 
-  private static CandidateFinding suspect(CandidateFinding.Blame blame) {
+  private static CandidateFinding candidate(CandidateFinding.Blame blame) {
     TargetMetric metric = new TargetMetric("jvm", "waits", TargetMetric.Kind.WAITING, "waiting");
     Threads threads = new Threads();
     blame

@@ -379,10 +379,10 @@ class WaitChainsTest {
   }
 
   private static String remedyForCallsTo(Optional<Peer> peer) {
-    String doing = peer.map(Peer::description).orElse(SOCKET.description());
+    String description = peer.map(Peer::description).orElse(SOCKET.description());
     var holder =
         new SampledThread(
-            RESERVE.frames(), RESERVE.site(), List.of(), SOCKET, doing, "", peer, null);
+            RESERVE.frames(), RESERVE.site(), List.of(), SOCKET, description, "", peer, null);
     return first(Map.of(thread("Orders.list", POOL, holder), 200, holder, 10))
         .remedy()
         .orElseThrow();
