@@ -38,9 +38,12 @@ final class RequestLines {
 
   private final SlowSeconds seconds;
   private final WaitChains waitChains;
-  private final List<ThreadDump> slowDumps = new ArrayList<>();
+  private final List<Jvm> jvms;
   private final Map<String, Threads> bySource = new LinkedHashMap<>();
   private final Threads slow = new Threads();
+
+  /** For how many delayed requests one thread in the dumps stands. */
+  private final double weight;
 
   /** The threads of the JVMs with a bottleneck. Their number could not rise, so all count. */
   private final Threads atBottleneck = new Threads();
@@ -57,7 +60,7 @@ final class RequestLines {
   private final double whole;
 
   /** The other threads, the largest increase first. */
-  private final List<Group> groups = new ArrayList<>();
+  private final List<Group> groups;
 
   /**
    * What holds up threads.
@@ -69,67 +72,75 @@ final class RequestLines {
 
   private record Group(String holdup, Threads threads, double increase) {}
 
+  /** The dumps of a JVM in the slow seconds, and in the fast ones. */
+  private record Jvm(DumpHistory history, List<ThreadDump> slow, List<ThreadDump> fast) {
+    Jvm(DumpHistory history, SlowSeconds seconds) {
+      this(history, history.of(slowSeconds(history, seconds)), history.of(seconds.isFast()));
+    }
+  }
+
   RequestLines(List<DumpHistory> histories, SlowSeconds seconds, Queues queues) {
     this.seconds = seconds;
-    this.waitChains = new WaitChains(queues);
-    Map<DumpHistory, List<ThreadDump>> jvms = new LinkedHashMap<>();
-    histories.stream()
-        .filter(DumpHistory::sawLoad)
-        .forEach(one -> jvms.put(one, one.of(slowSeconds(one, seconds))));
-    jvms.values().forEach(slowDumps::addAll);
-    jvms.values().forEach(slow::add);
-    Predicate<SampledThread> selected = mayServeFailedRequests();
-    double weight =
+    waitChains = new WaitChains(queues);
+    jvms = histories.stream().filter(DumpHistory::sawLoad).map(it -> new Jvm(it, seconds)).toList();
+    for (Jvm jvm : jvms) {
+      slow.add(jvm.slow);
+      waitChains.add(jvm.history, jvm.slow, jvm.fast);
+    }
+    weight =
         seconds.requestsPerThread(
-            histories.stream()
-                .flatMapToInt(one -> one.seconds().filter(slowSeconds(one, seconds))));
-    boolean mostHaveNoThread =
-        weight * slow.only(selected).count() <= HALF * seconds.waitingInFailed();
+            histories.stream().flatMapToInt(it -> it.seconds().filter(slowSeconds(it, seconds))));
 
+    Predicate<SampledThread> selected = mayServeFailedRequests();
     Threads free = new Threads();
     Threads fast = new Threads();
-    jvms.forEach(
-        (history, dumps) -> {
-          Threads threads = Threads.of(dumps).only(selected);
-          List<ThreadDump> calm = history.of(seconds.isFast());
-          bySource.put(history.source(), threads);
-          waitChains.add(history, dumps, calm);
-          Optional<Bottleneck> own =
-              Bottleneck.of(dumps, calm, selected, mostHaveNoThread)
-                  .filter(
-                      it ->
-                          it.kind() != Kind.THREAD_POOL
-                              || jvms.size() > 1
-                              || !queues.hasSpareThreads());
-          bottleneck = bottleneck.or(() -> own);
-          if (own.isPresent()) {
-            atBottleneck.add(threads);
-          } else {
-            Threads idle = Threads.of(history.beforeLoad());
-            // The fast seconds, if they have dumps, already show who waits there anyway.
-            free.add(calm.isEmpty() ? threads.withoutIdle(idle) : threads);
-            fast.add(calm);
-          }
-        });
+    for (Jvm jvm : jvms) {
+      Threads threads = Threads.of(jvm.slow).only(selected);
+      bySource.put(jvm.history.source(), threads);
+      Optional<Bottleneck> own = bottleneckOf(jvm, selected, queues);
+      if (own.isPresent()) {
+        bottleneck = bottleneck.isPresent() ? bottleneck : own;
+        atBottleneck.add(threads);
+      } else {
+        Threads idle = Threads.of(jvm.history.beforeLoad());
+        // The fast seconds, if they have dumps, already show who waits there anyway.
+        free.add(jvm.fast.isEmpty() ? threads.withoutIdle(idle) : threads);
+        fast.add(jvm.fast);
+      }
+    }
+
     totalIncrease = weight * (free.count() - fast.only(selected).count());
-    Function<SampledThread, Holdup> holdups =
-        widened(holdups(), free, fast, Math.max(seconds.delayed(), totalIncrease) / weight);
-    Map<Holdup, Threads> before = fast.by(holdups);
-    double ownShare = shareOutsideHandlers(free, weight);
-    free.by(holdups)
-        .forEach(
-            (holdup, now) ->
-                groups.add(
-                    new Group(
-                        holdup.name,
-                        now,
-                        weight
-                            * (now.site().path().isEmpty() ? ownShare : 1)
-                            * (now.count() - before.getOrDefault(holdup, new Threads()).count()))));
+    groups = byHoldup(free, fast);
     double gained = groups.stream().mapToDouble(group -> Math.max(0, group.increase)).sum();
     whole = Math.max(seconds.delayed(), gained / Math.max(1, jvms.size()));
     groups.removeIf(group -> group.increase <= 0 || mayBeChance(group));
     groups.sort(Comparator.comparingDouble(group -> -group.increase));
+  }
+
+  /** Returns why requests could not get a thread in a JVM, unless the metrics contradict it. */
+  private Optional<Bottleneck> bottleneckOf(
+      Jvm jvm, Predicate<SampledThread> selected, Queues queues) {
+    boolean mostHaveNoThread =
+        weight * slow.only(selected).count() <= HALF * seconds.waitingInFailed();
+    boolean hasSpareThreads = jvms.size() == 1 && queues.hasSpareThreads();
+    return Bottleneck.of(jvm.slow, jvm.fast, selected, mostHaveNoThread)
+        .filter(it -> it.kind() != Kind.THREAD_POOL || !hasSpareThreads);
+  }
+
+  /** Groups threads by what holds them up, and compares each group with the fast seconds. */
+  private List<Group> byHoldup(Threads threads, Threads fast) {
+    Function<SampledThread, Holdup> holdups =
+        widened(holdups(), threads, fast, Math.max(seconds.delayed(), totalIncrease) / weight);
+    Map<Holdup, Threads> before = fast.by(holdups);
+    double outsideShare = shareOutsideHandlers(threads);
+    List<Group> all = new ArrayList<>();
+    for (Map.Entry<Holdup, Threads> each : threads.by(holdups).entrySet()) {
+      Threads now = each.getValue();
+      double share = now.site().path().isEmpty() ? outsideShare : 1;
+      double more = now.count() - before.getOrDefault(each.getKey(), new Threads()).count();
+      all.add(new Group(each.getKey().name, now, weight * share * more));
+    }
+    return all;
   }
 
   /**
@@ -162,7 +173,7 @@ final class RequestLines {
    * Threads outside any handler, as in a template, serve all steps. Returns the share of them that
    * the failing requests need beyond their handlers, but at least their share of all requests.
    */
-  private double shareOutsideHandlers(Threads threads, double weight) {
+  private double shareOutsideHandlers(Threads threads) {
     double outside = threads.only(thread -> thread.site().path().isEmpty()).count();
     if (outside == 0 || seconds.waitingInOthers() == 0) {
       return 1;
@@ -174,6 +185,7 @@ final class RequestLines {
   private boolean mayBeChance(Group group) {
     boolean isOverloaded =
         group.threads.activity() == Activity.RUNNING && group.increase >= OVERLOAD;
+    List<ThreadDump> slowDumps = jvms.stream().flatMap(jvm -> jvm.slow.stream()).toList();
     int needed = isOverloaded && slowDumps.size() < MIN_SAMPLES ? 1 : MIN_SAMPLES;
     return slowDumps.stream().filter(group.threads::appearIn).count() < needed;
   }
