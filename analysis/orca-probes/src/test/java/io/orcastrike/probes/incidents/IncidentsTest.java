@@ -80,7 +80,7 @@ class IncidentsTest {
         report.verdict()
             + "\n"
             + section("Cause", cause(name).lines())
-            + section("Next", next(name).lines().filter(any -> report.verdict() == Verdict.FAILED))
+            + section("Next", report.verdict() == Verdict.FAILED ? next(name).lines() : Stream.empty())
             + section(
                 "Findings",
                 report.findings().stream()

@@ -68,13 +68,11 @@ final class Accounting {
     if (lines.wereWatched()) {
       rows.add(new RequestLocation("at a line of code", atLines));
     }
-    rows.add(
-        new RequestLocation(
-            queue.filter(any -> queued > 0).map(Queues.Queue::description).orElse("in a queue"),
-            queued));
-    calls
-        .filter(any -> calling > 0)
-        .ifPresent(it -> rows.add(new RequestLocation(it.description(), calling)));
+    String inQueue = queued > 0 ? queue.orElseThrow().description() : "in a queue";
+    rows.add(new RequestLocation(inQueue, queued));
+    if (calling > 0) {
+      calls.ifPresent(it -> rows.add(new RequestLocation(it.description(), calling)));
+    }
     rows.add(new RequestLocation("not seen", unseen));
     return rows;
   }
@@ -130,7 +128,7 @@ final class Accounting {
   /** Returns the calls to another service, with any notable queue. */
   Optional<CandidateFinding> slowCalls() {
     Optional<Link> before =
-        queue.filter(any -> queued >= NOTABLE * delayed).map(Queues.Queue::link);
+        queued >= NOTABLE * delayed ? queue.map(Queues.Queue::link) : Optional.empty();
     return calls
         .map(it -> queues.candidate(it, calling / delayed))
         .map(it -> before.map(it::delaying).orElse(it));

@@ -9,7 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Chooses the remedy by the end of a chain, where that says more than the finding's kind. */
+/**
+ * Chooses the remedy by the end of a chain, where that says more than the finding's kind. It is
+ * stored with the finding, because the chain is not. {@code Remedies} in orca-core has the advice
+ * for each kind, which applies to all other findings.
+ */
 final class Advice {
   private static final Set<Activity> CALLS = Set.of(Activity.HTTP, Activity.SOCKET);
 

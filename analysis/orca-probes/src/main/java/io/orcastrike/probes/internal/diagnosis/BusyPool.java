@@ -77,8 +77,9 @@ record BusyPool(String source, String pool, long limit, Threads threads) {
     if (limit > 0 && requests >= (1 + NOTABLE) * limit) {
       return Optional.of(this);
     }
-    return Optional.of(new BusyPool(source, pool, 0, threads))
-        .filter(any -> threads.count() >= HALF * requests);
+    return threads.count() >= HALF * requests
+        ? Optional.of(new BusyPool(source, pool, 0, threads))
+        : Optional.empty();
   }
 
   /** Tells whether the pool's threads run a lambda of the given method. */

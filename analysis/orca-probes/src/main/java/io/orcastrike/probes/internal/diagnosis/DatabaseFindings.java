@@ -148,11 +148,9 @@ final class DatabaseFindings {
   private Optional<Link> end(CandidateFinding start) {
     Optional<Threads> threads = start.lastThreads();
     if (threads.isEmpty()) {
-      return busiest
-          .filter(SessionWork::isNotable)
-          .map(SessionWork::end)
-          .or(() -> wasteful)
-          .filter(any -> start.blame().kind() == Kind.CONNECTION_POOL);
+      return start.blame().kind() == Kind.CONNECTION_POOL
+          ? busiest.filter(SessionWork::isNotable).map(SessionWork::end).or(() -> wasteful)
+          : Optional.empty();
     }
     if (!isUsedBy(threads.get())) {
       // The rows may be what the threads compute with.
@@ -428,11 +426,9 @@ final class DatabaseFindings {
     Link.Sessions sessions =
         new Link.Sessions(new Session(group.state(), statement, blocker), count);
     Link end =
-        flaws(database)
-            .of(statement)
-            .filter(any -> group.state() == State.RUNNING)
-            .map(Link.class::cast)
-            .orElse(sessions);
+        group.state() == State.RUNNING
+            ? flaws(database).of(statement).map(Link.class::cast).orElse(sessions)
+            : sessions;
     return Optional.of(
         new SessionWork(
             database.source(),

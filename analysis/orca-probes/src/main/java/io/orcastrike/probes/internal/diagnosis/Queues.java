@@ -220,6 +220,6 @@ final class Queues {
         .map(Evidence::metric)
         .filter(each -> each.resource().equals(waiting.resource()))
         .findFirst()
-        .or(() -> awaited.stream().filter(any -> isOnlyPool).findFirst());
+        .or(() -> isOnlyPool ? awaited.stream().findFirst() : Optional.empty());
   }
 }

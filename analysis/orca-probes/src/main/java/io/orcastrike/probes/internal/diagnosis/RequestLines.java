@@ -347,10 +347,9 @@ final class RequestLines {
     List<Link> links = CandidateFinding.concat(List.of(first), chain.links());
     // More threads do not help if the processors are the limit.
     Kind kind =
-        bottleneck
-            .filter(any -> endsHere && chain.kind() != Kind.CPU)
-            .map(Bottleneck::kind)
-            .orElse(chain.kind());
+        bottleneck.isPresent() && endsHere && chain.kind() != Kind.CPU
+            ? bottleneck.get().kind()
+            : chain.kind();
     // A leak, or a lack of carriers, holds up every handler alike.
     boolean holdsUpAll = kind == Kind.CONNECTION_LEAK || lead.activity() == Activity.CARRIER;
     Blame blame = new Blame(kind, chain.resource(), chain.site(), holdsUpAll ? "" : lead.handler());

@@ -163,8 +163,7 @@ final class Sentences {
   private static List<String> atLine(Link.AtLine link) {
     Threads lead = link.threads().usual(SampledThread::activity);
     boolean isOwn = link.site().method().equals(lead.inUsualMethod().site().method());
-    String library =
-        lead.libraryCall().filter(any -> isOwn).map(name -> name + ", called from ").orElse("");
+    String library = isOwn ? lead.libraryCall().map(name -> name + ", called from ").orElse("") : "";
     String subject =
         link.bottleneck().map(it -> bottleneck(it) + ", most often").orElse(were(lead.count(), "thread"));
     List<String> clauses = new ArrayList<>();

@@ -90,9 +90,9 @@ final class StatementFlaws {
         statements.stream()
             .filter(each -> each.flaw() == Flaw.REPEATED || each.flaw() == Flaw.RETURNS_TOO_MUCH)
             .toList();
-    return wasteful.stream()
-        .max(Comparator.comparingDouble(StatementFlaws::trips))
-        .filter(any -> allTrips(wasteful) > HALF * allTrips(statements));
+    return allTrips(wasteful) > HALF * allTrips(statements)
+        ? wasteful.stream().max(Comparator.comparingDouble(StatementFlaws::trips))
+        : Optional.empty();
   }
 
   /** Returns the statement with the most round trips and rows. */

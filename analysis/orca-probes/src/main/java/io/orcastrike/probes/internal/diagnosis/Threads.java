@@ -274,11 +274,9 @@ final class Threads {
   /** Returns their description with their library method, such as {@code sleeping in Retry.run}. */
   String descriptionWithCall() {
     // The description of a wait for a pool already has the pool's name.
-    return description()
-        + libraryCall()
-            .filter(any -> !activity().waitsForPool())
-            .map(name -> " in " + name)
-            .orElse("");
+    return activity().waitsForPool()
+        ? description()
+        : description() + libraryCall().map(name -> " in " + name).orElse("");
   }
 
   /** Returns their most frequent description. */

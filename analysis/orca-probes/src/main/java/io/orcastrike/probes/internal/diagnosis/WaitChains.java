@@ -59,7 +59,9 @@ final class WaitChains {
   }
 
   private Optional<TargetMetric> queue(Threads waiting) {
-    return queues.of(waiting, dumpsOf(waiting)).filter(any -> waiting.activity().waitsForPool());
+    return waiting.activity().waitsForPool()
+        ? queues.of(waiting, dumpsOf(waiting))
+        : Optional.empty();
   }
 
   private Holders users(Threads waiting) {

@@ -111,10 +111,12 @@ record Stack(List<ClassifiedFrame> frames) {
 
   /** Returns the innermost method of the filter that the innermost chain called. */
   private Optional<Site> filter() {
+    if (!has(Role.CHAIN)) {
+      return Optional.empty();
+    }
     return frames.stream().takeWhile(frame -> !frame.is(Role.CHAIN)).toList().reversed().stream()
         .takeWhile(frame -> frame.is(Role.FILTER))
         .reduce((outer, inner) -> inner)
-        .filter(any -> has(Role.CHAIN))
         .map(ClassifiedFrame::asSite);
   }
 
