@@ -1,5 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
+
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.result.RequestLocation;
@@ -12,18 +15,10 @@ import java.util.Optional;
  * requests were at a line of code. Of the rest, some were in the largest queue that the metrics
  * show, or in a call to another service. The remainder was not seen.
  *
- * <p>Each suspect accounts for a share of these requests. If the number of busy threads has a
+ * <p>Each candidate accounts for a share of these requests. If the number of busy threads has a
  * {@link Bottleneck}, they also account for the requests that had no thread.
  */
 final class Accounting {
-  static final double HALF = 0.5;
-
-  /** The least share of something that is worth naming. */
-  static final double NOTABLE = 0.25;
-
-  /** What fewer dumps show may be chance, however many threads they have. */
-  static final int MIN_SAMPLES = 3;
-
   private final double delayed;
   private final RequestLines lines;
   private final Queues queues;
@@ -47,7 +42,7 @@ final class Accounting {
     lines = new RequestLines(dumps, seconds, queues);
     double withoutThread = delayed - lines.delayed();
     pool =
-        lines.hasLimit() || withoutThread < HALF * delayed || queues.hasBacklog()
+        lines.hasBottleneck() || withoutThread < HALF * delayed || queues.hasBacklog()
             ? Optional.empty()
             : lines.poolFor(withoutThread);
     atLines = Math.min(delayed, lines.delayed() + workers());
@@ -59,7 +54,7 @@ final class Accounting {
         queues.largest(lines.waitingForPools(), it -> !(hasSlowCalls && queues.isOversized(it)));
     queued = Math.min(delayed - atLines, queue.map(Queues.Queue::growth).orElse(0.0));
     double ofCalls =
-        calls.map(Queues.Queue::growth).orElse(0.0) - queued - lines.doing(Activity.HTTP);
+        calls.map(Queues.Queue::growth).orElse(0.0) - queued - lines.count(Activity.HTTP);
     calling = Math.clamp(ofCalls, 0, Math.max(0, delayed - atLines - queued));
     unseen = Math.max(0, delayed - atLines - queued - calling);
   }
@@ -73,13 +68,11 @@ final class Accounting {
     if (lines.wereWatched()) {
       rows.add(new RequestLocation("at a line of code", atLines));
     }
-    rows.add(
-        new RequestLocation(
-            queue.filter(any -> queued > 0).map(Queues.Queue::description).orElse("in a queue"),
-            queued));
-    calls
-        .filter(any -> calling > 0)
-        .ifPresent(it -> rows.add(new RequestLocation(it.description(), calling)));
+    String inQueue = queued > 0 ? queue.orElseThrow().description() : "in a queue";
+    rows.add(new RequestLocation(inQueue, queued));
+    if (calling > 0) {
+      calls.ifPresent(it -> rows.add(new RequestLocation(it.description(), calling)));
+    }
     rows.add(new RequestLocation("not seen", unseen));
     return rows;
   }
@@ -96,48 +89,48 @@ final class Accounting {
 
   /** Returns the places among threads and queues at which requests were delayed. */
   List<CandidateFinding> places() {
-    // A queue for connections is a cause of its own. Any other may be the queue of a limit.
-    boolean hasLimit = lines.hasLimit() || pool.filter(each -> each.limit() > 0).isPresent();
-    Optional<Queues.Queue> ofLimit = queue.filter(each -> hasLimit && !each.isForConnections());
-    // Calls wait for a limit only if its threads make them, or would read their responses.
+    // A queue for connections is a cause of its own. Any other may be the queue of a bottleneck.
+    boolean hasBottleneck = lines.hasBottleneck() || pool.filter(each -> each.limit() > 0).isPresent();
+    Optional<Queues.Queue> ofBottleneck = queue.filter(each -> hasBottleneck && !each.isForConnections());
+    // Calls wait for a bottleneck only if its threads make them, or would read their responses.
     boolean delaysCalls =
-        lines.limitDelaysCalls()
+        lines.bottleneckDelaysCalls()
             || pool.filter(each -> each.threads().activity() == Activity.HTTP).isPresent();
     double behind =
-        hasLimit ? unseen + (ofLimit.isPresent() ? queued : 0) + (delaysCalls ? calling : 0) : 0;
+        hasBottleneck ? unseen + (ofBottleneck.isPresent() ? queued : 0) + (delaysCalls ? calling : 0) : 0;
     Link rest =
-        ofLimit.map(Queues.Queue::link).orElse(new Link.Threadless(behind, lines.stoodStill()));
+        ofBottleneck.map(Queues.Queue::link).orElse(new Link.Threadless(behind, lines.stoodStill()));
 
-    List<CandidateFinding> suspects = new ArrayList<>(lines.suspects());
-    lines.atLimit(behind).ifPresent(it -> suspects.add(it.delaying(rest)));
+    List<CandidateFinding> candidates = new ArrayList<>(lines.candidates());
+    lines.bottleneckCandidate(behind).ifPresent(it -> candidates.add(it.delaying(rest)));
     pool.map(it -> lines.follow(it, workers() + behind))
-        .ifPresent(it -> suspects.add(hasLimit ? it.delaying(rest) : it));
-    if (ofLimit.isEmpty()) {
+        .ifPresent(it -> candidates.add(hasBottleneck ? it.delaying(rest) : it));
+    if (ofBottleneck.isEmpty()) {
       // A full queue turns the other requests away, or makes them wait in front of it.
       queue
-          .map(it -> queues.suspect(it, (it.isFull() ? queued + unseen : queued) / delayed))
-          .ifPresent(it -> addQueue(it, suspects));
+          .map(it -> queues.candidate(it, (it.isFull() ? queued + unseen : queued) / delayed))
+          .ifPresent(it -> addQueue(it, candidates));
     }
-    return suspects;
+    return candidates;
   }
 
   /** The threads that wait for a pool say more than its queue, so they take its requests. */
-  private static void addQueue(CandidateFinding queue, List<CandidateFinding> suspects) {
+  private static void addQueue(CandidateFinding queue, List<CandidateFinding> candidates) {
     String pool = queue.blame().resource();
-    suspects.stream()
+    candidates.stream()
         .filter(each -> !pool.isEmpty() && each.blame().resource().equals(pool))
         .findFirst()
         .ifPresentOrElse(
-            same -> suspects.set(suspects.indexOf(same), same.plus(queue)),
-            () -> suspects.add(queue));
+            same -> candidates.set(candidates.indexOf(same), same.plus(queue)),
+            () -> candidates.add(queue));
   }
 
   /** Returns the calls to another service, with any notable queue. */
   Optional<CandidateFinding> slowCalls() {
     Optional<Link> before =
-        queue.filter(any -> queued >= NOTABLE * delayed).map(Queues.Queue::link);
+        queued >= NOTABLE * delayed ? queue.map(Queues.Queue::link) : Optional.empty();
     return calls
-        .map(it -> queues.suspect(it, calling / delayed))
+        .map(it -> queues.candidate(it, calling / delayed))
         .map(it -> before.map(it::delaying).orElse(it));
   }
 }

@@ -1,5 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
+
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
@@ -11,7 +14,7 @@ import java.util.stream.DoubleStream;
 /**
  * A reason why requests could not get a thread.
  *
- * @param threads the number at which the busy threads stood still; 0 for other limits
+ * @param threads the number at which the busy threads stood still; 0 for other bottlenecks
  */
 record Bottleneck(Kind kind, long threads) {
   /**
@@ -25,11 +28,11 @@ record Bottleneck(Kind kind, long threads) {
   private static final double BLOCKED = 0.25;
 
   /**
-   * Returns the limit that the dumps of a JVM show.
+   * Returns the bottleneck that the dumps of a JVM show.
    *
-   * @param fast the dumps of the fast seconds. A number that was higher then is no limit
+   * @param fast the dumps of the fast seconds. A number that was higher then is no bottleneck
    * @param mostHaveNoThread whether most requests had no thread. Otherwise only an event loop is a
-   *     limit
+   *     bottleneck
    */
   static Optional<Bottleneck> of(
       List<ThreadDump> dumps,
@@ -46,7 +49,7 @@ record Bottleneck(Kind kind, long threads) {
     if (!mostHaveNoThread) {
       return Optional.empty();
     }
-    if (holdsIn(dumps, ThreadDump::blocksCarriers, Accounting.HALF)) {
+    if (holdsIn(dumps, ThreadDump::blocksCarriers, HALF)) {
       return Optional.of(new Bottleneck(Kind.CARRIER_THREAD, 0));
     }
     long level =
@@ -60,7 +63,7 @@ record Bottleneck(Kind kind, long threads) {
 
   private static boolean holdsIn(List<ThreadDump> dumps, Predicate<ThreadDump> test, double share) {
     return dumps.stream().filter(test).count()
-        >= Math.max(Accounting.MIN_SAMPLES, share * dumps.size());
+        >= Math.max(MIN_SAMPLES, share * dumps.size());
   }
 
   /** Returns the level at which a number stands still, or 0 if it varies. */
@@ -71,6 +74,6 @@ record Bottleneck(Kind kind, long threads) {
         DoubleStream.of(sorted)
             .filter(each -> Math.abs(each - median) <= TOLERANCE * median)
             .count();
-    return near > Accounting.MIN_SAMPLES && near >= STEADY * sorted.length ? Math.round(median) : 0;
+    return near > MIN_SAMPLES && near >= STEADY * sorted.length ? Math.round(median) : 0;
   }
 }

@@ -1,5 +1,8 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
 
@@ -54,7 +57,7 @@ final class DatabaseFindings {
    * @param fillsPool whether it occupied most connections, so that requests may queue for one
    * @param isNotable whether it stands out from the database's usual work
    */
-  private record Cause(
+  private record SessionWork(
       String source,
       Link.Sessions sessions,
       Link end,
@@ -68,14 +71,14 @@ final class DatabaseFindings {
   private final SlowSeconds seconds;
   private final List<DatabaseHistory> databases;
   private final Map<DatabaseHistory, StatementFlaws> flaws = new HashMap<>();
-  private final Optional<Cause> busiest;
+  private final Optional<SessionWork> busiest;
   private final Optional<Link.Statement> wasteful;
 
   DatabaseFindings(Threads requests, SlowSeconds seconds, List<DatabaseHistory> databases) {
     clients = requests.only(DatabaseFindings::isUsedBy);
     this.seconds = seconds;
     this.databases = databases;
-    busiest = cause();
+    busiest = busiestWork();
     wasteful = databases.stream().flatMap(each -> flaws(each).mostWasteful().stream()).findFirst();
   }
 
@@ -83,18 +86,18 @@ final class DatabaseFindings {
     return flaws.computeIfAbsent(database, any -> new StatementFlaws(database, seconds));
   }
 
-  /** Returns the suspects with what the databases add to them, the most important first. */
+  /** Returns the candidates with what the databases add to them, the most important first. */
   List<CandidateFinding> addTo(List<CandidateFinding> others) {
     List<CandidateFinding> all = new ArrayList<>(others);
     // If statements occupy most connections, those connections have not leaked.
     all.removeIf(
         each ->
             each.blame().kind() == Kind.CONNECTION_LEAK
-                && busiest.filter(Cause::fillsPool).isPresent());
+                && busiest.filter(SessionWork::fillsPool).isPresent());
     List<CandidateFinding> symptoms = all.stream().filter(this::leadsToDatabase).toList();
     if (symptoms.isEmpty()) {
       busiest
-          .filter(it -> it.isNotable && it.share >= Accounting.HALF)
+          .filter(it -> it.isNotable && it.share >= HALF)
           .filter(
               it ->
                   !(it.end instanceof Link.Statement statement
@@ -122,16 +125,16 @@ final class DatabaseFindings {
    * Ranks a statement below any method in which most requests were seen, since it may be another
    * client's.
    */
-  private static void addAlone(Cause cause, List<CandidateFinding> all) {
+  private static void addAlone(SessionWork work, List<CandidateFinding> all) {
     long place =
         all.stream()
             .takeWhile(
                 each ->
                     (each.blame().site().isPresent() && each.isDominant())
-                        || each.share() >= cause.share)
+                        || each.share() >= work.share)
             .count();
-    TargetMetric metric = DatabaseHistory.metric(cause.source, cause.sessions.usual().state());
-    all.add((int) place, new CandidateFinding(metric, List.of(cause.end), cause.share, blame(cause.end)));
+    TargetMetric metric = DatabaseHistory.metric(work.source, work.sessions.usual().state());
+    all.add((int) place, new CandidateFinding(metric, List.of(work.end), work.share, blame(work.end)));
   }
 
   /** The share of a small place is not that of a statement, so only a lock continues its chain. */
@@ -145,11 +148,9 @@ final class DatabaseFindings {
   private Optional<Link> end(CandidateFinding start) {
     Optional<Threads> threads = start.lastThreads();
     if (threads.isEmpty()) {
-      return busiest
-          .filter(Cause::isNotable)
-          .map(Cause::end)
-          .or(() -> wasteful)
-          .filter(any -> start.blame().kind() == Kind.CONNECTION_POOL);
+      return start.blame().kind() == Kind.CONNECTION_POOL
+          ? busiest.filter(SessionWork::isNotable).map(SessionWork::end).or(() -> wasteful)
+          : Optional.empty();
     }
     if (!isUsedBy(threads.get())) {
       // The rows may be what the threads compute with.
@@ -164,14 +165,14 @@ final class DatabaseFindings {
     double count = threads.get().count();
     Set<String> methods = threads.get().by(thread -> thread.site().method()).keySet();
     double elsewhere = clients.only(thread -> !methods.contains(thread.site().method())).count();
-    if (elsewhere < Accounting.HALF * count
-        && wasteful.filter(it -> busyBeside(it) < Accounting.HALF * count).isPresent()) {
+    if (elsewhere < HALF * count
+        && wasteful.filter(it -> busyBeside(it) < HALF * count).isPresent()) {
       return Optional.of(wasteful.get());
     }
     // Some sessions worked for these threads only if the other threads cannot account for them all.
     return busiest
-        .filter(it -> it.sessions.count() - elsewhere >= Accounting.NOTABLE * count)
-        .map(Cause::end);
+        .filter(it -> it.sessions.count() - elsewhere >= NOTABLE * count)
+        .map(SessionWork::end);
   }
 
   private Link heaviest(CandidateFinding place) {
@@ -182,7 +183,7 @@ final class DatabaseFindings {
             .limit(MAX_HEAVIEST)
             .toList();
     Optional<Link.Statement> byUse =
-        byTime.isEmpty() && place.share() >= Accounting.NOTABLE
+        byTime.isEmpty() && place.share() >= NOTABLE
             ? wasteful.or(this::mostUsed)
             : wasteful;
     return new Link.Heaviest(
@@ -212,7 +213,7 @@ final class DatabaseFindings {
   private Optional<Link.Statement> likeliest(Threads threads, List<Link.Statement> byTime) {
     double busy =
         databases.stream().mapToDouble(each -> sum(busyWith(each, seconds.isSlow()))).sum();
-    return computeInClient(threads) || busy < Accounting.HALF * threads.count()
+    return computeInClient(threads) || busy < HALF * threads.count()
         ? wasteful
         : byTime.stream().findFirst();
   }
@@ -245,7 +246,7 @@ final class DatabaseFindings {
     Map<String, Double> more = additional(database, seconds);
     double busy = sum(busyWith(database, seconds.isSlow()));
     if (!(couldExplain(sum(more), seconds) || couldExplain(busy, seconds))
-        || database.samples(seconds.isSlow()).size() < Accounting.MIN_SAMPLES) {
+        || database.samples(seconds.isSlow()).size() < MIN_SAMPLES) {
       return List.of();
     }
     double whole = Math.max(sum(more), seconds.delayed());
@@ -270,12 +271,12 @@ final class DatabaseFindings {
     return statement.flaw() == Link.Flaw.NONE
         && sessions <= seconds.waitingInOthers()
         && statement.millis() / 1_000
-            < Accounting.HALF * SlowSeconds.mean(seconds.slow(), SlowSeconds.Second::latency);
+            < HALF * SlowSeconds.mean(seconds.slow(), SlowSeconds.Second::latency);
   }
 
   /** If far more sessions are busy than requests are waiting, they work for another client. */
   private static boolean couldExplain(double sessions, SlowSeconds seconds) {
-    return sessions >= Accounting.HALF * seconds.delayed() && sessions <= 1.5 * seconds.waiting();
+    return sessions >= HALF * seconds.delayed() && sessions <= 1.5 * seconds.waiting();
   }
 
   /**
@@ -307,14 +308,14 @@ final class DatabaseFindings {
             .lastThreads()
             .filter(
                 it ->
-                    it.only(DatabaseFindings::isUsedBy).count() >= Accounting.NOTABLE * it.count())
+                    it.only(DatabaseFindings::isUsedBy).count() >= NOTABLE * it.count())
             .isPresent();
   }
 
   /** Tells whether the threads compute in the client for longer than round trips would explain. */
   static boolean computeInClient(Threads threads) {
     Threads running = threads.only(thread -> thread.activity() == Activity.RUNNING);
-    return isUsedBy(running) && running.count() > (1 - Accounting.NOTABLE) * threads.count();
+    return isUsedBy(running) && running.count() > (1 - NOTABLE) * threads.count();
   }
 
   private CandidateFinding continued(CandidateFinding start, Link end) {
@@ -350,11 +351,11 @@ final class DatabaseFindings {
   /**
    * A statement may need all that it reads, as a sum does, so it must also take most of the time.
    */
-  private static boolean occupiesMostOf(CandidateFinding start, Cause cause) {
+  private static boolean occupiesMostOf(CandidateFinding start, SessionWork work) {
     return start
         .lastThreads()
-        .map(threads -> cause.sessions.count() >= Accounting.HALF * threads.count())
-        .orElse(cause.share >= Accounting.HALF);
+        .map(threads -> work.sessions.count() >= HALF * threads.count())
+        .orElse(work.share >= HALF);
   }
 
   private static Blame blame(Link end) {
@@ -377,24 +378,24 @@ final class DatabaseFindings {
       Map<Session, Double> sessions = mean(database, seconds.isSlow());
       double all = sum(sessions);
       sessions.keySet().removeIf(session -> session.state() != State.IDLE_IN_TRANSACTION);
-      if (sum(sessions) > Math.max(SEVERAL, Accounting.HALF * all)) {
+      if (sum(sessions) > Math.max(SEVERAL, HALF * all)) {
         return Optional.of(new Link.Sessions(largest(sessions), sum(sessions)));
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Cause> cause() {
+  private Optional<SessionWork> busiestWork() {
     return databases.stream()
-        .flatMap(database -> cause(database).stream())
-        .max(comparingDouble(Cause::share));
+        .flatMap(database -> busiestWork(database).stream())
+        .max(comparingDouble(SessionWork::share));
   }
 
   /**
    * Returns the statement or lock wait that accounts for at least half of the additional busy
    * sessions in the slow seconds.
    */
-  private Optional<Cause> cause(DatabaseHistory database) {
+  private Optional<SessionWork> busiestWork(DatabaseHistory database) {
     int samples = database.samples(seconds.isSlow()).size();
     Map<Session, Double> slow = mean(database, seconds.isSlow());
     Map<Session, Double> fast = mean(database, seconds.isFast());
@@ -409,7 +410,7 @@ final class DatabaseFindings {
     Session group = largest(more);
     double excess = more.getOrDefault(group, 0.0);
     double count = during.getOrDefault(group, 0.0);
-    if (excess < sum(more) / 2 || count * samples < Accounting.MIN_SAMPLES) {
+    if (excess < sum(more) / 2 || count * samples < MIN_SAMPLES) {
       return Optional.empty();
     }
     boolean hasDoubled = excess >= count / 2;
@@ -425,13 +426,11 @@ final class DatabaseFindings {
     Link.Sessions sessions =
         new Link.Sessions(new Session(group.state(), statement, blocker), count);
     Link end =
-        flaws(database)
-            .of(statement)
-            .filter(any -> group.state() == State.RUNNING)
-            .map(Link.class::cast)
-            .orElse(sessions);
+        group.state() == State.RUNNING
+            ? flaws(database).of(statement).map(Link.class::cast).orElse(sessions)
+            : sessions;
     return Optional.of(
-        new Cause(
+        new SessionWork(
             database.source(),
             sessions,
             end,

@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import static io.orcastrike.probes.internal.diagnosis.SlowSeconds.mean;
+import static io.orcastrike.probes.internal.diagnosis.SlowSeconds.median;
 import static java.util.stream.Collectors.toMap;
 
 import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
@@ -94,18 +95,13 @@ record Evidence(
         .collect(toMap(each -> each.metric.source(), amount::applyAsDouble, Math::max));
   }
 
-  /** Returns a suspect that quotes this series, and names its source if there are several. */
-  CandidateFinding suspect(double share, List<Evidence> all) {
+  /** Returns a candidate that quotes this series, and names its source if there are several. */
+  CandidateFinding candidate(double share, List<Evidence> all) {
     return new CandidateFinding(new Link.Measured(metric, slow), share)
         .on(inAllSources(all, Evidence::slow));
   }
 
   private static List<Second> covered(List<Second> seconds, Map<Integer, Double> values) {
     return seconds.stream().filter(s -> values.containsKey(s.slot().fromSecond())).toList();
-  }
-
-  /** Returns the highest value that at least half of the items reach. */
-  static <T> double median(List<T> items, ToDoubleFunction<T> value) {
-    return items.stream().mapToDouble(value).sorted().toArray()[items.size() / 2];
   }
 }

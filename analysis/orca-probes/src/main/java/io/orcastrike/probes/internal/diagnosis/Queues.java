@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
@@ -111,7 +112,7 @@ final class Queues {
             .mapToDouble(Evidence::slow)
             .max()
             .orElse(1)
-        < Accounting.HALF;
+        < HALF;
   }
 
   /** Returns the calls that grew most. A higher load makes more calls even if none is slower. */
@@ -164,7 +165,7 @@ final class Queues {
             && number.slow() <= MAX_OF_REQUESTS * seconds.waiting());
   }
 
-  CandidateFinding suspect(Queue queue, double share) {
+  CandidateFinding candidate(Queue queue, double share) {
     TargetMetric metric = queue.fullest.metric();
     OptionalDouble users =
         evidence.stream()
@@ -219,6 +220,6 @@ final class Queues {
         .map(Evidence::metric)
         .filter(each -> each.resource().equals(waiting.resource()))
         .findFirst()
-        .or(() -> awaited.stream().filter(any -> isOnlyPool).findFirst());
+        .or(() -> isOnlyPool ? awaited.stream().findFirst() : Optional.empty());
   }
 }

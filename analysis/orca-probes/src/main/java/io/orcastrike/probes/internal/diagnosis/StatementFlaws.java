@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+
 import io.orcastrike.probes.internal.diagnosis.Link.Flaw;
 import io.orcastrike.probes.internal.diagnosis.Link.Statement;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Usage;
@@ -88,9 +90,9 @@ final class StatementFlaws {
         statements.stream()
             .filter(each -> each.flaw() == Flaw.REPEATED || each.flaw() == Flaw.RETURNS_TOO_MUCH)
             .toList();
-    return wasteful.stream()
-        .max(Comparator.comparingDouble(StatementFlaws::trips))
-        .filter(any -> allTrips(wasteful) > Accounting.HALF * allTrips(statements));
+    return allTrips(wasteful) > HALF * allTrips(statements)
+        ? wasteful.stream().max(Comparator.comparingDouble(StatementFlaws::trips))
+        : Optional.empty();
   }
 
   /** Returns the statement with the most round trips and rows. */

@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
+
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
@@ -265,18 +267,16 @@ final class Threads {
   List<Threads> largeActivities() {
     List<Threads> ranked = ranked(SampledThread::activity);
     return ranked.stream()
-        .filter(each -> each.count >= Math.min(ranked.getFirst().count, Accounting.NOTABLE * count))
+        .filter(each -> each.count >= Math.min(ranked.getFirst().count, NOTABLE * count))
         .toList();
   }
 
   /** Returns their description with their library method, such as {@code sleeping in Retry.run}. */
-  String doing() {
+  String descriptionWithCall() {
     // The description of a wait for a pool already has the pool's name.
-    return description()
-        + libraryCall()
-            .filter(any -> !activity().waitsForPool())
-            .map(name -> " in " + name)
-            .orElse("");
+    return activity().waitsForPool()
+        ? description()
+        : description() + libraryCall().map(name -> " in " + name).orElse("");
   }
 
   /** Returns their most frequent description. */
