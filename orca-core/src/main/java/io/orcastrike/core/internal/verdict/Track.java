@@ -28,28 +28,28 @@ final class Track {
   /** By the workload that must turn out to make the requests for those windows to count. */
   private final Map<String, Windows> judged = new HashMap<>();
 
-  private List<Schedule> makers = List.of();
+  private List<Schedule> workloads = List.of();
   private boolean hasOutliers;
 
   /**
    * A second, and what is known of the load at its end.
    *
    * @param isExact false if it is not known what belongs to this second and what to the next
-   * @param makers the workloads that make the selected requests
+   * @param workloads those that make the selected requests
    */
-  record Tick(int second, boolean isExact, LoadPeriods periods, List<Schedule> makers) {
+  record Tick(int second, boolean isExact, LoadPeriods periods, List<Schedule> workloads) {
     int end() {
       return second + 1;
     }
 
     /** Returns for how much of this second some workloads had measured load. */
-    double loadSeconds(List<Schedule> workloads) {
-      return periods.seconds(workloads, second, end());
+    double loadSeconds(List<Schedule> some) {
+      return periods.seconds(some, second, end());
     }
 
     /** Tells whether some workloads have had measured load ever since an earlier second. */
-    boolean hadLoadSince(int from, List<Schedule> workloads) {
-      return periods.seconds(workloads, from, end()) == end() - from;
+    boolean hadLoadSince(int from, List<Schedule> some) {
+      return periods.seconds(some, from, end()) == end() - from;
     }
   }
 
@@ -84,7 +84,7 @@ final class Track {
 
   /** Adds a second. Call once for each, in order. */
   void add(Tick tick, Sample sample) {
-    makers = tick.makers;
+    workloads = tick.workloads;
     sum.add(sample);
     if (window.isPresent()) {
       Window moved = window.get();
@@ -119,7 +119,7 @@ final class Track {
         || from < tick.periods.plan().measuredFrom()) {
       return List.of();
     }
-    if (!criterion.isMinimumTotal() || tick.hadLoadSince(from, makers)) {
+    if (!criterion.isMinimumTotal() || tick.hadLoadSince(from, workloads)) {
       return List.of(ANY_WORKLOAD);
     }
     return Selection.workloads(tick.periods.plan(), criterion.of()).stream()
@@ -185,7 +185,7 @@ final class Track {
   }
 
   private Optional<Windows> windows() {
-    return Stream.concat(Stream.of(ANY_WORKLOAD), Selection.names(makers).stream())
+    return Stream.concat(Stream.of(ANY_WORKLOAD), Selection.names(workloads).stream())
         .flatMap(owner -> Stream.ofNullable(judged.get(owner)))
         .reduce(this::join);
   }

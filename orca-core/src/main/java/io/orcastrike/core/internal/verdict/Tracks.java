@@ -22,7 +22,7 @@ record Tracks(Criterion criterion, Track measured, Track bestCase, Track excused
   /** Adds what was measured in a second. */
   void add(Tick tick, Sample sample, GeneratorLag lag) {
     Sample empty = empty(tick);
-    measured.add(tick, lag.load(tick.makers()).add(sample).add(empty));
+    measured.add(tick, lag.load(tick.workloads()).add(sample).add(empty));
     bestCase.add(tick, without(lag.all(), tick, sample).add(empty));
     if (excused != bestCase) {
       excused.add(tick, without(lag, tick, sample).add(empty));
@@ -40,11 +40,11 @@ record Tracks(Criterion criterion, Track measured, Track bestCase, Track excused
   }
 
   private Sample without(GeneratorLag lag, Tick tick, Sample sample) {
-    Sample best = lag.bestCase(criterion.reader(), criterion.of(), tick.makers(), sample);
-    if (tick.loadSeconds(tick.makers()) <= 0) {
+    Sample best = lag.bestCase(criterion.reader(), criterion.of(), tick.workloads(), sample);
+    if (tick.loadSeconds(tick.workloads()) <= 0) {
       best.idleSeconds = 0;
     }
-    return best.add(lag.load(tick.makers()));
+    return best.add(lag.load(tick.workloads()));
   }
 
   /** Returns a sample that has only the time of a second's measured load. */
