@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import io.orcastrike.core.config.RunState;
+import io.orcastrike.core.internal.leader.DroneSource;
 import io.orcastrike.core.internal.leader.JournalWriter;
 import io.orcastrike.core.internal.leader.Leader;
 import io.orcastrike.core.internal.leader.RunFolder;
@@ -8,7 +9,6 @@ import io.orcastrike.core.internal.leader.RunSinks;
 import io.orcastrike.core.internal.leader.Termination.Stage;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.probe.RunProbes;
-import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
@@ -83,11 +83,11 @@ final class StartedRun implements Run {
         new Leader(
             id,
             test,
-            asked.swarm.orElseGet(local::swarm),
-            asked.swarm.map(ProtocolTiming::of).orElse(ProtocolTiming.IN_PROCESS),
+            isLocal
+                ? DroneSource.local(local.swarm(), asked.drones)
+                : DroneSource.shared(asked.swarm.get(), asked.bundle),
             asked.clock,
             log,
-            asked.bundle,
             sinks,
             new RunProbes(
                 asked.probes,
@@ -95,8 +95,6 @@ final class StartedRun implements Run {
                 test.plan().targetMetrics(),
                 test.plan().measuredFrom(),
                 test.mask()),
-            asked.swarm.map(swarm -> swarm.size().orElse(0)).orElse(asked.drones),
-            isLocal,
             asked.parameterListener);
     StartedRun run = new StartedRun(id, leader, () -> lead(leader, local, folder, log, sinks));
     Thread.ofPlatform().name("orca-leader").daemon().start(run.result);

@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.RunState;
-import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.leader.Termination.Stage;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.RunProbes;
@@ -18,9 +17,7 @@ import io.orcastrike.core.internal.protocol.LeaderSettings;
 import io.orcastrike.core.internal.protocol.LeaderSettingsBuilder;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Message;
-import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.verdict.StopReason;
-import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -55,15 +52,11 @@ public final class Leader {
 
   private final String runId;
   private final TestLifecycle test;
-  private final Swarm swarm;
-  private final ProtocolTiming timing;
+  private final DroneSource drones;
   private final Clock clock;
   private final JournalWriter log;
-  private final Optional<InlineBundle> bundle;
   private final RunSinks sinks;
   private final RunProbes probes;
-  private final int everyone;
-  private final boolean isLocal;
   private final Consumer<Set<String>> parameterListener;
   private final ReportAssembler reports;
   private final Termination termination;
@@ -93,41 +86,30 @@ public final class Leader {
   /**
    * Creates the leader of a run.
    *
-   * @param bundle the test, if the leader sends it to the drones
-   * @param everyone the total number of drones; 0 if unknown
-   * @param isLocal whether the run has its own drones, in this process
    * @param parameterListener is told before the load which parameters the test has asked for
    */
   public Leader(
       String runId,
       TestLifecycle test,
-      Swarm swarm,
-      ProtocolTiming timing,
+      DroneSource drones,
       Clock clock,
       JournalWriter log,
-      Optional<InlineBundle> bundle,
       RunSinks sinks,
       RunProbes probes,
-      int everyone,
-      boolean isLocal,
       Consumer<Set<String>> parameterListener) {
     this.runId = runId;
     this.test = test;
-    this.swarm = swarm;
-    this.timing = timing;
+    this.drones = drones;
     this.clock = clock;
     this.log = log;
-    this.bundle = bundle;
     this.sinks = sinks;
     this.probes = probes;
-    this.everyone = everyone;
-    this.isLocal = isLocal;
     this.parameterListener = parameterListener;
     this.reports = new ReportAssembler(runId, test, Instant.EPOCH.plusNanos(clock.wallNanos()));
     this.termination = new Termination(clock);
     this.control = new RunControl(reports, termination);
-    this.channels = new Channels(swarm.namespace());
-    this.outbox = new LeaderOutbox(swarm.transport(), codec);
+    this.channels = new Channels(drones.swarm().namespace());
+    this.outbox = new LeaderOutbox(drones.swarm().transport(), codec);
     this.clockGap = clock.wallNanos() - clock.nanos();
   }
 
@@ -199,7 +181,7 @@ public final class Leader {
   private void run(LeaderStateMachine machine) throws InterruptedException {
     try (LeaderInbox inbox =
         new LeaderInbox(
-            swarm.transport(),
+            drones.swarm().transport(),
             channels,
             runId,
             test.plan().plan(),
@@ -297,7 +279,7 @@ public final class Leader {
       if (reports.isEnding()) {
         machine.stillPreparing().ifPresent(text -> reports.warn(Fault.Topic.DRONE, text));
       }
-      reports.notStarted(machine, outbox.failure(), isLocal);
+      reports.notStarted(machine, outbox.failure(), drones.isLocal());
     }
   }
 
@@ -306,20 +288,21 @@ public final class Leader {
         .run(runId)
         .process(process)
         .invitation(invitation)
-        .attachments(isLocal ? Map.of() : attachments(invitation)) // local drones have them
+        // Local drones have the attachments already.
+        .attachments(drones.isLocal() ? Map.of() : attachments(invitation))
         .owner(Optional.ofNullable(test.settings().tags().get("owner")).map(test.mask()))
         .canonical(test.plan().canonical())
         .demand(Optional.of(Demand.offered(test.plan(), test.mask()::findsInHost)))
-        .everyone(everyone)
+        .everyone(drones.size())
         .losses(test.settings().losses())
-        .timing(timing.withStartLead(test.plan().startLead()))
+        .timing(drones.timing().withStartLead(test.plan().startLead()))
         .channels(channels)
         .build();
   }
 
   private Map<String, byte[]> attachments(Message.Invitation invitation) {
     Map<String, byte[]> byDigest = new HashMap<>();
-    bundle.ifPresent(sent -> byDigest.put(sent.address().digest(), sent.content()));
+    drones.bundle().ifPresent(sent -> byDigest.put(sent.address().digest(), sent.content()));
     if (!test.rows().isEmpty()) {
       byDigest.put(invitation.rowsDigest(), test.rows().content());
     }
@@ -401,7 +384,7 @@ public final class Leader {
   private void begin(LeaderStateMachine machine, Effect.Go go) {
     load = Optional.of(new RunningLoad(go, test, machine, log));
     probes.begin(go.t0());
-    if (!isLocal && TestLifecycle.hasSetUpOrTearDown(test.loaded().test().getClass())) {
+    if (!drones.isLocal() && TestLifecycle.hasSetUpOrTearDown(test.loaded().test().getClass())) {
       machine.departureWarning().ifPresent(text -> reports.warn(Fault.Topic.RUN, text));
     }
     noteParameters(test.askedParameters(machine.askedParameters()));

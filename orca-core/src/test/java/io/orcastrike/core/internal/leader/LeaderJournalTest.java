@@ -210,15 +210,16 @@ class LeaderJournalTest {
         new Leader(
             "run",
             test,
-            Swarm.on(new NotingTransport()).namespace(NAMESPACE),
-            ProtocolTiming.IN_PROCESS,
+            new DroneSource(
+                Swarm.on(new NotingTransport()).namespace(NAMESPACE),
+                ProtocolTiming.IN_PROCESS,
+                DRONES,
+                false,
+                Optional.empty()),
             clock,
             log,
-            Optional.empty(),
             sinks,
             new RunProbes(List.of(), clock, Set.of(), 0, text -> text),
-            DRONES,
-            false,
             names -> {});
     List<Drone> drones = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
