@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -87,12 +87,12 @@ final class Candidates {
     }
   }
 
-  Candidates(LeaderSettings role) {
-    this.run = role.run();
-    this.quorum = role.invitation().min();
-    this.maxPlaces = role.invitation().max();
-    this.maxMissed = role.timing().lostAfterHeartbeats();
-    this.refusals = new Refusals(role);
+  Candidates(LeaderSettings settings) {
+    this.run = settings.run();
+    this.quorum = settings.invitation().min();
+    this.maxPlaces = settings.invitation().max();
+    this.maxMissed = settings.timing().lostAfterHeartbeats();
+    this.refusals = new Refusals(settings);
   }
 
   /** Notes a drone's answer. A drone that has left the run loses its place. */
@@ -242,7 +242,7 @@ final class Candidates {
     return Objects.requireNonNull(all.get(process)).status().name();
   }
 
-  /** Returns the latest nonce of a drone that has a place. */
+  /** Returns the latest nonce of a known drone. */
   long nonceOf(String process) {
     return Objects.requireNonNull(all.get(process)).status().nonce();
   }
@@ -389,8 +389,8 @@ final class Candidates {
                     .toList());
   }
 
-  /** Passes on the process and the nonce of each drone that is due an invitation. */
-  void invite(BiConsumer<String, Long> invite) {
+  /** Passes on the process of each drone that is due an invitation. */
+  void invite(Consumer<String> invite) {
     if (uninvited.isEmpty() || !hasFreePlace() || !areWanted()) {
       return;
     }
@@ -398,7 +398,7 @@ final class Candidates {
       Message.Status status = Objects.requireNonNull(all.get(process)).status();
 
       if (!isOurs(status) && !status.draining()) {
-        invite.accept(process, status.nonce());
+        invite.accept(process);
       }
     }
     uninvited.clear();

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time.
  */
 final class LeaderEffects {
-  private final LeaderSettings role;
+  private final LeaderSettings settings;
   private final String version = OrcaVersion.ofHost().orElse("");
   private final EnvelopeFactory envelopes;
   private final List<Effect> effects = new ArrayList<>();
 
-  LeaderEffects(LeaderSettings role) {
-    this.role = role;
-    this.envelopes = new EnvelopeFactory(role.process());
+  LeaderEffects(LeaderSettings settings) {
+    this.settings = settings;
+    this.envelopes = new EnvelopeFactory(settings.process());
   }
 
   void add(Effect effect) {
@@ -38,16 +38,16 @@ final class LeaderEffects {
   }
 
   void callRoll(long waitedNanos, ClockReading now) {
-    RunSummary run = RunSummary.of(role, waitedNanos);
-    send(role.channels().announce(), new Message.RollCall(version, run), now);
+    RunSummary run = RunSummary.of(settings, waitedNanos);
+    send(settings.channels().announce(), new Message.RollCall(version, run), now);
   }
 
   void sendToTeam(Message message, ClockReading now) {
-    send(role.channels().heartbeat(role.run()), message, now);
+    send(settings.channels().heartbeat(settings.run()), message, now);
   }
 
   void sendTo(String process, Message message, ClockReading now) {
-    send(role.channels().drone(process), message, now);
+    send(settings.channels().drone(process), message, now);
   }
 
   /**
@@ -69,7 +69,7 @@ final class LeaderEffects {
   }
 
   private Envelope wrap(Message message, ClockReading now) {
-    return envelopes.wrap(message, role.run(), role.process(), now);
+    return envelopes.wrap(message, settings.run(), settings.process(), now);
   }
 
   /** Returns the collected effects in order and clears them. */

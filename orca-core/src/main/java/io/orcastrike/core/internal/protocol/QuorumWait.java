@@ -17,7 +17,7 @@ final class QuorumWait {
   /** Why the run waits is said at most once in so many roll calls. */
   private static final int ROLL_CALLS_PER_NOTICE = 4;
 
-  private final LeaderSettings role;
+  private final LeaderSettings settings;
   private final ProtocolTiming timing;
   private final Candidates candidates;
   private final DroneRegistry registry;
@@ -44,13 +44,13 @@ final class QuorumWait {
   private String reportedObstacles = "";
 
   QuorumWait(
-      LeaderSettings role,
+      LeaderSettings settings,
       Candidates candidates,
       DroneRegistry registry,
       Attachments attachments,
       ClockReading now) {
-    this.role = role;
-    this.timing = role.timing();
+    this.settings = settings;
+    this.timing = settings.timing();
     this.candidates = candidates;
     this.registry = registry;
     this.attachments = attachments;
@@ -117,7 +117,7 @@ final class QuorumWait {
    */
   boolean awaitsExtras(int ready, ClockReading now) {
     extrasBy = Math.min(extrasBy, now.nanos() + timing.joinCounts().toNanos());
-    return ready < role.invitation().max()
+    return ready < settings.invitation().max()
         && now.nanos() < extrasBy
         && nanosLeft(now) > timing.joinCounts().toNanos()
         && stillPreparing().isPresent();
@@ -140,17 +140,17 @@ final class QuorumWait {
       return Optional.of(
           describe(now) + "; after setUp, a run waits only a minute for other drones");
     }
-    int min = role.invitation().min();
+    int min = settings.invitation().min();
     return candidates.isExhausted()
             || candidates.exceedsAllLimits()
-            || registry.isQuorumUnreachable(role.everyone(), min)
+            || registry.isQuorumUnreachable(settings.everyone(), min)
         ? Optional.of(registry.describe(min, now) + vanished().map("; "::concat).orElse(""))
         : Optional.empty();
   }
 
   /** Says why the run has no team. */
   String describe(ClockReading now) {
-    int min = role.invitation().min();
+    int min = settings.invitation().min();
     List<String> parts = new ArrayList<>();
     parts.add(
         missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));

@@ -33,8 +33,8 @@ final class Refusals {
 
   private long lastOverLimitsAnswer = -1;
 
-  Refusals(LeaderSettings role) {
-    this.idleNanos = role.timing().joinCounts().toNanos();
+  Refusals(LeaderSettings settings) {
+    this.idleNanos = settings.timing().joinCounts().toNanos();
   }
 
   void add(String name, RefusalKind kind, long rollCall) {

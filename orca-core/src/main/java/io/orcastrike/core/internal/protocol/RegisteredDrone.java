@@ -3,28 +3,43 @@ package io.orcastrike.core.internal.protocol;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the leader knows of a drone. */
+/** What the leader knows of a drone that has joined or refused its run. */
 final class RegisteredDrone {
+  /** A drone begins as JOINED or REFUSED. It may leave the run in any state. */
+  private enum State {
+    /** It is ready for a team, or a member of one. Leads to FINISHED, EXPELLED or LOST. */
+    JOINED,
+    /** It will not take part, or its plan differs. Leads to EXPELLED. */
+    REFUSED,
+    /** Its last batch has arrived. Leads to LOST if that reports a failure. */
+    FINISHED,
+    /** It broke the protocol, or refused as a member. Leads to LOST if its team is running. */
+    EXPELLED,
+    /** The run has given it up. */
+    LOST
+  }
+
   final String process;
   final String name;
   private final String version;
+  private State state;
+  private boolean hasLeft;
+  private long lastNumber;
+  private long confirmedT0;
+  private boolean takesBatches = true;
+  private boolean hasGap;
   @Nullable String refusal;
-  long seenAt;
-  long lastNumber;
-  long elapsedNanos;
-  long confirmed;
   long nextBatch = 1;
+  long seenAt;
   int missedHeartbeats;
+  long elapsedNanos;
   List<String> finishedWorkloads = List.of();
-  boolean gap;
-  boolean finished;
-  boolean released;
-  boolean lost;
 
   RegisteredDrone(TeamMember member, @Nullable String refusal, long seenAt) {
     this.process = member.process();
     this.name = member.name();
     this.version = member.version();
+    this.state = refusal == null ? State.JOINED : State.REFUSED;
     this.refusal = refusal;
     this.seenAt = seenAt;
   }
@@ -40,23 +55,72 @@ final class RegisteredDrone {
     return news;
   }
 
-  /** Records a heartbeat. */
+  /** Notes a sign of life. */
+  void see(ClockReading now) {
+    seenAt = now.nanos();
+    missedHeartbeats = 0;
+  }
+
+  /** Records what a heartbeat reports. */
   void heard(Message.DroneHeartbeat heartbeat) {
     elapsedNanos = heartbeat.elapsedNanos();
     finishedWorkloads = heartbeat.finished();
   }
 
-  /** Bars the drone after a protocol violation. */
-  void bar(String why) {
-    refusal = why;
-    confirmed = 0;
-    gap = true;
-    finished = true;
-  }
-
   /** Notes that it is ready for a start, unless it may not take part. */
   void confirm(long t0) {
-    confirmed = refusal == null ? t0 : 0;
+    confirmedT0 = refusal == null ? t0 : 0;
+  }
+
+  /** Accepts its batches once each, in order, even after it was lost. */
+  boolean take(Message.Batch batch) {
+    if (!takesBatches) {
+      return false;
+    }
+    if (batch.oldestHeld() > nextBatch) {
+      hasGap = true;
+      nextBatch = batch.oldestHeld();
+    }
+    if (batch.number() != nextBatch) {
+      return false;
+    }
+    nextBatch++;
+    takesBatches = batch.last() == null;
+    if (!takesBatches && state == State.JOINED) {
+      state = State.FINISHED;
+    }
+    return true;
+  }
+
+  /** Bars it from the run, and ignores its further data. */
+  void expel(String why) {
+    state = State.EXPELLED;
+    refusal = why;
+    confirmedT0 = 0;
+    hasGap = true;
+    takesBatches = false;
+  }
+
+  void lose() {
+    state = State.LOST;
+  }
+
+  /** Notes that it has left the run, so that the release need not wait for it. */
+  void leave() {
+    hasLeft = true;
+  }
+
+  /** Returns its membership, regardless of team selection. */
+  Message.Membership view() {
+    return switch (state) {
+      case JOINED, FINISHED -> Message.Membership.WELCOME;
+      case REFUSED, EXPELLED -> Message.Membership.REFUSED;
+      case LOST -> Message.Membership.PUT_OUT;
+    };
+  }
+
+  boolean hasConfirmed(long t0) {
+    return confirmedT0 == t0;
   }
 
   /** Tells whether it has been silent long enough to be possibly lost. */
@@ -64,16 +128,21 @@ final class RegisteredDrone {
     return missedHeartbeats >= timing.suspectAfterHeartbeats();
   }
 
-  /** Returns its membership, regardless of team selection. */
-  Message.Membership view() {
-    if (lost) {
-      return Message.Membership.PUT_OUT;
-    }
-    return refusal == null ? Message.Membership.WELCOME : Message.Membership.REFUSED;
-  }
-
   /** Tells whether nothing more is expected of it. */
   boolean isDone() {
-    return finished || lost;
+    return state != State.JOINED && state != State.REFUSED;
+  }
+
+  boolean isLost() {
+    return state == State.LOST;
+  }
+
+  boolean hasLeft() {
+    return hasLeft;
+  }
+
+  /** Tells whether all its data has arrived. */
+  boolean isContiguous() {
+    return !takesBatches && !hasGap;
   }
 }

@@ -15,14 +15,14 @@ import io.orcastrike.core.loader.InlineAddress;
  */
 public record RunSummary(String id, String test, String owner, int quorum, long waitedNanos) {
   /** Describes a leader's run, without a password in the address of its test. */
-  static RunSummary of(LeaderSettings role, long waitedNanos) {
-    String address = role.invitation().test();
+  static RunSummary of(LeaderSettings settings, long waitedNanos) {
+    String address = settings.invitation().test();
     String test = InlineAddress.parse(address).map(InlineAddress::name).orElse(address);
     return new RunSummary(
-        role.run(),
+        settings.run(),
         Addresses.maskPasswords(test),
-        role.owner().orElse(""),
-        role.invitation().min(),
+        settings.owner().orElse(""),
+        settings.invitation().min(),
         waitedNanos);
   }
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The drones chosen for a run, in order, and the state of their batches.
+ * The drones chosen for a run, in order.
  *
  * <p>Used by one thread at a time.
  */
@@ -34,7 +34,7 @@ final class Team {
     return peers.stream().map(RegisteredDrone::member).toList();
   }
 
-  boolean contains(@Nullable RegisteredDrone peer) {
+  boolean contains(RegisteredDrone peer) {
     return peers.contains(peer);
   }
 
@@ -44,7 +44,7 @@ final class Team {
 
   /** Returns the members that have not confirmed a start. */
   List<RegisteredDrone> unconfirmed(long t0) {
-    return peers.stream().filter(peer -> peer.confirmed != t0).toList();
+    return peers.stream().filter(peer -> !peer.hasConfirmed(t0)).toList();
   }
 
   /** Returns the members that are neither finished nor lost. */
@@ -69,7 +69,7 @@ final class Team {
 
   /** Tells whether all members are released or lost. */
   boolean isReleased() {
-    return peers.stream().allMatch(peer -> peer.released || peer.lost);
+    return peers.stream().allMatch(peer -> peer.hasLeft() || peer.isLost());
   }
 
   /**
@@ -86,21 +86,11 @@ final class Team {
     return elapsed;
   }
 
-  /** Accepts each drone's batches once each, in order. */
+  /** Accepts each member's batches once each, in order. */
   Optional<Effect.Merge> take(@Nullable RegisteredDrone peer, Message.Batch batch) {
     int place = placeOf(peer);
-    if (place < 0 || peer == null || peer.finished) {
-      return Optional.empty();
-    }
-    if (batch.oldestHeld() > peer.nextBatch) {
-      peer.gap = true;
-      peer.nextBatch = batch.oldestHeld();
-    }
-    if (batch.number() != peer.nextBatch) {
-      return Optional.empty();
-    }
-    peer.nextBatch++;
-    peer.finished = batch.last() != null;
-    return Optional.of(new Effect.Merge(place, batch));
+    return place >= 0 && at(place).take(batch)
+        ? Optional.of(new Effect.Merge(place, batch))
+        : Optional.empty();
   }
 }
