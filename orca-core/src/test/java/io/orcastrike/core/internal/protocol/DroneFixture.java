@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A drone and the leader that it hears. */
+/** A drone and the leader whose messages it receives. */
 public abstract class DroneFixture {
   static final String DRONE = "drone-process";
 
@@ -26,15 +26,15 @@ public abstract class DroneFixture {
   /** The number of the drone's last message at a tick, which the leader's answers echo. */
   private long lastSent = 1;
 
-  public List<Effect> hear(Message message) {
-    return hear(++number, message);
+  public List<Effect> receive(Message message) {
+    return receive(++number, message);
   }
 
-  List<Effect> hear(long numbered, Message message) {
-    return hear(numbered, times.now().wall(), message);
+  List<Effect> receive(long numbered, Message message) {
+    return receive(numbered, times.now().wall(), message);
   }
 
-  List<Effect> hear(long numbered, long sentAt, Message message) {
+  List<Effect> receive(long numbered, long sentAt, Message message) {
     Header header = new Header(Header.VERSION, run, leader, leader, numbered, sentAt);
     return drone.receive(new Envelope(header, message), times.now());
   }
@@ -43,7 +43,7 @@ public abstract class DroneFixture {
    * Invites the drone, whose last test has no threads left. Returns what it did besides waiting.
    */
   List<Effect> invited() {
-    List<Effect> effects = new ArrayList<>(hear(invitation(times.now().nanos())));
+    List<Effect> effects = new ArrayList<>(receive(invitation(times.now().nanos())));
     for (int i = 0; i < 2; i++) {
       drone.cleanedUp();
       tickAndAdmit().stream()
@@ -58,7 +58,7 @@ public abstract class DroneFixture {
     List<Effect> effects = new ArrayList<>(tick());
     if (!Times.sent(effects, Message.Preparing.class).isEmpty()) {
       effects.addAll(
-          hear(new Message.Acknowledgement(Membership.WELCOME, "", 1, Long.MAX_VALUE, 1)));
+          receive(new Message.Acknowledgement(Membership.WELCOME, "", 1, Long.MAX_VALUE, 1)));
     }
     return effects;
   }
@@ -72,7 +72,7 @@ public abstract class DroneFixture {
   }
 
   List<Effect> callRoll() {
-    return hear(new Message.RollCall("1.2", new RunSummary(run, "shop", "", 1, 0)));
+    return receive(new Message.RollCall("1.2", new RunSummary(run, "shop", "", 1, 0)));
   }
 
   List<Effect> answered(long nextBatch) {
@@ -80,7 +80,7 @@ public abstract class DroneFixture {
   }
 
   List<Effect> answered(Membership view, long nextBatch) {
-    return hear(new Message.Acknowledgement(view, "", lastSent, times.now().wall(), nextBatch));
+    return receive(new Message.Acknowledgement(view, "", lastSent, times.now().wall(), nextBatch));
   }
 
   List<Effect> tick() {
@@ -90,7 +90,7 @@ public abstract class DroneFixture {
   }
 
   /** Lets time pass, second by second; the leader answers. */
-  public List<Effect> pass(int seconds) {
+  public List<Effect> advance(int seconds) {
     List<Effect> effects = new ArrayList<>();
     for (int i = 0; i < seconds; i++) {
       times.pass(1_000);
@@ -101,7 +101,7 @@ public abstract class DroneFixture {
   }
 
   /** Lets time pass, second by second, and nobody answers. */
-  List<Effect> passAlone(int seconds) {
+  List<Effect> advanceAlone(int seconds) {
     List<Effect> effects = new ArrayList<>();
     for (int i = 0; i < seconds; i++) {
       times.pass(1_000);
@@ -119,7 +119,7 @@ public abstract class DroneFixture {
   public long armed() {
     joined();
     long t0 = times.in(3_000);
-    hear(start(t0));
+    receive(start(t0));
     return t0;
   }
 
@@ -134,11 +134,11 @@ public abstract class DroneFixture {
   }
 
   public List<Effect> go(long t0) {
-    return hear(new Message.LeaderHeartbeat(Order.RUN, "", t0, Map.of()));
+    return receive(new Message.LeaderHeartbeat(Order.RUN, "", t0, Map.of()));
   }
 
   List<Effect> order(Order order, long t0) {
-    return hear(new Message.LeaderHeartbeat(order, "because", t0, Map.of()));
+    return receive(new Message.LeaderHeartbeat(order, "because", t0, Map.of()));
   }
 
   static List<String> aborts(List<Effect> effects) {

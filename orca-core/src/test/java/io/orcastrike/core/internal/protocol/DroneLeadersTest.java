@@ -30,7 +30,7 @@ class DroneLeadersTest extends DroneFixture {
     run = OLDER;
     assertThat(invited()).isEmpty();
     run = RUN;
-    assertThat(sent(passAlone(1), Message.Reserve.class))
+    assertThat(sent(advanceAlone(1), Message.Reserve.class))
         .containsExactly(new Message.Reserve(true));
 
     answered(Membership.NOT_YET, 1);
@@ -54,7 +54,7 @@ class DroneLeadersTest extends DroneFixture {
     drone.drain();
     assertThat(sent(tick(), Message.Reserve.class)).containsExactly(new Message.Reserve(true));
 
-    assertThat(sent(pass(1), Message.Reserve.class)).containsExactly(new Message.Reserve(false));
+    assertThat(sent(advance(1), Message.Reserve.class)).containsExactly(new Message.Reserve(false));
     assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 
@@ -62,8 +62,8 @@ class DroneLeadersTest extends DroneFixture {
   void leavesALeaderThatDiesInSetUp() {
     reserved(Membership.WELCOME);
 
-    assertThat(only(passAlone(29), Effect.Release.class)).isEmpty();
-    assertThat(only(passAlone(1), Effect.Release.class)).hasSize(1);
+    assertThat(only(advanceAlone(29), Effect.Release.class)).isEmpty();
+    assertThat(only(advanceAlone(1), Effect.Release.class)).hasSize(1);
   }
 
   @Test
@@ -71,8 +71,8 @@ class DroneLeadersTest extends DroneFixture {
     reserved(Membership.RESERVED);
     times.pass(3_590_000);
 
-    assertThat(only(pass(3_600), Effect.Release.class)).isEmpty();
-    assertThat(only(pass(1), Effect.Release.class)).hasSize(1);
+    assertThat(only(advance(3_600), Effect.Release.class)).isEmpty();
+    assertThat(only(advance(1), Effect.Release.class)).hasSize(1);
   }
 
   @Test
@@ -87,7 +87,7 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   private void reserved(Membership view) {
-    hear(new Message.Offer(times.now().nanos(), Demand.NONE));
+    receive(new Message.Offer(times.now().nanos(), Demand.NONE));
     tick();
     answered(view, 1);
   }
@@ -123,15 +123,15 @@ class DroneLeadersTest extends DroneFixture {
   @Test
   void rejoinsRunThatDidNotRespond() {
     joined();
-    passAlone(30);
+    advanceAlone(30);
     assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 
   /** Leaves the drone free, with a batch that nobody acknowledges. */
   private void leftWithData() {
     running();
-    pass(2);
-    passAlone(31);
+    advance(2);
+    advanceAlone(31);
     drone.ended(Slices.of(0, 33, 5), Slices.last(Slices.sums()), times.now());
     tick();
     assertThat(drone.heard()).contains(run);
@@ -140,33 +140,33 @@ class DroneLeadersTest extends DroneFixture {
   @Test
   void owesResultsWhileTheLeaderMayStillWaitOutAnOutage() {
     leftWithData();
-    passAlone(29);
+    advanceAlone(29);
     assertThat(drone.owesResults(times.now())).isTrue();
     assertThat(drone.mayBeInvitedBack()).isFalse();
-    passAlone(1);
+    advanceAlone(1);
     assertThat(drone.owesResults(times.now())).isFalse();
   }
 
   @Test
   void resendsItsBatchesAfterItHasLeftOnceTheLeaderAnswers() {
     leftWithData();
-    List<Effect> effects = passAlone(60);
+    List<Effect> effects = advanceAlone(60);
     assertThat(sent(effects, Message.DroneHeartbeat.class))
         .isNotEmpty()
         .allMatch(heartbeat -> heartbeat.phase() == Phase.STOPPED);
-    assertThat(sent(pass(1), Message.Batch.class)).isNotEmpty();
+    assertThat(sent(advance(1), Message.Batch.class)).isNotEmpty();
     answered(3);
-    assertThat(sent(passAlone(2), Message.Batch.class)).isEmpty();
-    assertThat(only(passAlone(700), Effect.Discarded.class)).isEmpty();
+    assertThat(sent(advanceAlone(2), Message.Batch.class)).isEmpty();
+    assertThat(only(advanceAlone(700), Effect.Discarded.class)).isEmpty();
   }
 
   @Test
   void abandonsUnacknowledgedBatchesAfterTenMinutes() {
     leftWithData();
-    assertThat(only(passAlone(599), Effect.Discarded.class)).isEmpty();
-    assertThat(only(passAlone(2), Effect.Discarded.class))
+    assertThat(only(advanceAlone(599), Effect.Discarded.class)).isEmpty();
+    assertThat(only(advanceAlone(2), Effect.Discarded.class))
         .containsExactly(new Effect.Discarded(run, 2, 33));
-    assertThat(only(passAlone(700), Effect.Discarded.class)).isEmpty();
+    assertThat(only(advanceAlone(700), Effect.Discarded.class)).isEmpty();
   }
 
   @Test
@@ -184,7 +184,7 @@ class DroneLeadersTest extends DroneFixture {
     leftWithData();
     run = "second run";
     running();
-    assertThat(sent(passAlone(1), Message.DroneHeartbeat.class))
+    assertThat(sent(advanceAlone(1), Message.DroneHeartbeat.class))
         .extracting(Message.DroneHeartbeat::phase)
         .containsExactlyInAnyOrder(Phase.RUNNING, Phase.STOPPED);
   }

@@ -17,7 +17,7 @@ class DroneLeaseTest extends DroneFixture {
   private static final long DRIFT_PER_SECOND = 100_000;
 
   private List<Effect> answeredWith(long sentAt, long echoed) {
-    return hear(
+    return receive(
         ++number, sentAt, new Message.Acknowledgement(Membership.WELCOME, "", 1, echoed, 1));
   }
 
@@ -28,17 +28,17 @@ class DroneLeaseTest extends DroneFixture {
   @Test
   void stopsLoadAfterThirtySecondsOfLeaderSilence() {
     running();
-    pass(10);
-    assertThat(passAlone(29)).noneMatch(Effect.Abort.class::isInstance);
-    assertThat(aborts(passAlone(1))).containsExactly("no response from the leader for 30 s");
-    assertThat(aborts(passAlone(30))).isEmpty();
+    advance(10);
+    assertThat(advanceAlone(29)).noneMatch(Effect.Abort.class::isInstance);
+    assertThat(aborts(advanceAlone(1))).containsExactly("no response from the leader for 30 s");
+    assertThat(aborts(advanceAlone(30))).isEmpty();
   }
 
   @Test
   void becomesIdleAfterLoadWhenLeaderIsSilent() {
     running();
-    pass(10);
-    passAlone(31);
+    advance(10);
+    advanceAlone(31);
     List<Effect> effects = drone.ended(Slices.of(0, 41), Slices.last(Slices.sums()), times.now());
     assertThat(sent(effects, Message.Batch.class)).hasSize(2);
     assertThat(only(effects, Effect.Release.class)).hasSize(1);
@@ -49,8 +49,8 @@ class DroneLeaseTest extends DroneFixture {
   @Test
   void becomesIdleAfterThirtySecondsOfSilenceWithoutLoad() {
     joined();
-    assertThat(only(passAlone(29), Effect.Release.class)).isEmpty();
-    assertThat(only(passAlone(1), Effect.Release.class)).hasSize(1);
+    assertThat(only(advanceAlone(29), Effect.Release.class)).isEmpty();
+    assertThat(only(advanceAlone(1), Effect.Release.class)).hasSize(1);
   }
 
   @Test
@@ -68,8 +68,8 @@ class DroneLeaseTest extends DroneFixture {
     drone.prepared(Times.PREPARED, times.now());
     long ahead = 400 * SECOND;
     answeredWith(times.now().wall() + ahead, times.now().wall());
-    hear(start(times.in(403_000)));
-    hear(new Message.LeaderHeartbeat(Order.RUN, "", times.in(403_000), Map.of()));
+    receive(start(times.in(403_000)));
+    receive(new Message.LeaderHeartbeat(Order.RUN, "", times.in(403_000), Map.of()));
     times.pass(10_000);
     assertThat(until(answeredWith(times.in(-4_000) + ahead, times.in(-4_000))))
         .isEqualTo(times.now().nanos() + 26 * SECOND - 10 * DRIFT_PER_SECOND);
@@ -100,8 +100,8 @@ class DroneLeaseTest extends DroneFixture {
   @Test
   void neverRenewsExpiredLease() {
     running();
-    passAlone(31);
-    assertThat(only(pass(10), Effect.Lease.class)).isEmpty();
+    advanceAlone(31);
+    assertThat(only(advance(10), Effect.Lease.class)).isEmpty();
   }
 
   @Test
@@ -125,7 +125,7 @@ class DroneLeaseTest extends DroneFixture {
   void doesNotStartWithoutLease() {
     long t0 = armed();
     times.pass(29_900); // its process stood still
-    hear(start(times.in(300)));
+    receive(start(times.in(300)));
     times.pass(200);
     assertThat(only(go(times.in(100)), Effect.Begin.class)).isEmpty();
     assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
@@ -136,14 +136,14 @@ class DroneLeaseTest extends DroneFixture {
     running();
     tick();
     drone.recorded(Slices.of(0, 1, 5), times.now());
-    assertThat(aborts(pass(59))).isEmpty();
-    assertThat(aborts(pass(2))).containsExactly("nothing it sent was acknowledged for 60 s");
+    assertThat(aborts(advance(59))).isEmpty();
+    assertThat(aborts(advance(2))).containsExactly("nothing it sent was acknowledged for 60 s");
   }
 
   @Test
   void doesNotExpireWithNothingToAcknowledge() {
     running();
-    assertThat(aborts(pass(200))).isEmpty();
+    assertThat(aborts(advance(200))).isEmpty();
   }
 
   @Test
@@ -175,7 +175,7 @@ class DroneLeaseTest extends DroneFixture {
   @Test
   void expiresWhenLost() {
     running();
-    assertThat(aborts(hear(new Message.Lost(new Loss(1, 40 * SECOND)))))
+    assertThat(aborts(receive(new Message.Lost(new Loss(1, 40 * SECOND)))))
         .containsExactly("the leader declared it lost");
   }
 
@@ -194,11 +194,11 @@ class DroneLeaseTest extends DroneFixture {
     assertThat(sent(tick(), Message.Join.class)).hasSize(1);
     // The leader's clock is now 10 s behind.
     long leaders = times.in(-10_000);
-    hear(
+    receive(
         ++number,
         leaders,
         new Message.Acknowledgement(Membership.WELCOME, "", 1, times.now().wall(), 1));
-    hear(start(t0));
+    receive(start(t0));
     Effect.Begin begin = only(go(t0), Effect.Begin.class).getFirst();
     assertThat(begin.t0()).isEqualTo(times.now().nanos() + 3 * SECOND);
   }
@@ -216,7 +216,7 @@ class DroneLeaseTest extends DroneFixture {
     joined();
     times.stepWall(10_000);
 
-    assertThat(sent(hear(start(times.in(3_000))), Message.Confirm.class)).isEmpty();
+    assertThat(sent(receive(start(times.in(3_000))), Message.Confirm.class)).isEmpty();
   }
 
   @Test
@@ -224,7 +224,7 @@ class DroneLeaseTest extends DroneFixture {
     running();
     drone.recorded(Slices.of(0, 1, 5), times.now());
     drone.recorded(Slices.of(1, 2, 5), times.now());
-    assertThat(sent(passAlone(8), Message.Batch.class)).isEmpty();
+    assertThat(sent(advanceAlone(8), Message.Batch.class)).isEmpty();
 
     answered(1);
 
@@ -237,9 +237,9 @@ class DroneLeaseTest extends DroneFixture {
   void sendsAllBatchesNowAndThenOnceTheLeaderHasBeenSilentForTheWholeLease() {
     running();
     drone.recorded(Slices.of(0, 1, 5), times.now());
-    assertThat(sent(passAlone(29), Message.Batch.class)).isEmpty();
+    assertThat(sent(advanceAlone(29), Message.Batch.class)).isEmpty();
 
-    assertThat(sent(passAlone(45), Message.Batch.class))
+    assertThat(sent(advanceAlone(45), Message.Batch.class))
         .extracting(Message.Batch::number)
         .containsExactly(1L, 1L);
   }
@@ -249,9 +249,9 @@ class DroneLeaseTest extends DroneFixture {
     running();
     drone.recorded(Slices.of(0, 1, 5), times.now());
     drone.recorded(Slices.of(1, 2, 5), times.now());
-    pass(7);
+    advance(7);
 
-    assertThat(sent(pass(3), Message.Batch.class))
+    assertThat(sent(advance(3), Message.Batch.class))
         .extracting(Message.Batch::number)
         .containsExactly(1L, 2L, 1L, 2L, 1L, 2L);
   }
@@ -285,10 +285,10 @@ class DroneLeaseTest extends DroneFixture {
     running();
     drone.recorded(Slices.of(0, 1, 5), times.now());
     drone.recorded(Slices.of(1, 2, 5), times.now());
-    pass(50);
+    advance(50);
 
     answered(2);
 
-    assertThat(aborts(pass(50))).isEmpty();
+    assertThat(aborts(advance(50))).isEmpty();
   }
 }

@@ -11,7 +11,7 @@ class DroneLossesTest extends DroneFixture {
   @Test
   void doesNotBeginOnceLost() {
     long t0 = armed();
-    hear(new Message.Lost(new Loss(1, 0)));
+    receive(new Message.Lost(new Loss(1, 0)));
 
     assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
   }
@@ -19,7 +19,7 @@ class DroneLossesTest extends DroneFixture {
   @Test
   void expiresLeaseImmediatelyWhenLost() {
     running();
-    assertThat(aborts(hear(new Message.Lost(new Loss(1, 0)))))
+    assertThat(aborts(receive(new Message.Lost(new Loss(1, 0)))))
         .containsExactly("the leader declared it lost");
     assertThat(only(answered(Membership.WELCOME, 1), Effect.Lease.class)).isEmpty();
   }

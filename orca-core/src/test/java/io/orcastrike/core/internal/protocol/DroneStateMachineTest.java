@@ -27,25 +27,25 @@ class DroneStateMachineTest extends DroneFixture {
   @Test
   void resendsJoinEverySecond() {
     joined();
-    assertThat(sent(pass(10), Message.Join.class)).hasSize(10);
+    assertThat(sent(advance(10), Message.Join.class)).hasSize(10);
   }
 
   @Test
   void armsWithoutStartingOnStartMessage() {
     joined();
     long t0 = times.in(3_000);
-    List<Effect> effects = hear(new Message.Start(1, 2, t0));
+    List<Effect> effects = receive(new Message.Start(1, 2, t0));
     assertThat(sent(effects, Message.Confirm.class)).containsExactly(new Message.Confirm(t0));
-    assertThat(only(pass(4), Effect.Begin.class)).isEmpty();
+    assertThat(only(advance(4), Effect.Begin.class)).isEmpty();
   }
 
   @Test
   void doesNotArmBeforeClockSync() {
     invited();
     drone.prepared(Times.PREPARED, times.now());
-    assertThat(hear(start(times.in(3_000)))).isEmpty();
+    assertThat(receive(start(times.in(3_000)))).isEmpty();
     answered(1);
-    assertThat(sent(hear(start(times.in(3_000))), Message.Confirm.class)).hasSize(1);
+    assertThat(sent(receive(start(times.in(3_000))), Message.Confirm.class)).hasSize(1);
   }
 
   @Test
@@ -61,7 +61,7 @@ class DroneStateMachineTest extends DroneFixture {
     times.pass(1_000);
     List<Effect> effects = new ArrayList<>(go(t0));
     effects.addAll(go(t0));
-    effects.addAll(pass(3));
+    effects.addAll(advance(3));
     effects.addAll(go(t0));
     assertThat(only(effects, Effect.Begin.class)).hasSize(1);
     Effect.Begin begin = only(effects, Effect.Begin.class).getFirst();
@@ -82,7 +82,7 @@ class DroneStateMachineTest extends DroneFixture {
     drone.receive(new Envelope(header, answer), times.now());
     assertThat(drone.offsetNanos()).isEqualTo(5_000_000_000L);
     long t0 = times.in(8_000);
-    hear(new Message.Start(0, 1, t0));
+    receive(new Message.Start(0, 1, t0));
     Effect.Begin begin = only(go(t0), Effect.Begin.class).getFirst();
     assertThat(begin.t0()).isEqualTo(times.now().nanos() + 3_000_000_000L);
   }
@@ -108,7 +108,7 @@ class DroneStateMachineTest extends DroneFixture {
     long t0 = armed();
     times.pass(5_100);
     assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
-    assertThat(only(pass(3), Effect.Begin.class)).isEmpty();
+    assertThat(only(advance(3), Effect.Begin.class)).isEmpty();
     assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
   }
 
@@ -123,9 +123,9 @@ class DroneStateMachineTest extends DroneFixture {
   @Test
   void ignoresPastStartAndRejoinsImmediately() {
     joined();
-    pass(1);
+    advance(1);
     assertThat(tick()).isEmpty();
-    assertThat(hear(new Message.Start(0, 1, times.in(-1)))).isEmpty();
+    assertThat(receive(new Message.Start(0, 1, times.in(-1)))).isEmpty();
     assertThat(sent(tick(), Message.Join.class)).hasSize(1);
     assertThat(only(go(times.in(-1)), Effect.Begin.class)).isEmpty();
   }
@@ -135,14 +135,14 @@ class DroneStateMachineTest extends DroneFixture {
     joined();
     leader = "another-leader";
     number += 100;
-    assertThat(hear(new Message.Start(0, 1, times.in(3_000)))).isEmpty();
+    assertThat(receive(new Message.Start(0, 1, times.in(3_000)))).isEmpty();
   }
 
   @Test
   void ignoresMessagesOfOtherRuns() {
     joined();
     run = "another run";
-    assertThat(hear(new Message.Start(0, 1, times.in(3_000)))).isEmpty();
+    assertThat(receive(new Message.Start(0, 1, times.in(3_000)))).isEmpty();
     assertThat(order(Order.ABORT, times.in(3_000))).isEmpty();
   }
 
@@ -150,10 +150,10 @@ class DroneStateMachineTest extends DroneFixture {
   void ignoresStaleCommands() {
     long t0 = running();
     assertThat(only(order(Order.STOP, t0), Effect.Stop.class)).hasSize(1);
-    assertThat(hear(number, new Message.LeaderHeartbeat(Order.ABORT, "a double", t0, Map.of())))
+    assertThat(receive(number, new Message.LeaderHeartbeat(Order.ABORT, "a double", t0, Map.of())))
         .isEmpty();
     assertThat(
-            hear(number - 1, new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, Map.of())))
+            receive(number - 1, new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, Map.of())))
         .isEmpty();
     assertThat(only(order(Order.ABORT, t0), Effect.Abort.class)).hasSize(1);
   }
@@ -190,7 +190,7 @@ class DroneStateMachineTest extends DroneFixture {
     running();
     tick();
     drone.recorded(Slices.of(0, 1, 5), times.now());
-    List<Message.DroneHeartbeat> heartbeats = sent(pass(10), Message.DroneHeartbeat.class);
+    List<Message.DroneHeartbeat> heartbeats = sent(advance(10), Message.DroneHeartbeat.class);
     assertThat(heartbeats).hasSize(10).allMatch(heartbeat -> heartbeat.phase() == Phase.RUNNING);
     assertThat(heartbeats.getLast())
         .isEqualTo(new Message.DroneHeartbeat(Phase.RUNNING, 1, 1, 7_000_000_000L, List.of()));
@@ -205,15 +205,15 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(first).hasSize(1);
     assertThat(first.getFirst().number()).isEqualTo(1);
     assertThat(first.getFirst().closes()).isTrue();
-    assertThat(sent(pass(2), Message.Batch.class)).isEqualTo(first);
+    assertThat(sent(advance(2), Message.Batch.class)).isEqualTo(first);
     List<Message.Batch> both =
         sent(drone.recorded(snapshots.next(), times.now()), Message.Batch.class);
     assertThat(both).extracting(Message.Batch::number).containsExactly(2L);
     answered(2);
-    List<Message.Batch> rest = sent(pass(40), Message.Batch.class);
+    List<Message.Batch> rest = sent(advance(40), Message.Batch.class);
     assertThat(rest).isNotEmpty().allMatch(batch -> batch.number() == 2 && batch.oldestHeld() == 2);
     answered(3);
-    assertThat(sent(pass(40), Message.Batch.class)).isEmpty();
+    assertThat(sent(advance(40), Message.Batch.class)).isEmpty();
   }
 
   @Test
@@ -245,7 +245,7 @@ class DroneStateMachineTest extends DroneFixture {
   @Test
   void isReleasedWhenItIsNotNeeded() {
     joined();
-    List<Effect> effects = hear(new Message.Acknowledgement(Membership.NOT_NEEDED, "", 1, 0, 1));
+    List<Effect> effects = receive(new Message.Acknowledgement(Membership.NOT_NEEDED, "", 1, 0, 1));
     assertThat(only(effects, Effect.Release.class)).hasSize(1);
     assertThat(invited()).isEmpty();
     run = "another run";
@@ -255,7 +255,7 @@ class DroneStateMachineTest extends DroneFixture {
   @Test
   void keepsRunningOnStaleResponse() {
     running();
-    assertThat(hear(new Message.Acknowledgement(Membership.NOT_NEEDED, "", 1, 0, 1))).isEmpty();
+    assertThat(receive(new Message.Acknowledgement(Membership.NOT_NEEDED, "", 1, 0, 1))).isEmpty();
   }
 
   @Test
@@ -342,7 +342,7 @@ class DroneStateMachineTest extends DroneFixture {
         .flatMap(Message.DroneHeartbeat::finished)
         .containsExactly("seed");
     assertThat(go(t0)).isEmpty();
-    assertThat(hear(announcement)).containsExactly(new Effect.Follow("seed", 7));
-    assertThat(hear(announcement)).isEmpty();
+    assertThat(receive(announcement)).containsExactly(new Effect.Follow("seed", 7));
+    assertThat(receive(announcement)).isEmpty();
   }
 }

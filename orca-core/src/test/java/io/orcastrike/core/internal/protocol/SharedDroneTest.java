@@ -37,7 +37,7 @@ class SharedDroneTest extends DroneFixture {
   @Test
   void tellsOtherLeadersForHowLongItIsBusy() {
     running();
-    pass(63);
+    advance(63);
     run = NEWER;
 
     assertThat(status())
@@ -60,7 +60,7 @@ class SharedDroneTest extends DroneFixture {
 
     drone.refused("policy", RefusalKind.OTHER, times.now());
     drone.cleanedUp();
-    hear(invitation(times.now().nanos()));
+    receive(invitation(times.now().nanos()));
     tick();
     assertThat(status())
         .extracting(Message.Status::run, Message.Status::location)
@@ -71,7 +71,7 @@ class SharedDroneTest extends DroneFixture {
   void tellsOnlyAQueryWhichRunHoldsItAndWhichRunsWait() {
     callRoll();
     running();
-    pass(60);
+    advance(60);
     run = NEWER;
     assertThat(Times.sent(callRoll(), Message.Runs.class)).isEmpty();
     run = OLDER;
@@ -90,10 +90,10 @@ class SharedDroneTest extends DroneFixture {
   void reportsItsHolderAndTheOldestRunsInOneMessage() {
     callRoll();
     running();
-    pass(60);
+    advance(60);
     String wide = "\u20ac".repeat(999);
     for (int i = 199; i >= 100; i--) {
-      hear(new Message.RollCall("", new RunSummary(i + wide, wide, wide, 1, 0)));
+      receive(new Message.RollCall("", new RunSummary(i + wide, wide, wide, 1, 0)));
     }
 
     Message.Runs runs = query();
@@ -106,7 +106,7 @@ class SharedDroneTest extends DroneFixture {
   }
 
   private Message.Runs query() {
-    return Times.sent(hear(new Message.RollCall("1.2", null)), Message.Runs.class).getFirst();
+    return Times.sent(receive(new Message.RollCall("1.2", null)), Message.Runs.class).getFirst();
   }
 
   @ParameterizedTest
@@ -115,14 +115,14 @@ class SharedDroneTest extends DroneFixture {
     long leaderTime = times.now().wall();
     times.stepWall(aheadMillis);
 
-    hear(++number, leaderTime, invitation(status().nonce()));
+    receive(++number, leaderTime, invitation(status().nonce()));
 
     assertThat(only(tickAndAdmit(), Effect.Prepare.class)).hasSize(1);
   }
 
   @Test
   void preparesNothingWithoutAPlaceAndTurnsToTheNextRun() {
-    hear(invitation(times.now().nanos()));
+    receive(invitation(times.now().nanos()));
     assertThat(only(tick(), Effect.Prepare.class)).isEmpty();
     assertThat(only(answered(Membership.NOT_YET, 1), Effect.Prepare.class)).isEmpty();
 
@@ -133,11 +133,11 @@ class SharedDroneTest extends DroneFixture {
 
   @Test
   void waitsFiveSecondsForAPlace() {
-    hear(invitation(times.now().nanos()));
+    receive(invitation(times.now().nanos()));
     tick();
 
-    assertThat(only(passAlone(4), Effect.Release.class)).isEmpty();
-    assertThat(only(passAlone(1), Effect.Release.class)).hasSize(1);
+    assertThat(only(advanceAlone(4), Effect.Release.class)).isEmpty();
+    assertThat(only(advanceAlone(1), Effect.Release.class)).hasSize(1);
   }
 
   @Test
@@ -194,14 +194,14 @@ class SharedDroneTest extends DroneFixture {
     Message.Invitation recorded = invitation(status().nonce());
     times.pass(5_001);
 
-    hear(recorded);
+    receive(recorded);
     assertThat(tick()).isEmpty();
 
-    hear(new Message.Offer(times.now().nanos(), Demand.NONE));
+    receive(new Message.Offer(times.now().nanos(), Demand.NONE));
     tick();
     run = OLDER;
-    hear(recorded);
-    assertThat(Times.sent(passAlone(1), Message.Reserve.class))
+    receive(recorded);
+    assertThat(Times.sent(advanceAlone(1), Message.Reserve.class))
         .containsExactly(new Message.Reserve(false));
   }
 
@@ -210,7 +210,7 @@ class SharedDroneTest extends DroneFixture {
     number = 100;
     joined();
 
-    assertThat(hear(99, new Message.Acknowledgement(Membership.NOT_YET, "", 1, 0, 1))).isEmpty();
+    assertThat(receive(99, new Message.Acknowledgement(Membership.NOT_YET, "", 1, 0, 1))).isEmpty();
   }
 
   @Test
@@ -219,8 +219,8 @@ class SharedDroneTest extends DroneFixture {
     List<Effect> effects = new ArrayList<>();
 
     for (int second = 0; second < 30; second++) {
-      hear(number, new Message.Acknowledgement(Membership.WELCOME, "", 1, times.in(-1), 1));
-      effects.addAll(passAlone(1));
+      receive(number, new Message.Acknowledgement(Membership.WELCOME, "", 1, times.in(-1), 1));
+      effects.addAll(advanceAlone(1));
     }
 
     assertThat(only(effects, Effect.Release.class)).hasSize(1);
@@ -249,7 +249,7 @@ class SharedDroneTest extends DroneFixture {
     run = OLDER;
     invited();
     run = RUN;
-    pass(6);
+    advance(6);
     order(Order.RELEASE, t0);
     drone.cleanedUp();
 
@@ -268,10 +268,10 @@ class SharedDroneTest extends DroneFixture {
   @Test
   void stopsPreparingThirtySecondsAfterTheLeaderDied() {
     invited();
-    pass(5);
+    advance(5);
 
-    assertThat(only(passAlone(29), Effect.Release.class)).isEmpty();
-    assertThat(only(passAlone(1), Effect.Release.class))
+    assertThat(only(advanceAlone(29), Effect.Release.class)).isEmpty();
+    assertThat(only(advanceAlone(1), Effect.Release.class))
         .containsExactly(new Effect.Release("no response from the leader for 30 s"));
   }
 
@@ -285,18 +285,18 @@ class SharedDroneTest extends DroneFixture {
   @Test
   void letsNewerRunGoFirstAfterWaitingAnHourForAStart() {
     joined();
-    assertThat(only(pass(3_599), Effect.Release.class)).isEmpty();
-    assertThat(only(pass(1), Effect.Release.class)).hasSize(1);
+    assertThat(only(advance(3_599), Effect.Release.class)).isEmpty();
+    assertThat(only(advance(1), Effect.Release.class)).hasSize(1);
 
     assertThat(invited()).isEmpty();
     run = NEWER;
     assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
-    pass(5);
+    advance(5);
     run = RUN;
     assertThat(invited()).isEmpty();
 
     run = NEWER;
-    pass(25);
+    advance(25);
     order(Order.RELEASE, 0);
     run = RUN;
     assertThat(only(invited(), Effect.Prepare.class)).map(Effect.Prepare::run).containsExactly(RUN);
@@ -306,8 +306,8 @@ class SharedDroneTest extends DroneFixture {
   void leavesRunThatNeverEnds() {
     running();
 
-    assertThat(only(pass(16 * 60 - 1), Effect.Release.class)).isEmpty();
-    assertThat(only(pass(1), Effect.Release.class)).hasSize(1);
+    assertThat(only(advance(16 * 60 - 1), Effect.Release.class)).isEmpty();
+    assertThat(only(advance(1), Effect.Release.class)).hasSize(1);
   }
 
   @Test
@@ -315,12 +315,12 @@ class SharedDroneTest extends DroneFixture {
     invited();
     order(Order.RELEASE, 0);
     run = NEWER;
-    hear(invitation(times.now().nanos()));
+    receive(invitation(times.now().nanos()));
 
-    assertThat(passAlone(119)).isEmpty();
+    assertThat(advanceAlone(119)).isEmpty();
     assertThat(status().state()).isEqualTo(State.FINISHING);
     assertThat(status().run()).isEqualTo(RUN);
-    assertThat(passAlone(1)).containsExactly(new Effect.Unfit());
+    assertThat(advanceAlone(1)).containsExactly(new Effect.Unfit());
   }
 
   @Test
@@ -351,12 +351,12 @@ class SharedDroneTest extends DroneFixture {
         effects.clear();
         long leaderTime = times.in(random.nextInt(-3_000, 3_000));
         Message welcome = new Message.Acknowledgement(Membership.WELCOME, "", 1, times.in(0), 99);
-        effects.addAll(hear(++number, leaderTime, welcome));
+        effects.addAll(receive(++number, leaderTime, welcome));
         State state = status().state();
         seen.add(state);
         switch (random.nextInt(6)) {
-          case 0 -> hear(invitation(times.now().nanos()));
-          case 1 -> hear(start(t0 = times.in(random.nextBoolean() ? 9_000 : 86_400_000)));
+          case 0 -> receive(invitation(times.now().nanos()));
+          case 1 -> receive(start(t0 = times.in(random.nextBoolean() ? 9_000 : 86_400_000)));
           case 2 -> effects.addAll(go(goes ? t0 : 1));
           case 3 -> effects.addAll(prepares ? drone.prepared(Times.PREPARED, times.now()) : tick());
           default -> {

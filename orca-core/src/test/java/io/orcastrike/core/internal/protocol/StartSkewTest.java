@@ -13,7 +13,7 @@ class StartSkewTest extends DroneFixture {
     times.pass(firstMillis);
     long answeredAt = times.now().wall();
     times.pass(secondMillis);
-    hear(++number, answeredAt, new Message.Acknowledgement(Membership.WELCOME, "", 1, sentAt, 1));
+    receive(++number, answeredAt, new Message.Acknowledgement(Membership.WELCOME, "", 1, sentAt, 1));
   }
 
   private Message.FinalReport end() {
@@ -25,7 +25,7 @@ class StartSkewTest extends DroneFixture {
 
   private void begin() {
     long t0 = times.in(3_000);
-    hear(start(t0));
+    receive(start(t0));
     go(t0);
     times.pass(3_000);
   }
