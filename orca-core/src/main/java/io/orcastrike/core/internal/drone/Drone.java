@@ -66,13 +66,17 @@ public final class Drone implements Runnable, AutoCloseable {
   /** The runs whose test may have executed code here, counted when their preparation ends. */
   private int runs;
 
+  private long endsBy;
+
+  // Reasons to end. Any thread may set one, and none is ever cleared.
+  private volatile boolean draining;
   private volatile boolean closed;
   private volatile boolean unfit;
-  private volatile boolean isExpectedBack;
-  private volatile boolean ranOutOfMemory;
-  private volatile boolean draining;
+
+  // Written only by the drone's thread, for the owner of the process to read.
   private volatile boolean busy;
-  private long endsBy;
+  private volatile boolean ranOutOfMemory;
+  private volatile boolean isExpectedBack;
 
   /**
    * Creates a drone and subscribes to roll calls and invitations.
