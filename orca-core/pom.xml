@@ -88,7 +88,7 @@
       <properties>
         <verdict>io.orcastrike.core.internal.verdict</verdict>
         <protocol>io.orcastrike.core.internal.protocol</protocol>
-        <targetClasses>${verdict}.*,${protocol}.*StateMachine*,${protocol}.DroneSession*,${protocol}.DroneRegistry,${protocol}.RegisteredDrone,${protocol}.Team,${protocol}.Candidates*,${protocol}.RetransmissionQueue*</targetClasses>
+        <targetClasses>${verdict}.*,${protocol}.*StateMachine*,${protocol}.DroneSession*,${protocol}.LeaderLink,${protocol}.DroneRegistry,${protocol}.RegisteredDrone,${protocol}.Team,${protocol}.Candidates*,${protocol}.RetransmissionQueue*</targetClasses>
         <targetTests>${verdict}.*Test,${protocol}.*Test</targetTests>
       </properties>
       <build>

@@ -1,33 +1,103 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * A drone's protocol state for one run, from the invitation until no data is left to send. Every
- * state has a deadline that no leader can move.
+ * A drone's part in one run, from the offer or invitation until no data is left to send.
+ *
+ * <pre>
+ * from             on                                            to
+ * Reserved         Invitation                                    Invited
+ * Invited          Acknowledgement: WELCOME                      Preparing
+ * Preparing        the test is prepared                          Joined
+ * Joined, Armed    Start, with a T0 that is still ahead          Armed
+ * Armed            LeaderHeartbeat: go for that T0               Running
+ * Armed            no go in time, a late Start, a clock step     Joined
+ * Running          the load has ended                            Stopped
+ *
+ * before Armed     Acknowledgement: NOT_YET; the drone gives up  Over
+ * before Running   Lost; PUT_OUT, NOT_NEEDED or REFUSED          Over
+ * all but Running  the leader is silent                          Over
+ * all              LeaderHeartbeat: RELEASE; the deadline        Over
+ * </pre>
+ *
+ * <p>A session begins in {@code Reserved}, which an invitation without an offer leaves at once.
+ * {@link #tick} shows what each state sends. Every state has a deadline that no leader can move.
  *
  * <p>Used by one thread at a time.
  */
 final class DroneSession {
-  enum State {
-    /** The run is not set up yet. */
-    RESERVED,
-    PREPARING,
-    JOINED,
-    ARMED,
-    RUNNING,
-    /** Its load has ended, its data may still be on the way. */
-    STOPPED,
-    /** The drone has left the run. */
-    OVER
+  private sealed interface State {}
+
+  /** The drone has not confirmed a start. */
+  private sealed interface Waiting extends State {}
+
+  /** The drone is a member of the team, and has results to deliver. */
+  private sealed interface Started extends State {
+    int teamSize();
+  }
+
+  /** Asks for a place in a run that is not set up yet, or keeps that place. */
+  private record Reserved(boolean asksToLeave) implements Waiting {}
+
+  /** Knows the test, and waits for the leader to confirm its place. */
+  private record Invited(Message.Invitation invitation) implements Waiting {}
+
+  /** Downloads and prepares the test; {@code lastFetch} is the number of its last request. */
+  private record Preparing(AttachmentDownload download, long lastFetch) implements Waiting {}
+
+  /** Is ready for a start. Its clocks have not been stepped since the reading {@code clocks}. */
+  private record Joined(PreparedTest test, Message.Join join, ClockReading clocks)
+      implements Waiting {}
+
+  /** Has confirmed a start, and waits for the go. */
+  private record Armed(Joined joined, Message.Start start) implements State {}
+
+  /** Generates load, or ends it after an order or a lapse. */
+  private static final class Running implements Started {
+    final Joined joined;
+    final int teamSize;
+    final long startedAt;
+    final StartSkew skew;
+    final Set<String> followed = new HashSet<>();
+    Order order = Order.RUN;
+    long acknowledgedAt;
+    boolean hasLapsed;
+
+    Running(Armed armed, long startedAt, StartSkew skew, ClockReading now) {
+      this.joined = armed.joined();
+      this.teamSize = armed.start().teamSize();
+      this.startedAt = startedAt;
+      this.skew = skew;
+      this.acknowledgedAt = now.nanos();
+    }
+
+    @Override
+    public int teamSize() {
+      return teamSize;
+    }
+  }
+
+  /** Has ended its load; its data may still be on the way. */
+  private record Stopped(int teamSize) implements Started {}
+
+  /** Has left the run in the state {@code last}, and keeps unacknowledged data for a while. */
+  private record Over(State last, Departure departure, long since) implements State {}
+
+  private enum Departure {
+    /** The run does not want the drone again. */
+    DISMISSED,
+    /** The run held the drone beyond the deadline. */
+    OVERDUE,
+    OTHER
   }
 
   /** A machine that was suspended, or whose clock was set, cannot tell how long it was away. */
@@ -36,149 +106,476 @@ final class DroneSession {
   /** How long after T0 the start skew is measured. After that, clocks have drifted. */
   private static final long SKEW_WITHIN = 10_000_000_000L;
 
-  private final String run;
-  private final String name;
-  private final String version;
-  private final EnvelopeFactory envelopes;
+  private final LeaderLink leader;
   private final ProtocolTiming timing;
-  private final Channels channels;
   private final List<Effect> effects;
   private final RetransmissionQueue outbox;
-  private final ClockOffset offset = new ClockOffset();
-  private StartSkew skew = new StartSkew(0, 0);
-  private State state = State.RESERVED;
-  private Optional<Message.Invitation> invitation = Optional.empty();
-  private AttachmentDownload download = new AttachmentDownload(List.of());
-  private final String leader;
-  private final long invitationNumber;
-  private long leaderNumber;
-  private long answerNumber;
-  private PreparedTest prepared = PreparedTest.NONE;
-  private List<String> digest = List.of();
-  private Order order = Order.RUN;
+  private State state = new Reserved(false);
+
+  /** When the message that the state repeats is next due. */
+  private long sendAt;
+
+  private long deadline;
+
+  /** How long the leader may be silent: longer once it has given the drone a place. */
+  private Duration maxSilence;
+
+  /** Whether the leader has welcomed the drone, and so the run has begun its {@code setUp}. */
+  private boolean isWelcome;
+
+  /** The workloads that have finished on this drone, which every heartbeat names. */
   private List<String> finished = List.of();
-  private final Set<String> followed = new HashSet<>();
-  private int place;
-  private int teamSize;
-  private long t0;
-  private long startedAt;
-  private long repeatAt;
-  private long heartbeatAt;
-  private long answeredAt;
-  private long acknowledgedAt;
-
-  /** The number of the message that last asked for a piece. */
-  private long fetchNumber;
-
-  private long leaseUntil = Long.MIN_VALUE;
-  private long clockGap;
-  private long leaveAt;
-  private long overAt;
-  private boolean hasPlace;
-  private boolean asksToLeave;
-
-  /** Whether the run is known to have begun its {@code setUp}. */
-  private boolean committed;
-
-  private boolean admitted;
-  private boolean begun;
-  private boolean lapsed;
-  private boolean declined;
-  private boolean overdue;
 
   DroneSession(
-      Header invited,
-      String name,
-      String version,
-      EnvelopeFactory envelopes,
+      LeaderLink leader,
       ProtocolTiming timing,
-      Channels channels,
       Codec codec,
       List<Effect> effects,
       ClockReading now) {
-    this.run = invited.run();
-    this.leader = invited.sender();
-    this.invitationNumber = invited.number();
-    this.leaderNumber = invited.number();
-    this.name = name;
-    this.version = version;
-    this.envelopes = envelopes;
+    this.leader = leader;
     this.timing = timing;
-    this.channels = channels;
     this.effects = effects;
     this.outbox = new RetransmissionQueue(codec, timing.heartbeat());
-    this.repeatAt = now.nanos();
-    this.answeredAt = now.nanos();
-    this.leaveAt = now.nanos() + timing.hold().toNanos();
+    this.sendAt = now.nanos();
+    this.deadline = now.nanos() + timing.hold().toNanos();
+    this.maxSilence = timing.joinCounts();
   }
 
-  String run() {
-    return run;
+  /** Enters a state, whose message is due at once. */
+  private void enter(State next, ClockReading now) {
+    state = next;
+    sendAt = now.nanos();
   }
 
-  /** Returns how long its load is still planned to last; 0 if it has none. */
-  long remainingNanos(ClockReading now) {
-    return state == State.RUNNING ? prepared.duration().toNanos() - (now.nanos() - startedAt) : 0;
-  }
+  // What the leader says
 
-  String leader() {
-    return leader;
-  }
-
-  /** Tells whether the leader has given the drone a place, and so the preparation has begun. */
-  boolean isAdmitted() {
-    return admitted;
-  }
-
-  /** Tells whether the preparation still waits for the test or its rows. */
-  boolean isDownloading() {
-    return state == State.PREPARING && admitted && !download.isDone();
-  }
-
-  /** Tells whether the drone left because it had been held for too long. */
-  boolean isOverdue() {
-    return overdue;
-  }
-
-  State state() {
-    return state;
-  }
-
-  boolean isOver() {
-    return state == State.OVER;
-  }
-
-  /** Tells whether the drone has not confirmed a start. */
-  boolean isWaiting() {
-    return state == State.RESERVED || state == State.PREPARING || state == State.JOINED;
-  }
-
-  /** Asks the leader to let the drone go, unless the run has begun its {@code setUp}. */
-  void askToLeave(ClockReading now) {
-    if (state == State.RESERVED && !committed && !asksToLeave) {
-      asksToLeave = true;
-      repeatAt = now.nanos();
+  /** Handles a message. Ignores other senders, and what preceded the invitation. */
+  void receive(Envelope envelope, ClockReading now) {
+    Header from = envelope.header();
+    if (!leader.hasSent(from)) {
+      return;
+    }
+    rejoinIfClockStepped(now);
+    switch (envelope.message()) {
+      case Message.Invitation invitation -> onInvitation(invitation, now);
+      case Message.Acknowledgement answer -> onAcknowledgement(from, answer, now);
+      case Message.Piece piece -> onPiece(from, piece, now);
+      case Message.Start start -> onStart(from, start, now);
+      case Message.LeaderHeartbeat heartbeat -> onHeartbeat(from, heartbeat, now);
+      case Message.Lost unused -> onLost(now);
+      // DroneStateMachine handles these.
+      case Message.RollCall unused -> {}
+      case Message.Offer unused -> {}
+      // These are not meant for drones.
+      case Message.TeamFormed unused -> {}
+      case Message.Status unused -> {}
+      case Message.Runs unused -> {}
+      case Message.Reserve unused -> {}
+      case Message.Preparing unused -> {}
+      case Message.Fetch unused -> {}
+      case Message.Join unused -> {}
+      case Message.Refuse unused -> {}
+      case Message.Confirm unused -> {}
+      case Message.DroneHeartbeat unused -> {}
+      case Message.Batch unused -> {}
     }
   }
 
-  /** Takes the test, which the drone prepares once the leader has confirmed its place. */
-  void invited(Message.Invitation given, ClockReading now) {
-    state = State.PREPARING;
-    invitation = Optional.of(given);
-    download = new AttachmentDownload(given.attachments());
-    repeatAt = now.nanos();
+  void onInvitation(Message.Invitation invitation, ClockReading now) {
+    if (state instanceof Reserved) {
+      enter(new Invited(invitation), now);
+    }
+  }
+
+  private void onAcknowledgement(Header from, Message.Acknowledgement answer, ClockReading now) {
+    leader.answered(from, answer, now);
+    boolean hasDelivered = outbox.acknowledge(answer);
+    if (state instanceof Running running) {
+      if (hasDelivered) {
+        running.acknowledgedAt = now.nanos();
+      }
+      if (now.nanos() - running.startedAt < SKEW_WITHIN) {
+        running.skew.measured(leader.offset().nanos(), leader.offset().bound(now.wall()));
+      }
+    }
+    switch (answer.view()) {
+      case RESERVED -> maxSilence = timing.unanswered();
+      case WELCOME -> onWelcome(from, answer, now);
+      case NOT_YET -> {
+        if (leader.isLatestAnswer(from)) {
+          withdraw("it cannot use the drone yet", now);
+        }
+      }
+      case NOT_NEEDED -> dismissUnlessStarted("the team is complete", now);
+      case REFUSED -> dismissUnlessStarted("the leader refused the drone", now);
+      case PUT_OUT -> onLost(now);
+    }
+  }
+
+  private void onWelcome(Header from, Message.Acknowledgement answer, ClockReading now) {
+    maxSilence = timing.unanswered();
+    if (!isWelcome) { // a long wait for other drones must not use up the time for setUp
+      isWelcome = true;
+      deadline = now.nanos() + timing.hold().toNanos();
+    }
+    if (state instanceof Invited(Message.Invitation invitation)) {
+      state = new Preparing(new AttachmentDownload(invitation.attachments()), 0);
+      effects.add(new Effect.Prepare(run(), invitation));
+    }
+    // If a later message has overtaken the last request, that request or its piece may be lost.
+    if (state instanceof Preparing(AttachmentDownload download, long lastFetch)
+        && !download.isDone()
+        && answer.echoedNumber() > lastFetch) {
+      fetch(download, from, now);
+    }
+    boolean isExtended = leader.renewLease(from, timing.lease(), now);
+    if (isExtended && state instanceof Running running && !running.hasLapsed) {
+      effects.add(new Effect.Lease(leader.leaseUntil()));
+    }
+  }
+
+  private void onPiece(Header from, Message.Piece piece, ClockReading now) {
+    if (state instanceof Preparing preparing && preparing.download().add(from, piece)) {
+      AttachmentDownload download = preparing.download();
+      fetch(download, from, now);
+      if (download.isDone()) {
+        effects.add(new Effect.Downloaded(download.close()));
+      }
+    }
+  }
+
+  private void fetch(AttachmentDownload download, Header prompt, ClockReading now) {
+    state = new Preparing(download, leader.send(download.next(prompt), now));
+  }
+
+  private void onStart(Header from, Message.Start start, ClockReading now) {
+    // Without the leader's clock nobody can tell when T0 is.
+    if (leader.acceptOrder(from)
+        && leader.offset().isKnown()
+        && unarmed() instanceof Joined joined) {
+      if (start.t0() > leader.time(now)) {
+        enter(new Armed(joined, start), now);
+        repeat(new Message.Confirm(start.t0()), timing.repeat(), now);
+      } else {
+        enter(joined, now); // too late for this start, but ready for the next
+      }
+    }
+  }
+
+  private void onHeartbeat(Header from, Message.LeaderHeartbeat heartbeat, ClockReading now) {
+    if (!leader.acceptOrder(from)) {
+      return;
+    }
+    if (heartbeat.order() == Order.RELEASE) {
+      onRelease(now);
+      return;
+    }
+    if (state instanceof Armed armed
+        && heartbeat.go() != null
+        && heartbeat.go() == armed.start().t0()) {
+      onGo(armed, now);
+    }
+    if (state instanceof Running running) {
+      obey(running, heartbeat);
+    } else if (state instanceof Over && !holdsData()) {
+      sendReleased(now);
+    }
+  }
+
+  private void onGo(Armed armed, ClockReading now) {
+    Message.Start start = armed.start();
+    if (isMissed(start, now) || now.nanos() >= leader.leaseUntil()) {
+      return;
+    }
+    long startedAt = now.nanos() + start.t0() - leader.time(now);
+    StartSkew skew = new StartSkew(leader.offset().nanos(), leader.offset().bound(now.wall()));
+    enter(new Running(armed, startedAt, skew, now), now);
+    deadline = now.nanos() + armed.joined().test().maxDuration().plus(timing.overrun()).toNanos();
+    effects.add(
+        new Effect.Begin(
+            start.place(), start.teamSize(), startedAt, start.t0(), leader.leaseUntil()));
+  }
+
+  /** Starts the workloads that may now follow another, and obeys an order that is stricter. */
+  private void obey(Running running, Message.LeaderHeartbeat heartbeat) {
+    for (String workload : finished) {
+      Long instant = heartbeat.finished().get(workload);
+      if (instant != null && running.followed.add(workload)) {
+        effects.add(new Effect.Follow(workload, instant));
+      }
+    }
+    Order order = heartbeat.order();
+    if (order.compareTo(running.order) > 0) {
+      running.order = order;
+      effects.add(
+          order == Order.ABORT ? new Effect.Abort("") : new Effect.Stop(order == Order.FINISH));
+    }
+  }
+
+  private void onRelease(ClockReading now) {
+    outbox.clear();
+    if (state instanceof Running) {
+      effects.add(new Effect.Abort(""));
+    }
+    if (state instanceof Over over) {
+      state = new Over(over.last(), Departure.DISMISSED, over.since());
+    } else {
+      leave(Departure.DISMISSED, "it has ended", now);
+    }
+    sendReleased(now); // last, since it means that the drone has cleaned up
+  }
+
+  private void onLost(ClockReading now) {
+    lapse("the leader declared it lost");
+    dismissUnlessStarted("the leader declared the drone lost", now);
+  }
+
+  private void dismissUnlessStarted(String why, ClockReading now) {
+    if (state instanceof Waiting || state instanceof Armed) {
+      leave(Departure.DISMISSED, why, now);
+    }
+  }
+
+  // What time brings
+
+  /** Sends what the state repeats, and acts on the timeouts. */
+  void tick(ClockReading now) {
+    rejoinIfClockStepped(now);
+    leaveIfOverdue(now);
+    switch (state) {
+      case Reserved(boolean asksToLeave) ->
+          repeat(new Message.Reserve(asksToLeave && !isWelcome), timing.heartbeat(), now);
+      case Invited unused -> repeat(new Message.Preparing(), timing.heartbeat(), now);
+      case Preparing unused -> repeat(new Message.Preparing(), timing.heartbeat(), now);
+      case Joined joined -> repeat(joined.join(), timing.heartbeat(), now);
+      case Armed(Joined joined, Message.Start start) -> {
+        repeat(new Message.Confirm(start.t0()), timing.repeat(), now);
+        if (isMissed(start, now)) {
+          enter(joined, now);
+        }
+      }
+      case Running running -> {
+        report(running, Phase.RUNNING, now.nanos() - running.startedAt, now);
+        checkLease(running, now);
+      }
+      case Stopped stopped -> report(stopped, Phase.STOPPED, 0, now);
+      case Over over -> {
+        if (now.nanos() - over.since() >= timing.keep().toNanos()) {
+          giveUpData();
+        } else if (over.last() instanceof Started started && holdsData()) {
+          report(started, Phase.STOPPED, 0, now);
+        }
+      }
+    }
+    leaveIfUnanswered(now);
+  }
+
+  private void repeat(Message message, Duration interval, ClockReading now) {
+    if (now.nanos() >= sendAt) {
+      sendAt = now.nanos() + interval.toNanos();
+      leader.send(message, now);
+    }
+  }
+
+  /** Sends the heartbeat and the batches that are due. */
+  private void report(Started started, Phase phase, long elapsedNanos, ClockReading now) {
+    repeat(
+        new Message.DroneHeartbeat(phase, outbox.oldest(), outbox.newest(), elapsedNanos, finished),
+        timing.heartbeat(),
+        now);
+    if (leader.isSilentFor(timing.lease(), now)) {
+      outbox.sendAll(now.nanos(), batch -> leader.send(batch, now));
+    } else {
+      outbox.sendDue(now.nanos(), started.teamSize(), batch -> leader.send(batch, now));
+    }
+  }
+
+  private void sendReleased(ClockReading now) {
+    leader.send(new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, finished), now);
+  }
+
+  private boolean isMissed(Message.Start start, ClockReading now) {
+    return leader.time(now) > start.t0() + timing.late().toNanos();
+  }
+
+  private void checkLease(Running running, ClockReading now) {
+    if (outbox.isEmpty()) {
+      running.acknowledgedAt = now.nanos();
+    }
+    if (now.nanos() >= leader.leaseUntil()) {
+      lapse("no response from the leader for %s s".formatted(timing.lease().toSeconds()));
+    } else if (isClockStepped(running.joined.clocks(), now)) {
+      lapse("its machine was suspended or its clock was changed");
+    } else if (now.nanos() - running.acknowledgedAt >= timing.unacknowledged().toNanos()) {
+      lapse(
+          "nothing it sent was acknowledged for %s s"
+              .formatted(timing.unacknowledged().toSeconds()));
+    }
+  }
+
+  private void rejoinIfClockStepped(ClockReading now) {
+    if (unarmed() instanceof Joined joined && isClockStepped(joined.clocks(), now)) {
+      leader.forgetClock();
+      enter(new Joined(joined.test(), joined.join(), now), now);
+    }
+  }
+
+  private static boolean isClockStepped(ClockReading then, ClockReading now) {
+    return Math.abs((now.wall() - then.wall()) - (now.nanos() - then.nanos())) > MAX_CLOCK_STEP;
+  }
+
+  /** A drone that has confirmed a start stays a little longer, since the leader counts on it. */
+  private void leaveIfOverdue(ClockReading now) {
+    long extra = state instanceof Armed ? timing.unanswered().toNanos() : 0;
+    if (!isOver() && now.nanos() - deadline >= extra) {
+      String why =
+          isStarted()
+              ? "it is not over %s after its latest end"
+                  .formatted(Formats.duration(timing.overrun()))
+              : "it did not start within " + Formats.duration(timing.hold());
+      leave(Departure.OVERDUE, why, now);
+    }
+  }
+
+  /** A running drone stays: it loses its lease instead, and so comes to a stop. */
+  private void leaveIfUnanswered(ClockReading now) {
+    if (!isOver() && !(state instanceof Running) && leader.isSilentFor(maxSilence, now)) {
+      String why = "no response from the leader for " + Formats.duration(maxSilence);
+      leave(Departure.OTHER, why, now);
+    }
+  }
+
+  private void leave(Departure departure, String why, ClockReading now) {
+    if (state instanceof Preparing preparing) {
+      preparing.download().close();
+    }
+    state = new Over(state, departure, now.nanos());
+    effects.add(new Effect.Release(why));
+  }
+
+  // What the drone does
+
+  /** Asks the leader to let the drone go, unless the run has begun its {@code setUp}. */
+  void askToLeave(ClockReading now) {
+    if (state instanceof Reserved(boolean asksToLeave) && !asksToLeave && !isWelcome) {
+      enter(new Reserved(true), now);
+    }
+  }
+
+  /** Leaves the run, unless the drone has confirmed a start. */
+  void withdraw(String why, ClockReading now) {
+    if (state instanceof Waiting) {
+      leave(Departure.OTHER, why, now);
+    }
+  }
+
+  void prepared(PreparedTest test, Message.Join join, ClockReading now) {
+    if (state instanceof Preparing) {
+      enter(new Joined(test, join, now), now);
+      leader.restartSilence(now);
+    }
+  }
+
+  /** Notes the workloads that have finished; the leader is told at once. */
+  void finished(List<String> workloads, ClockReading now) {
+    if (isStarted() && !finished.containsAll(workloads)) {
+      sendAt = now.nanos();
+    }
+    finished = workloads;
+  }
+
+  void recorded(MetricsSnapshot snapshot) {
+    outbox.add(snapshot, null);
+  }
+
+  /** Aborts the drone's load for the rest of this run. */
+  void lapse(String why) {
+    if (state instanceof Running running && !running.hasLapsed) {
+      running.hasLapsed = true;
+      effects.add(new Effect.Abort(why));
+    }
+  }
+
+  void ended(MetricsSnapshot snapshot, Message.FinalReport last, ClockReading now) {
+    if (state instanceof Running running) {
+      outbox.add(snapshot, running.skew.of(last));
+      enter(new Stopped(running.teamSize), now);
+    }
   }
 
   /** Tells a leader that has all the data not to wait for a drone that exits before its release. */
   void exit(ClockReading now) {
-    if (begun && !declined && state != State.RUNNING && !holdsData()) {
-      sendRelease(now);
+    boolean hasStopped = lastActive() instanceof Started && !(state instanceof Running);
+    if (hasStopped && !hasLeft(Departure.DISMISSED) && !holdsData()) {
+      sendReleased(now);
     }
+  }
+
+  /** Discards unacknowledged batches. */
+  void giveUpData() {
+    if (holdsData()) {
+      effects.add(new Effect.Discarded(run(), outbox.size(), outbox.seconds()));
+      outbox.clear();
+    }
+  }
+
+  // Queries
+
+  LeaderLink leader() {
+    return leader;
+  }
+
+  String run() {
+    return leader.run();
+  }
+
+  /** Returns the state as a roll call shows it. */
+  DroneInfo.State publicState() {
+    return switch (state) {
+      case Reserved unused -> DroneInfo.State.RESERVED;
+      case Invited unused -> DroneInfo.State.PREPARING;
+      case Preparing unused -> DroneInfo.State.PREPARING;
+      case Joined unused -> DroneInfo.State.READY;
+      case Armed unused -> DroneInfo.State.READY;
+      case Running unused -> DroneInfo.State.RUNNING;
+      case Stopped unused -> DroneInfo.State.FINISHING;
+      case Over unused -> DroneInfo.State.FINISHING;
+    };
+  }
+
+  /** Tells whether the leader has given the drone a place, and so the preparation has begun. */
+  boolean isAdmitted() {
+    return !(lastActive() instanceof Reserved || lastActive() instanceof Invited);
+  }
+
+  /** Tells whether the preparation still waits for the test or its rows. */
+  boolean isDownloading() {
+    return state instanceof Preparing preparing && !preparing.download().isDone();
+  }
+
+  boolean isStarted() {
+    return state instanceof Started;
+  }
+
+  boolean isOver() {
+    return state instanceof Over;
+  }
+
+  /** Tells whether the drone left because it had been held for too long. */
+  boolean isOverdue() {
+    return hasLeft(Departure.OVERDUE);
   }
 
   /** Tells whether the drone must not rejoin, because it already ran or was turned away. */
   boolean isSpent() {
-    return begun || declined;
+    return lastActive() instanceof Started || hasLeft(Departure.DISMISSED);
+  }
+
+  /** Returns how long its load is still planned to last; 0 if it has none. */
+  long remainingNanos(ClockReading now) {
+    return state instanceof Running running
+        ? running.joined.test().duration().toNanos() - (now.nanos() - running.startedAt)
+        : 0;
   }
 
   boolean hasRoom() {
@@ -189,399 +586,17 @@ final class DroneSession {
     return !outbox.isEmpty();
   }
 
-  long offsetNanos() {
-    return offset.nanos();
+  private boolean hasLeft(Departure departure) {
+    return state instanceof Over over && over.departure() == departure;
   }
 
-  /**
-   * Handles the leader's messages in order. Ignores other senders, and what preceded the
-   * invitation.
-   */
-  void receive(Envelope envelope, ClockReading now) {
-    Header from = envelope.header();
-    if (!from.sender().equals(leader) || from.number() <= invitationNumber) {
-      return;
-    }
-    checkClocks(now);
-    switch (envelope.message()) {
-      case Message.Acknowledgement answer -> answered(from, answer, now);
-      case Message.Invitation given when state == State.RESERVED -> invited(given, now);
-      case Message.Piece piece when isDownloading() -> take(from, piece, now);
-      case Message.Lost unused -> putOut(now);
-      case Message.Start start when isNewer(from) -> start(start, now);
-      case Message.LeaderHeartbeat heartbeat when isNewer(from) -> heartbeat(heartbeat, now);
-      default -> {} // stale, or not meant for drones
-    }
+  /** Returns the state, or if the drone has left, the state in which it did. */
+  private State lastActive() {
+    return state instanceof Over over ? over.last() : state;
   }
 
-  private boolean isNewer(Header from) {
-    boolean newer = from.number() > leaderNumber;
-    leaderNumber = Math.max(leaderNumber, from.number());
-    return newer;
-  }
-
-  void tick(ClockReading now) {
-    checkClocks(now);
-    leaveIfOverdue(now);
-    switch (state) {
-      case RESERVED, PREPARING -> {
-        if (now.nanos() >= repeatAt) {
-          repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          send(
-              state == State.RESERVED
-                  ? new Message.Reserve(asksToLeave && !committed)
-                  : new Message.Preparing(),
-              now);
-        }
-        leaveWhenUnanswered(now);
-      }
-      case JOINED -> {
-        if (now.nanos() >= repeatAt) {
-          repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          send(new Message.Join(name, version, digest, prepared.asked()), now);
-        }
-        leaveWhenUnanswered(now);
-      }
-      case ARMED -> {
-        if (now.nanos() >= repeatAt) {
-          confirm(now);
-        }
-        if (now.wall() + offset.nanos() > t0 + timing.late().toNanos()) {
-          state = State.JOINED;
-          repeatAt = now.nanos();
-        }
-        leaveWhenUnanswered(now);
-      }
-      case RUNNING -> {
-        sendStatus(now);
-        checkLease(now);
-      }
-      case STOPPED -> {
-        sendStatus(now);
-        leaveWhenUnanswered(now);
-      }
-      case OVER -> {
-        if (holdsData() && now.nanos() - overAt >= timing.keep().toNanos()) {
-          giveUpData();
-        } else if (holdsData()) {
-          sendStatus(now);
-        }
-      }
-    }
-  }
-
-  /** A drone that has confirmed a start stays a little longer, since the leader counts on it. */
-  private void leaveIfOverdue(ClockReading now) {
-    long extra = state == State.ARMED ? timing.unanswered().toNanos() : 0;
-    if (state != State.OVER && now.nanos() - leaveAt >= extra) {
-      overdue = true;
-      leave(
-          begun
-              ? "it is not over %s after its latest end"
-                  .formatted(Formats.duration(timing.overrun()))
-              : "it did not start within " + Formats.duration(timing.hold()),
-          now);
-    }
-  }
-
-  private void take(Header from, Message.Piece piece, ClockReading now) {
-    if (download.add(from, piece)) {
-      fetch(from, now);
-      if (download.isDone()) {
-        effects.add(new Effect.Downloaded(download.close()));
-      }
-    }
-  }
-
-  private void fetch(Header prompt, ClockReading now) {
-    fetchNumber = send(download.next(prompt), now);
-  }
-
-  /** Notes the workloads that have finished; the leader is told at once. */
-  void finished(List<String> workloads, ClockReading now) {
-    if (!finished.containsAll(workloads)) {
-      heartbeatAt = now.nanos();
-    }
-    finished = workloads;
-  }
-
-  private void sendStatus(ClockReading now) {
-    if (now.nanos() >= heartbeatAt) {
-      heartbeatAt = now.nanos() + timing.heartbeat().toNanos();
-      long elapsed = state == State.RUNNING ? now.nanos() - startedAt : 0;
-      send(
-          status(phase())
-              .oldestHeld(outbox.oldest())
-              .newestHeld(outbox.newest())
-              .elapsedNanos(elapsed)
-              .build(),
-          now);
-    }
-    if (now.nanos() - answeredAt < timing.lease().toNanos()) {
-      outbox.sendDue(now.nanos(), teamSize, batch -> send(batch, now));
-    } else {
-      outbox.sendAll(now.nanos(), batch -> send(batch, now));
-    }
-  }
-
-  private DroneHeartbeatBuilder status(Phase phase) {
-    return DroneHeartbeatBuilder.builder().phase(phase).finished(finished);
-  }
-
-  private Phase phase() {
-    if (state == State.RUNNING) {
-      return Phase.RUNNING;
-    }
-    return state == State.OVER && !holdsData() ? Phase.RELEASED : Phase.STOPPED;
-  }
-
-  private boolean isClockStepped(ClockReading now) {
-    return Math.abs(now.wall() - now.nanos() - clockGap) > MAX_CLOCK_STEP;
-  }
-
-  /** Discards the clock offset and the lease if the clock has jumped. */
-  private void checkClocks(ClockReading now) {
-    if ((state == State.JOINED || state == State.ARMED) && isClockStepped(now)) {
-      state = State.JOINED;
-      clockGap = now.wall() - now.nanos();
-      leaseUntil = Long.MIN_VALUE;
-      repeatAt = now.nanos();
-      offset.forget();
-    }
-  }
-
-  private void checkLease(ClockReading now) {
-    if (lapsed) {
-      return;
-    }
-    if (outbox.isEmpty()) {
-      acknowledgedAt = now.nanos();
-    }
-    if (now.nanos() >= leaseUntil) {
-      lapse("no response from the leader for %s s".formatted(timing.lease().toSeconds()));
-    } else if (isClockStepped(now)) {
-      lapse("its machine was suspended or its clock was changed");
-    } else if (now.nanos() - acknowledgedAt >= timing.unacknowledged().toNanos()) {
-      lapse(
-          "nothing it sent was acknowledged for %s s"
-              .formatted(timing.unacknowledged().toSeconds()));
-    }
-  }
-
-  /** Aborts the drone's load for the rest of this run. */
-  void lapse(String why) {
-    if (state == State.RUNNING && !lapsed) {
-      lapsed = true;
-      effects.add(new Effect.Abort(why));
-    }
-  }
-
-  void prepared(PreparedTest result, ClockReading now) {
-    if (state == State.PREPARING) {
-      state = State.JOINED;
-      clockGap = now.wall() - now.nanos();
-      prepared = result;
-      digest = PlanDigest.of(result.canonical());
-      repeatAt = now.nanos();
-      answeredAt = now.nanos();
-    }
-  }
-
-  void refused(Message refusal, ClockReading now) {
-    send(refusal, now);
-    leave("the drone refused it", now);
-  }
-
-  void recorded(MetricsSnapshot snapshot) {
-    outbox.add(snapshot, null);
-  }
-
-  void ended(MetricsSnapshot snapshot, Message.FinalReport last, ClockReading now) {
-    state = State.STOPPED;
-    heartbeatAt = now.nanos();
-    outbox.add(snapshot, skew.of(last));
-  }
-
-  private void answered(Header from, Message.Acknowledgement answer, ClockReading now) {
-    if (from.number() > answerNumber) { // a replayed answer is no sign of life
-      answerNumber = from.number();
-      answeredAt = now.nanos();
-    }
-    offset.sample(answer.echoedSentAt(), from.sentAt(), now.wall());
-    if (state == State.RUNNING && now.nanos() - startedAt < SKEW_WITHIN) {
-      skew.measured(offset.nanos(), offset.bound(now.wall()));
-    }
-    if (outbox.acknowledge(answer)) {
-      acknowledgedAt = now.nanos();
-    }
-    switch (answer.view()) {
-      case RESERVED -> hasPlace = true;
-      case WELCOME -> {
-        hasPlace = true;
-        if (!committed) { // a long wait for other drones must not use up the time for setUp
-          committed = true;
-          leaveAt = now.nanos() + timing.hold().toNanos();
-        }
-        if (state == State.PREPARING && !admitted) {
-          admitted = true;
-          effects.add(new Effect.Prepare(run, invitation.orElseThrow()));
-        }
-        // The request has been overtaken by a later message, so it or its piece may be lost.
-        if (isDownloading() && answer.echoedNumber() > fetchNumber) {
-          fetch(from, now);
-        }
-        renewLease(from, now);
-      }
-      case PUT_OUT -> putOut(now);
-      case NOT_NEEDED -> decline("the team is complete", now);
-      case REFUSED -> decline("the leader refused the drone", now);
-      case NOT_YET -> {
-        if (isWaiting() && from.number() == answerNumber) {
-          leave("it cannot use the drone yet", now);
-        }
-      }
-    }
-  }
-
-  private void putOut(ClockReading now) {
-    lapse("the leader declared it lost");
-    decline("the leader declared the drone lost", now);
-  }
-
-  private void decline(String why, ClockReading now) {
-    if (isWaiting() || state == State.ARMED) {
-      declined = true;
-      leave(why, now);
-    }
-  }
-
-  /** Renews the lease from the time the message was sent, not received. */
-  private void renewLease(Header from, ClockReading now) {
-    long until = now.nanos() + timing.lease().toNanos() - age(from, now);
-    if (until > leaseUntil && !lapsed) {
-      leaseUntil = until;
-      if (state == State.RUNNING) {
-        effects.add(new Effect.Lease(until));
-      }
-    }
-  }
-
-  /** Returns how long ago a message was sent, at most. */
-  private long age(Header from, ClockReading now) {
-    long age = now.wall() + offset.nanos() - from.sentAt() + offset.bound(now.wall());
-    return Math.max(0, age);
-  }
-
-  private void start(Message.Start start, ClockReading now) {
-    boolean waiting = state == State.JOINED || state == State.ARMED;
-    if (!waiting || !offset.isKnown()) {
-      return; // without the leader's clock nobody can tell when T0 is
-    }
-    if (start.t0() <= now.wall() + offset.nanos()) {
-      // Too late for this start; tell the leader at once that we are ready for the next.
-      state = State.JOINED;
-      repeatAt = now.nanos();
-    } else {
-      state = State.ARMED;
-      place = start.place();
-      teamSize = start.teamSize();
-      t0 = start.t0();
-      confirm(now);
-    }
-  }
-
-  private void confirm(ClockReading now) {
-    repeatAt = now.nanos() + timing.repeat().toNanos();
-    send(new Message.Confirm(t0), now);
-  }
-
-  private void heartbeat(Message.LeaderHeartbeat heartbeat, ClockReading now) {
-    if (heartbeat.order() == Order.RELEASE) {
-      outbox.clear();
-      if (state == State.RUNNING) {
-        effects.add(new Effect.Abort(""));
-      }
-      declined = true;
-      leave("it has ended", now);
-      // Sent last: it means that the drone has cleaned up.
-      sendRelease(now);
-      return;
-    }
-    if (state == State.OVER && !holdsData()) {
-      sendRelease(now);
-    }
-    if (state == State.ARMED && heartbeat.go() != null && heartbeat.go() == t0) {
-      begin(now);
-    }
-    if (state == State.RUNNING) {
-      follow(heartbeat);
-      if (heartbeat.order().compareTo(order) > 0) {
-        order = heartbeat.order();
-        effects.add(
-            order == Order.FINISH || order == Order.STOP
-                ? new Effect.Stop(order == Order.FINISH)
-                : new Effect.Abort(""));
-      }
-    }
-  }
-
-  /** Starts the workloads that may now follow another. */
-  private void follow(Message.LeaderHeartbeat heartbeat) {
-    for (String workload : finished) {
-      Long instant = heartbeat.finished().get(workload);
-      if (instant != null && followed.add(workload)) {
-        effects.add(new Effect.Follow(workload, instant));
-      }
-    }
-  }
-
-  private void sendRelease(ClockReading now) {
-    send(status(Phase.RELEASED).build(), now);
-  }
-
-  private void begin(ClockReading now) {
-    long startsIn = t0 - (now.wall() + offset.nanos());
-    if (startsIn >= -timing.late().toNanos() && now.nanos() < leaseUntil) {
-      state = State.RUNNING;
-      begun = true;
-      heartbeatAt = now.nanos();
-      acknowledgedAt = now.nanos();
-      startedAt = now.nanos() + startsIn;
-      leaveAt = now.nanos() + prepared.maxDuration().plus(timing.overrun()).toNanos();
-      skew = new StartSkew(offset.nanos(), offset.bound(now.wall()));
-      effects.add(new Effect.Begin(place, teamSize, startedAt, t0, leaseUntil));
-    }
-  }
-
-  private void leaveWhenUnanswered(ClockReading now) {
-    Duration limit = hasPlace ? timing.unanswered() : timing.joinCounts();
-    if (now.nanos() - answeredAt >= limit.toNanos()) {
-      leave("no response from the leader for " + Formats.duration(limit), now);
-    }
-  }
-
-  /** Leaves the run; data that is not acknowledged is kept for a while. */
-  void leave(String why, ClockReading now) {
-    if (state != State.OVER) {
-      state = State.OVER;
-      overAt = now.nanos();
-      download.close();
-      effects.add(new Effect.Release(why));
-    }
-  }
-
-  /** Discards unacknowledged batches. */
-  void giveUpData() {
-    if (holdsData()) {
-      effects.add(new Effect.Discarded(run, outbox.size(), outbox.seconds()));
-      outbox.clear();
-    }
-  }
-
-  /** Sends a message to the leader, and returns its number. */
-  private long send(Message message, ClockReading now) {
-    Envelope envelope = envelopes.wrap(message, run, leader, now);
-    effects.add(new Effect.Send(channels.leader(run), envelope));
-    return envelope.header().number();
+  /** Returns the state, or if the drone is armed, the state that it falls back to. */
+  private State unarmed() {
+    return state instanceof Armed armed ? armed.joined() : state;
   }
 }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The drone's side of the protocol, driven by messages and clock ticks. It serves one run after
- * another: of the runs that invite it, the oldest first.
+ * another: of the runs that invite it, the oldest first. Its states within a run are those of
+ * {@link DroneSession}.
  *
  * <p>Whatever a leader, a test or the transport does, a run holds the drone for at most {@link
  * ProtocolTiming#hold} before its {@code setUp}, as long again before its start (plus {@link
@@ -58,6 +59,8 @@ public final class DroneStateMachine {
   private final NavigableMap<String, Invited> invitations = new TreeMap<>();
 
   private @Nullable DroneSession current;
+
+  /** The session of the run that the drone left last, which may still deliver results. */
   private @Nullable DroneSession past;
 
   /** Whether the test of the past run may still have threads. */
@@ -109,14 +112,12 @@ public final class DroneStateMachine {
 
   /** Tells whether the drone is generating load or a run is waiting for its data. */
   public boolean isBusy() {
-    return current != null
-        && (current.state() == DroneSession.State.RUNNING
-            || current.state() == DroneSession.State.STOPPED);
+    return current != null && current.isStarted();
   }
 
   /** Returns the leader's wall clock minus this drone's, as far as is known. */
   public long offsetNanos() {
-    return current == null ? 0 : current.offsetNanos();
+    return current == null ? 0 : current.leader().offset().nanos();
   }
 
   /** Returns the runs whose heartbeats to subscribe to. */
@@ -247,9 +248,7 @@ public final class DroneStateMachine {
     if (last != null && !last.isSpent() && !isSpent(last.run())) {
       Message gone =
           StatusBuilder.builder(status("", now)).state(DroneInfo.State.FINISHING).run("").build();
-      effects.add(
-          new Effect.Send(
-              channels.leader(last.run()), envelopes.wrap(gone, last.run(), last.leader(), now)));
+      last.leader().send(gone, now);
     }
     return taken(now);
   }
@@ -277,7 +276,8 @@ public final class DroneStateMachine {
   /** The test is loaded and prepared. */
   public List<Effect> prepared(PreparedTest test, ClockReading now) {
     if (current != null) {
-      current.prepared(test, now);
+      List<String> digest = PlanDigest.of(test.canonical());
+      current.prepared(test, new Message.Join(name, version, digest, test.asked()), now);
     }
     return tick(now);
   }
@@ -297,17 +297,18 @@ public final class DroneStateMachine {
   /** The drone will not take part. */
   public List<Effect> refused(String reason, RefusalKind kind, ClockReading now) {
     Message refusal = new Message.Refuse(name, reason, kind);
-    if (current != null && current.state() == DroneSession.State.PREPARING) {
+    if (current != null && current.publicState() == DroneInfo.State.PREPARING) {
       spent.put(current.run(), Optional.of(refusal));
-      current.refused(refusal, now);
+      current.leader().send(refusal, now);
+      current.withdraw("the drone refused it", now);
     }
     return taken(now);
   }
 
   /** The drone cannot take part now; it may when it is invited again. */
   public List<Effect> withdraw(String why, ClockReading now) {
-    if (current != null && current.isWaiting()) {
-      current.leave(why, now);
+    if (current != null) {
+      current.withdraw(why, now);
     }
     return taken(now);
   }
@@ -423,10 +424,9 @@ public final class DroneStateMachine {
     String run = invitations.firstKey();
     if (current == null) {
       Invited oldest = invitations.pollFirstEntry().getValue();
-      DroneSession session =
-          new DroneSession(
-              oldest.from(), name, version, envelopes, timing, channels, codec, effects, now);
-      oldest.invitation().ifPresent(invitation -> session.invited(invitation, now));
+      LeaderLink leader = new LeaderLink(oldest.from(), envelopes, channels, effects, now);
+      DroneSession session = new DroneSession(leader, timing, codec, effects, now);
+      oldest.invitation().ifPresent(invitation -> session.onInvitation(invitation, now));
       current = session;
     } else if (run.compareTo(current.run()) < 0) {
       current.askToLeave(now);
@@ -461,13 +461,7 @@ public final class DroneStateMachine {
     if (current == null) {
       return cleaningUp ? DroneInfo.State.FINISHING : DroneInfo.State.IDLE;
     }
-    return switch (current.state()) {
-      case RESERVED -> DroneInfo.State.RESERVED;
-      case PREPARING -> DroneInfo.State.PREPARING;
-      case JOINED, ARMED -> DroneInfo.State.READY;
-      case RUNNING -> DroneInfo.State.RUNNING;
-      case STOPPED, OVER -> DroneInfo.State.FINISHING;
-    };
+    return current.publicState();
   }
 
   private List<Effect> taken(ClockReading now) {

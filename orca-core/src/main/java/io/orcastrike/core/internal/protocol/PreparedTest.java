@@ -16,9 +16,6 @@ import java.util.List;
  */
 public record PreparedTest(
     List<PlanLine> canonical, Duration duration, Duration maxDuration, List<String> asked) {
-  static final PreparedTest NONE =
-      new PreparedTest(List.of(), Duration.ZERO, Duration.ZERO, List.of());
-
   /** Copies the lists. */
   public PreparedTest {
     canonical = List.copyOf(canonical);
