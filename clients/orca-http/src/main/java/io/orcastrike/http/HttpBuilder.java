@@ -83,7 +83,7 @@ public final class HttpBuilder {
   private @Nullable Duration lifetime;
   private boolean http2;
   private boolean gzip = true;
-  private boolean parts = true;
+  private boolean recordsPhases = true;
   private boolean traced;
 
   HttpBuilder(String url) {
@@ -127,7 +127,7 @@ public final class HttpBuilder {
     if (name.equalsIgnoreCase("Connection") && value.equalsIgnoreCase("close")) {
       return withoutKeepAlive();
     }
-    tried(() -> headers.add(DefaultHeaders.field(name, value)));
+    collectingErrors(() -> headers.add(DefaultHeaders.field(name, value)));
     return this;
   }
 
@@ -210,7 +210,7 @@ public final class HttpBuilder {
 
   /** Sets the maximum number of redirects per call; 5 by default. With 0, none is followed. */
   public HttpBuilder redirects(int max) {
-    tried(() -> redirects = HttpSettings.redirects(max));
+    collectingErrors(() -> redirects = HttpSettings.redirects(max));
     return this;
   }
 
@@ -224,7 +224,7 @@ public final class HttpBuilder {
    */
   public HttpBuilder restrictTo(String url, String... more) {
     Stream.concat(Stream.of(url), Stream.of(more))
-        .forEach(each -> tried(() -> allowed.add(RequestAddress.of(each).origin())));
+        .forEach(each -> collectingErrors(() -> allowed.add(RequestAddress.of(each).origin())));
     return this;
   }
 
@@ -298,7 +298,7 @@ public final class HttpBuilder {
    *     .*\.ico} or {@code /videos/.*}
    */
   public HttpBuilder excludeResources(String... paths) {
-    Stream.of(paths).forEach(each -> tried(() -> excludedResources.add(Pattern.compile(each))));
+    Stream.of(paths).forEach(each -> collectingErrors(() -> excludedResources.add(Pattern.compile(each))));
     return this;
   }
 
@@ -365,7 +365,7 @@ public final class HttpBuilder {
 
   /** Records only whole steps, without the timings of their phases. */
   public HttpBuilder withoutPhases() {
-    parts = false;
+    recordsPhases = false;
     return this;
   }
 
@@ -401,7 +401,7 @@ public final class HttpBuilder {
    *     stands for all hosts. Null, as from a variable that is not set, stands for none
    */
   public HttpBuilder proxy(String address, @Nullable String bypass) {
-    tried(() -> proxy = HttpProxy.of(address, bypass == null ? "" : bypass));
+    collectingErrors(() -> proxy = HttpProxy.of(address, bypass == null ? "" : bypass));
     return this;
   }
 
@@ -416,7 +416,7 @@ public final class HttpBuilder {
    *     host add addresses, and connections are spread over all of them
    */
   public HttpBuilder resolve(String host, String address) {
-    tried(() -> addresses = addresses.withOverride(Origin.hostName(host), address));
+    collectingErrors(() -> addresses = addresses.withOverride(Origin.hostName(host), address));
     return this;
   }
 
@@ -428,7 +428,7 @@ public final class HttpBuilder {
    * @param local one or more IP addresses, such as {@code 10.0.0.7}
    */
   public HttpBuilder localAddresses(String... local) {
-    tried(() -> addresses = addresses.withLocal(local));
+    collectingErrors(() -> addresses = addresses.withLocal(local));
     return this;
   }
 
@@ -461,13 +461,13 @@ public final class HttpBuilder {
    * to them.
    */
   public HttpBuilder trust(Path file) {
-    tried(() -> security = security.trusting(KeyFiles.certificates(file)));
+    collectingErrors(() -> security = security.trusting(KeyFiles.certificates(file)));
     return this;
   }
 
   /** Trusts the certificates in a PKCS #12 or JKS store; otherwise as {@link #trust(Path)}. */
   public HttpBuilder trust(Path store, String password) {
-    tried(() -> security = security.trusting(KeyFiles.certificates(store, password)));
+    collectingErrors(() -> security = security.trusting(KeyFiles.certificates(store, password)));
     return this;
   }
 
@@ -478,13 +478,13 @@ public final class HttpBuilder {
    * @param key a PEM file, possibly the same, with an unencrypted PKCS #8, PKCS #1 or SEC 1 key
    */
   public HttpBuilder clientCertificate(Path certificate, Path key) {
-    tried(() -> security = security.withKey(KeyFiles.key(certificate, key, null)));
+    collectingErrors(() -> security = security.withKey(KeyFiles.key(certificate, key, null)));
     return this;
   }
 
   /** Like {@link #clientCertificate(Path, Path)}, with the password of an encrypted PKCS #8 key. */
   public HttpBuilder clientCertificate(Path certificate, Path key, String password) {
-    tried(() -> security = security.withKey(KeyFiles.key(certificate, key, password)));
+    collectingErrors(() -> security = security.withKey(KeyFiles.key(certificate, key, password)));
     return this;
   }
 
@@ -492,13 +492,13 @@ public final class HttpBuilder {
    * Presents the certificate of a PKCS #12 or JKS store whose only key has the store's password.
    */
   public HttpBuilder clientCertificate(Path store, String password) {
-    tried(() -> security = security.withKey(KeyFiles.key(store, password, null)));
+    collectingErrors(() -> security = security.withKey(KeyFiles.key(store, password, null)));
     return this;
   }
 
   /** Like {@link #clientCertificate(Path, String)}, for one of several keys in a store. */
   public HttpBuilder clientCertificate(Path store, String password, String alias) {
-    tried(() -> security = security.withKey(KeyFiles.key(store, password, alias)));
+    collectingErrors(() -> security = security.withKey(KeyFiles.key(store, password, alias)));
     return this;
   }
 
@@ -517,7 +517,7 @@ public final class HttpBuilder {
       Path store, String password, Function<Iteration, String> alias) {
     userKeys =
         Optional.ofNullable(
-            tried(() -> new UserKeys(store, KeyFiles.keys(store, password), alias)));
+            collectingErrors(() -> new UserKeys(store, KeyFiles.keys(store, password), alias)));
     userKeys.ifPresent(users -> security = security.withUsers(users.keys()));
     return this;
   }
@@ -593,9 +593,9 @@ public final class HttpBuilder {
   }
 
   private HttpSettings settings(Consumer<String> tlsProviders, Optional<Marks> marks) {
-    RequestAddress target = tried(this::target);
+    RequestAddress target = collectingErrors(this::target);
     Timeouts timeouts =
-        tried(() -> new Timeouts(wait, connect, tls, firstByte, body, call, isBodyExplicit));
+        collectingErrors(() -> new Timeouts(wait, connect, tls, firstByte, body, call, isBodyExplicit));
     if (owner == null) {
       errors.add(
           "no connection pool configured: call sharedConnections(limit) for one pool per drone, or"
@@ -648,7 +648,7 @@ public final class HttpBuilder {
         .marks(marks)
         .excludedResources(List.copyOf(excludedResources))
         .maxBody(maxBody)
-        .parts(parts)
+        .recordsPhases(recordsPhases)
         .traced(traced)
         .build();
   }
@@ -682,9 +682,10 @@ public final class HttpBuilder {
             + why);
   }
 
-  private <T> @Nullable T tried(Supplier<T> part) {
+  /** Returns what the action returns, or null after adding its invalid argument to the errors. */
+  private <T> @Nullable T collectingErrors(Supplier<T> action) {
     try {
-      return part.get();
+      return action.get();
     } catch (IllegalArgumentException e) {
       errors.add(String.valueOf(e.getMessage()));
       return null;

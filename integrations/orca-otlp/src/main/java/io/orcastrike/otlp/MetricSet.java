@@ -76,7 +76,7 @@ final class MetricSet implements MetricWriter {
   }
 
   /** Returns the totals that were written. */
-  LastPush baseline() {
+  LastPush totals() {
     return current;
   }
 

@@ -148,7 +148,7 @@ public final class OtlpSink implements ResultSink {
       collector
           .within(PERIOD)
           .send(metrics.toList(RunMetrics.resource(info, attributes), isContiguous));
-      accepted = metrics.baseline();
+      accepted = metrics.totals();
     }
   }
 

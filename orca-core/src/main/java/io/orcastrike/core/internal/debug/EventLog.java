@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.debug;
 
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.api.internal.Waits;
 import io.orcastrike.core.internal.engine.IterationListener;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -34,10 +35,10 @@ final class EventLog implements IterationListener {
   private final List<IterationEvent> events = new ArrayList<>();
 
   /** Each thread's innermost open step. */
-  private final Map<Thread, OpenStep> open = new HashMap<>();
+  private final Map<Thread, Frame> open = new HashMap<>();
 
   /** Where in the list each step is. */
-  private final Map<StepRecorder.Mark, Integer> positions = new HashMap<>();
+  private final Map<OpenStep, Integer> positions = new HashMap<>();
 
   /** The places in the code that have asked whether the load goes on. */
   private final Set<List<StackTraceElement>> askers = new HashSet<>();
@@ -58,8 +59,9 @@ final class EventLog implements IterationListener {
     }
   }
 
-  private static final class OpenStep {
-    final @Nullable OpenStep around;
+  /** What the log collects for a step until it ends. */
+  private static final class Frame {
+    final @Nullable Frame around;
 
     /**
      * Its checks, counts and values, which are listed after it; those after an inner step follow
@@ -72,7 +74,7 @@ final class EventLog implements IterationListener {
 
     boolean hasInnerSteps;
 
-    OpenStep(@Nullable OpenStep around) {
+    Frame(@Nullable Frame around) {
       this.around = around;
     }
   }
@@ -83,32 +85,32 @@ final class EventLog implements IterationListener {
 
   @Override
   public synchronized void stepBegan() {
-    OpenStep around = current();
+    Frame around = current();
     if (around != null) {
       around.hasInnerSteps = true;
     }
-    open.put(Thread.currentThread(), new OpenStep(around));
+    open.put(Thread.currentThread(), new Frame(around));
   }
 
   @Override
   public synchronized void stepEnded(
-      String name, long took, @Nullable Throwable failure, StepRecorder.Mark mark) {
-    OpenStep step = Objects.requireNonNull(current());
-    open.compute(Thread.currentThread(), (thread, ended) -> step.around);
-    boolean counts = !mark.failedInTrigger(failure);
-    if (step.around != null) {
-      step.around.inside += step.inside + (counts ? 1 : 0);
+      String name, long took, @Nullable Throwable failure, OpenStep step) {
+    Frame frame = Objects.requireNonNull(current());
+    open.compute(Thread.currentThread(), (thread, ended) -> frame.around);
+    boolean counts = !step.failedInTrigger(failure);
+    if (frame.around != null) {
+      frame.around.inside += frame.inside + (counts ? 1 : 0);
     }
     if (!counts) {
-      events.addAll(step.held);
+      events.addAll(frame.held);
       return;
     }
-    String reported = mark.report().noteText();
+    String reported = step.report().noteText();
     String note =
-        reported.isEmpty() && mark.isGroup() && step.inside > 0
-            ? "group of the %s above".formatted(step.inside == 1 ? "step" : step.inside + " steps")
+        reported.isEmpty() && step.isGroup() && frame.inside > 0
+            ? "group of the %s above".formatted(frame.inside == 1 ? "step" : frame.inside + " steps")
             : reported;
-    positions.put(mark, events.size());
+    positions.put(step, events.size());
     events.add(
         new IterationEvent.Step(
             name,
@@ -116,13 +118,13 @@ final class EventLog implements IterationListener {
             Optional.ofNullable(failure).filter(thrown -> !(thrown instanceof CutOff)),
             note,
             false));
-    events.addAll(step.held);
+    events.addAll(frame.held);
   }
 
   @Override
   public synchronized void stepExtended(
-      StepRecorder.Mark mark, long took, @Nullable Throwable failure) {
-    int position = Objects.requireNonNull(positions.get(mark));
+      OpenStep step, long took, @Nullable Throwable failure) {
+    int position = Objects.requireNonNull(positions.get(step));
     IterationEvent.Step run = (IterationEvent.Step) events.get(position);
     events.set(position, step(run.name(), took, failure, run.note(), false));
   }
@@ -171,13 +173,13 @@ final class EventLog implements IterationListener {
 
   @Override
   public synchronized void happened(IterationEvent event) {
-    OpenStep step = current();
+    Frame frame = current();
     boolean followsStep =
         event instanceof IterationEvent.Check
             || event instanceof IterationEvent.Count
             || event instanceof IterationEvent.Value;
-    if (followsStep && step != null && !step.hasInnerSteps) {
-      step.held.add(event);
+    if (followsStep && frame != null && !frame.hasInnerSteps) {
+      frame.held.add(event);
     } else {
       events.add(event);
     }
@@ -211,7 +213,7 @@ final class EventLog implements IterationListener {
     loadEnd.complete(true);
   }
 
-  private @Nullable OpenStep current() {
+  private @Nullable Frame current() {
     return open.get(Thread.currentThread());
   }
 }

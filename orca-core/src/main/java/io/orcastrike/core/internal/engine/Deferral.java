@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
-import io.orcastrike.core.internal.recorder.StepRecorder;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -22,7 +22,7 @@ final class Deferral implements DeferredRequest {
 
   private boolean isIncomplete;
 
-  private record Held(StepRecorder.Mark mark, Call run) {}
+  private record Held(OpenStep step, Call run) {}
 
   Deferral(IterationSteps steps, LongConsumer receivedBytes) {
     this.steps = steps;
@@ -33,16 +33,16 @@ final class Deferral implements DeferredRequest {
     return held != null;
   }
 
-  void hold(StepRecorder.Mark mark, Call run) {
-    held = new Held(mark, run);
+  void hold(OpenStep step, Call run) {
+    held = new Held(step, run);
   }
 
   @Override
   public void resume(Duration timeout) {
     Held request = held;
-    if (request != null && steps.takeDeferred(request.mark())) {
-      request.mark().timeout(TimeUnit.NANOSECONDS.convert(timeout));
-      steps.resumeDeferred(request.mark());
+    if (request != null && steps.takeDeferred(request.step())) {
+      request.step().timeout(TimeUnit.NANOSECONDS.convert(timeout));
+      steps.resumeDeferred(request.step());
     }
   }
 
@@ -53,11 +53,11 @@ final class Deferral implements DeferredRequest {
       return;
     }
     long arrived = steps.between(nanos, nanos, null).end();
-    if (!isIncomplete && request.mark().hasMovedOnBefore(arrived)) {
+    if (!isIncomplete && request.step().hasMovedOnBefore(arrived)) {
       record();
     } else {
       isIncomplete = true;
-      steps.partRead(request.mark(), request.run(), arrived);
+      steps.partRead(request.step(), request.run(), arrived);
     }
   }
 
@@ -73,7 +73,7 @@ final class Deferral implements DeferredRequest {
     Held request = held;
     if (request != null) {
       isIncomplete = true;
-      steps.interruptIfLeft(request.mark(), request.run());
+      steps.interruptIfLeft(request.step(), request.run());
     }
   }
 
@@ -81,7 +81,7 @@ final class Deferral implements DeferredRequest {
   public void sending() {
     Held request = held;
     if (request != null) {
-      steps.trail().leaveOutPauses(request.mark());
+      steps.trail().leaveOutPauses(request.step());
     }
   }
 
@@ -90,7 +90,7 @@ final class Deferral implements DeferredRequest {
     Held request = held;
     if (request != null) {
       held = null;
-      steps.endDeferred(request.mark(), request.run());
+      steps.endDeferred(request.step(), request.run());
     }
   }
 
@@ -101,9 +101,9 @@ final class Deferral implements DeferredRequest {
       held = null;
       Call run = request.run();
       long end = steps.between(endNanos, endNanos, null).end();
-      long took = Math.max(run.took(), request.mark().timeUntil(end));
+      long took = Math.max(run.took(), request.step().timeUntil(end));
       steps.endDeferred(
-          request.mark(), new Call(failure, run.begin(), Math.max(run.end(), end), took));
+          request.step(), new Call(failure, run.begin(), Math.max(run.end(), end), took));
     }
   }
 }

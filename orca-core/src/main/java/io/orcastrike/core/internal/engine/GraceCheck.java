@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.recorder.StepRecorder;
-import io.orcastrike.core.internal.recorder.StepRecorder.Mark;
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
    *
    * @param step the step that it waits for, if any
    */
-  record Result(Grace.Decision decision, @Nullable Mark step) {}
+  record Result(Grace.Decision decision, @Nullable OpenStep step) {}
 
   Result of(IterationState iteration, IterationSteps steps) {
     StepRecorder trail = steps.trail();
@@ -42,7 +42,7 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
    * also in the moments between two reads.
    */
   private Result ofAnswer(IterationSteps.Part part, Result otherwise) {
-    Mark answer = part.request();
+    OpenStep answer = part.request();
     boolean isAwaited = answer.equals(otherwise.step);
     if (!isAwaited && now - part.read() >= Grace.MOMENT) {
       return otherwise;
@@ -57,7 +57,7 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
     return decision == Grace.Decision.INTERRUPT ? otherwise : new Result(decision, answer);
   }
 
-  private Result ofStep(Mark step, long waitingSince) {
+  private Result ofStep(OpenStep step, long waitingSince) {
     return new Result(
         grace.decide(sinceLoad, now - waitingSince, step.timeout(), step.step().longestSuccess()),
         step);

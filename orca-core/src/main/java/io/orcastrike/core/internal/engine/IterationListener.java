@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
@@ -20,10 +21,10 @@ public interface IterationListener {
 
   /** The calling thread's current step has ended. */
   default void stepEnded(
-      String name, long took, @Nullable Throwable failure, StepRecorder.Mark mark) {}
+      String name, long took, @Nullable Throwable failure, OpenStep step) {}
 
   /** A deferred request, whose run was reported as a step, has its final time and outcome. */
-  default void stepExtended(StepRecorder.Mark mark, long took, @Nullable Throwable failure) {}
+  default void stepExtended(OpenStep step, long took, @Nullable Throwable failure) {}
 
   /** A request that was timed elsewhere has ended. */
   default void requestRecorded(

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import static io.orcastrike.core.internal.metrics.Shortage.outcomeOf;
 
 import io.orcastrike.api.Iteration;
@@ -7,7 +8,6 @@ import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
-import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.core.internal.recorder.StuckException;
 import io.orcastrike.result.IterationOutcome;
 import java.util.OptionalLong;
@@ -146,7 +146,7 @@ public final class IterationRun implements RunningIteration {
     }
   }
 
-  private static StuckException stuck(StepRecorder.@Nullable Mark step) {
+  private static StuckException stuck(@Nullable OpenStep step) {
     return step == null || step.report().reply().status().isEmpty()
         ? new StuckException()
         : StuckException.ofUnfinishedResponse();
@@ -163,7 +163,7 @@ public final class IterationRun implements RunningIteration {
     }
   }
 
-  private void recordStuck(StepRecorder.@Nullable Mark step, StuckException failure, long now) {
+  private void recordStuck(@Nullable OpenStep step, StuckException failure, long now) {
     steps.recordStuck(step, failure, now);
     record(IterationOutcome.FAILED, failure);
     recorder.stuck();

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import static io.orcastrike.core.internal.recorder.Arguments.checkName;
 import static io.orcastrike.core.internal.recorder.Arguments.checkStep;
 
@@ -43,7 +44,7 @@ final class IterationSteps {
   private final CountedErrors counted = new CountedErrors();
 
   /** The deferred requests that no thread waits for. Null until the first, since few have any. */
-  private volatile @Nullable Map<StepRecorder.Mark, Call> deferred;
+  private volatile @Nullable Map<OpenStep, Call> deferred;
 
   /** The latest part that was read of a deferred request, until that request is recorded. */
   private volatile @Nullable Part lastPart;
@@ -67,7 +68,7 @@ final class IterationSteps {
   private volatile @Nullable String trace;
 
   /** When a part of a request's response arrived, and when the scenario read it. */
-  record Part(StepRecorder.Mark request, long arrived, long read) {}
+  record Part(OpenStep request, long arrived, long read) {}
 
   IterationSteps(
       IterationState state,
@@ -118,7 +119,7 @@ final class IterationSteps {
   }
 
   /** Begins a step on the calling thread, which must then {@link #run} it. */
-  StepRecorder.Mark begin(String name, SeriesKey.@Nullable Kind kind, StepRecorder.Report report)
+  OpenStep begin(String name, SeriesKey.@Nullable Kind kind, StepRecorder.Report report)
       throws InterruptedException {
     checkName("step", name);
     requireNotKept(name);
@@ -137,65 +138,65 @@ final class IterationSteps {
   /** Runs the action of a step that has begun, and records the step unless it is deferred. */
   <T extends @Nullable Object> T run(
       String name,
-      StepRecorder.Mark mark,
+      OpenStep openStep,
       Callable<T> action,
-      @Nullable BiConsumer<StepRecorder.Mark, Call> deferral)
+      @Nullable BiConsumer<OpenStep, Call> deferral)
       throws Exception {
     listener.stepBegan();
     try {
       T result = action.call();
       if (deferral == null || state.hasEnded()) {
-        recordStep(name, mark, null);
+        recordStep(name, openStep, null);
       } else {
-        defer(name, mark, deferral);
+        defer(name, openStep, deferral);
       }
       return result;
     } catch (Throwable e) {
       state.threw();
-      recordStep(name, mark, e);
+      recordStep(name, openStep, e);
       throw e;
     }
   }
 
-  private void recordStep(String name, StepRecorder.Mark mark, @Nullable Throwable thrown) {
-    Call call = mark.call(thrown, now());
-    if (!mark.claim(thrown != null)) {
-      trail.leave(mark, call.end());
+  private void recordStep(String name, OpenStep openStep, @Nullable Throwable thrown) {
+    Call call = openStep.call(thrown, now());
+    if (!openStep.claim(thrown != null)) {
+      trail.leave(openStep, call.end());
       return;
     }
-    boolean isInTrigger = thrown != null && !state.hasEnded() && failTrigger(mark, thrown);
-    listener.stepEnded(name, call.took(), call.failure(), mark);
+    boolean isInTrigger = thrown != null && !state.hasEnded() && failTrigger(openStep, thrown);
+    listener.stepEnded(name, call.took(), call.failure(), openStep);
     if (state.hasEnded()) {
       if (state.hasReturned()) {
         workload.unsent().add(name);
       }
       return;
     }
-    if (isInTrigger || mark.failedInTrigger(thrown)) {
-      trail.leave(mark, call.end());
+    if (isInTrigger || openStep.failedInTrigger(thrown)) {
+      trail.leave(openStep, call.end());
       return;
     }
-    record(mark, call);
-    trail.end(mark, call);
-    recordError(mark.step(), thrown);
+    record(openStep, call);
+    trail.end(openStep, call);
+    recordError(openStep.step(), thrown);
   }
 
   /**
    * Fails the steps that the trigger of a failed wait is still in, and tells whether it did. A
    * request that began in the second half of the wait is not to blame for it.
    */
-  private boolean failTrigger(StepRecorder.Mark wait, Throwable failure) {
-    List<StepRecorder.Mark> open = trail.openInTrigger(wait);
+  private boolean failTrigger(OpenStep wait, Throwable failure) {
+    List<OpenStep> open = trail.openInTrigger(wait);
     long now = now();
     if (open.isEmpty() || 2 * (now - open.getFirst().begin()) < now - wait.begin()) {
       return false;
     }
     boolean hasFailed = false;
-    for (StepRecorder.Mark mark : open) {
-      Call call = mark.call(failure, now);
-      StepRecorder.Report report = mark.report();
-      if (recordOnce(mark, call)) {
-        listener.requestRecorded(mark.step().name(), call.took(), failure, report);
+    for (OpenStep openStep : open) {
+      Call call = openStep.call(failure, now);
+      StepRecorder.Report report = openStep.report();
+      if (recordOnce(openStep, call)) {
+        listener.requestRecorded(openStep.step().name(), call.took(), failure, report);
         hasFailed = true;
       }
     }
@@ -203,16 +204,16 @@ final class IterationSteps {
   }
 
   private void defer(
-      String name, StepRecorder.Mark mark, BiConsumer<StepRecorder.Mark, Call> deferral) {
-    Call run = mark.call(null, now());
-    listener.stepEnded(name, run.took(), run.failure(), mark);
-    trail.leave(mark, run.end());
-    deferred().put(mark, run);
-    deferral.accept(mark, run);
+      String name, OpenStep openStep, BiConsumer<OpenStep, Call> deferral) {
+    Call run = openStep.call(null, now());
+    listener.stepEnded(name, run.took(), run.failure(), openStep);
+    trail.leave(openStep, run.end());
+    deferred().put(openStep, run);
+    deferral.accept(openStep, run);
   }
 
-  private synchronized Map<StepRecorder.Mark, Call> deferred() {
-    Map<StepRecorder.Mark, Call> known = deferred;
+  private synchronized Map<OpenStep, Call> deferred() {
+    Map<OpenStep, Call> known = deferred;
     if (known == null) {
       known = new ConcurrentHashMap<>();
       deferred = known;
@@ -221,14 +222,14 @@ final class IterationSteps {
   }
 
   /** Marks a deferred request as cut off, and so not counted, if the iteration ends before it. */
-  void interruptIfLeft(StepRecorder.Mark mark, Call run) {
-    deferred().replace(mark, interrupted(run));
+  void interruptIfLeft(OpenStep openStep, Call run) {
+    deferred().replace(openStep, interrupted(run));
   }
 
   /** Lets the calling thread wait for a deferred request that it has taken. */
-  void resumeDeferred(StepRecorder.Mark mark) {
+  void resumeDeferred(OpenStep openStep) {
     hasAwaitedAnswer = true;
-    trail.reopen(mark, now());
+    trail.reopen(openStep, now());
   }
 
   /** Tells whether the iteration has waited for the rest of a stream that is an answer. */
@@ -237,14 +238,14 @@ final class IterationSteps {
   }
 
   /** Marks a deferred request as incomplete, and ends the calling thread's wait for it, if any. */
-  void partRead(StepRecorder.Mark mark, Call run, long arrived) {
+  void partRead(OpenStep openStep, Call run, long arrived) {
     long now = now();
-    lastPart = new Part(mark, arrived, now);
-    if (mark.equals(trail.open())) {
-      trail.leave(mark, now);
-      deferred().put(mark, interrupted(run));
+    lastPart = new Part(openStep, arrived, now);
+    if (openStep.equals(trail.open())) {
+      trail.leave(openStep, now);
+      deferred().put(openStep, interrupted(run));
     } else {
-      interruptIfLeft(mark, run);
+      interruptIfLeft(openStep, run);
     }
   }
 
@@ -258,69 +259,69 @@ final class IterationSteps {
 
   /** Tells the deferred requests when a client began another. */
   void requested(long nanos) {
-    Map<StepRecorder.Mark, Call> waiting = deferred;
+    Map<OpenStep, Call> waiting = deferred;
     if (waiting != null) {
-      waiting.keySet().forEach(mark -> trail.requestedBeside(mark, nanos));
+      waiting.keySet().forEach(openStep -> trail.requestedBeside(openStep, nanos));
     }
   }
 
   /** Makes the caller the one to record a deferred request, unless another already is. */
-  boolean takeDeferred(StepRecorder.Mark mark) {
-    return deferred().remove(mark) != null;
+  boolean takeDeferred(OpenStep openStep) {
+    return deferred().remove(openStep) != null;
   }
 
   /** Records a deferred request, which the calling thread may have resumed. */
-  void endDeferred(StepRecorder.Mark mark, Call call) {
-    listener.stepExtended(mark, call.took(), call.failure());
+  void endDeferred(OpenStep openStep, Call call) {
+    listener.stepExtended(openStep, call.took(), call.failure());
     Part part = lastPart;
-    if (part != null && part.request().equals(mark)) {
+    if (part != null && part.request().equals(openStep)) {
       lastPart = null;
     }
-    boolean isResumed = mark.equals(trail.open());
+    boolean isResumed = openStep.equals(trail.open());
     if (isResumed) {
-      trail.leave(mark, now());
+      trail.leave(openStep, now());
     }
-    if (!state.hasEnded() && (isResumed || takeDeferred(mark))) {
-      recordOnce(mark, call);
+    if (!state.hasEnded() && (isResumed || takeDeferred(openStep))) {
+      recordOnce(openStep, call);
     }
   }
 
   /** Records the requests that are still deferred when the iteration ends. */
   void recordDeferred() {
-    Map<StepRecorder.Mark, Call> left = deferred;
+    Map<OpenStep, Call> left = deferred;
     if (left != null) {
       left.forEach(
-          (mark, run) -> {
-            if (takeDeferred(mark) && run.outcome() != IterationOutcome.INTERRUPTED) {
-              recordOnce(mark, run);
+          (openStep, run) -> {
+            if (takeDeferred(openStep) && run.outcome() != IterationOutcome.INTERRUPTED) {
+              recordOnce(openStep, run);
             }
           });
     }
   }
 
   /** Records a step that the calling thread need not be in, unless another thread has. */
-  private boolean recordOnce(StepRecorder.Mark mark, Call call) {
-    if (!mark.claim(call.failure() != null)) {
+  private boolean recordOnce(OpenStep openStep, Call call) {
+    if (!openStep.claim(call.failure() != null)) {
       return false;
     }
-    record(mark, call);
-    trail.keep(mark, call);
-    recordError(mark.step(), call.failure());
+    record(openStep, call);
+    trail.keep(openStep, call);
+    recordError(openStep.step(), call.failure());
     return true;
   }
 
   /** Records a call of a request or a group. */
-  private void record(StepRecorder.Mark mark, Call call) {
-    if (mark.isGroup()) {
-      recorder.recordGroup(mark.step(), call);
-      if (call.outcome() == IterationOutcome.FAILED && mark.innerFailure() == null) {
-        recordUntimed(mark, call, recorder.isWarmUp(atEnd(call)));
+  private void record(OpenStep openStep, Call call) {
+    if (openStep.isGroup()) {
+      recorder.recordGroup(openStep.step(), call);
+      if (call.outcome() == IterationOutcome.FAILED && openStep.innerFailure() == null) {
+        recordUntimed(openStep, call, recorder.isWarmUp(atEnd(call)));
       }
     } else {
-      recordRequest(mark, call);
+      recordRequest(openStep, call);
     }
     if (recorder.logsExchanges()) {
-      recorder.logEnd(state.number(), mark, call, state.user().tokens());
+      recorder.logEnd(state.number(), openStep, call, state.user().tokens());
     }
   }
 
@@ -349,10 +350,10 @@ final class IterationSteps {
   }
 
   /** Records the request of a step, or else that of an iteration without steps. */
-  private void recordRequest(StepRecorder.@Nullable Mark mark, Call call) {
-    ScenarioRecorder.Step step = mark == null ? null : mark.step();
-    StepRecorder.Mark group = mark == null ? null : mark.group();
-    Reply reply = recorder.recordRequest(step, call, mark == null ? Reply.NONE : mark.reply(call));
+  private void recordRequest(@Nullable OpenStep openStep, Call call) {
+    ScenarioRecorder.Step step = openStep == null ? null : openStep.step();
+    OpenStep group = openStep == null ? null : openStep.group();
+    Reply reply = recorder.recordRequest(step, call, openStep == null ? Reply.NONE : openStep.reply(call));
     boolean warm = recorder.isWarmUp(call);
     count(group, call, warm);
     if (call.outcome() == IterationOutcome.FAILED && !workload.schedule().hasArrivals()) {
@@ -361,7 +362,7 @@ final class IterationSteps {
     RequestLog log = workload.requestLog();
     if (log != null) {
       String label = step == null ? RequestLog.WITHOUT_STEPS : step.name();
-      RequestDetails details = mark == null ? null : mark.report().details();
+      RequestDetails details = openStep == null ? null : openStep.report().details();
       log.add(
           workload.schedule().workload().name(),
           workload.inFlight(),
@@ -369,7 +370,7 @@ final class IterationSteps {
     }
   }
 
-  private void recordUntimed(StepRecorder.@Nullable Mark group, Call call, boolean warm) {
+  private void recordUntimed(@Nullable OpenStep group, Call call, boolean warm) {
     Reply reply = recorder.recordUntimed(call, warm);
     count(group, call, warm);
     RequestLog log = workload.requestLog();
@@ -398,7 +399,7 @@ final class IterationSteps {
   }
 
   /** Notes that the iteration has had a request, which the groups around it fail with. */
-  private void count(StepRecorder.@Nullable Mark group, Call call, boolean warm) {
+  private void count(@Nullable OpenStep group, Call call, boolean warm) {
     if (warm) {
       hasWarmUpRequest = true;
     } else if (!hasMeasuredRequest) { // reading is cheaper than writing
@@ -417,9 +418,9 @@ final class IterationSteps {
     checkStep(name, call.took());
     if (!state.hasEnded()) {
       requested(call.begin());
-      StepRecorder.Mark mark = trail.request(name, call, report, now());
-      record(mark, mark.call(call));
-      recordError(mark.step(), call.failure());
+      OpenStep openStep = trail.request(name, call, report, now());
+      record(openStep, openStep.call(call));
+      recordError(openStep.step(), call.failure());
     } else if (state.hasReturned()) {
       workload.unsent().add(name);
     }
@@ -451,11 +452,11 @@ final class IterationSteps {
   }
 
   /** Records the step that the iteration is stuck in, if any, and the groups around it. */
-  void recordStuck(StepRecorder.@Nullable Mark step, Throwable failure, long now) {
-    for (StepRecorder.Mark mark = step; mark != null; mark = mark.group()) {
-      if (!mark.hasEnded()) { // a deferred request can outlast its group
-        record(mark, mark.call(failure, now));
-        recordError(mark.step(), failure);
+  void recordStuck(@Nullable OpenStep step, Throwable failure, long now) {
+    for (OpenStep openStep = step; openStep != null; openStep = openStep.group()) {
+      if (!openStep.hasEnded()) { // a deferred request can outlast its group
+        record(openStep, openStep.call(failure, now));
+        recordError(openStep.step(), failure);
       }
     }
   }

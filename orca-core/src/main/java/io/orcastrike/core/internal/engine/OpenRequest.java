@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.api.client.RequestDetails;
@@ -23,7 +24,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   private final String name;
 
   /** The step in which the request was created, if any. */
-  private final StepRecorder.@Nullable Mark around;
+  private final @Nullable OpenStep around;
 
   private long delay;
   private boolean isWait;
@@ -36,7 +37,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   private Supplier<String> note = () -> "";
 
   /** Null unless the request is running. */
-  private StepRecorder.@Nullable Mark mark;
+  private @Nullable OpenStep openStep;
 
   OpenRequest(IterationSteps steps, String name) {
     this.steps = steps;
@@ -49,8 +50,8 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   public ClientRequest timeout(Duration limit) {
     requireUnrecorded();
     timeout = limit.compareTo(timeout) > 0 ? limit : timeout;
-    if (mark != null) {
-      mark.timeout(TimeUnit.NANOSECONDS.convert(limit));
+    if (openStep != null) {
+      openStep.timeout(TimeUnit.NANOSECONDS.convert(limit));
     }
     return this;
   }
@@ -77,7 +78,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
 
   @Override
   public <T extends @Nullable Object> T trigger(Callable<T> action) throws Exception {
-    StepRecorder.Mark running = mark;
+    OpenStep running = openStep;
     if (running == null) {
       return action.call();
     }
@@ -96,15 +97,15 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   @Override
   public <T extends @Nullable Object> T run(Callable<T> action) throws Exception {
     useOnce();
-    StepRecorder.Mark begun = steps.begin(name, SeriesKey.Kind.REQUEST, this);
+    OpenStep begun = steps.begin(name, SeriesKey.Kind.REQUEST, this);
     begun.timeout(TimeUnit.NANOSECONDS.convert(timeout));
     steps.requested(begun.begin());
-    mark = begun;
+    openStep = begun;
     delay = begun.delay();
     try {
       return steps.run(name, begun, action, deferral == null ? null : deferral::hold);
     } finally {
-      mark = null;
+      openStep = null;
     }
   }
 
@@ -129,7 +130,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   }
 
   private void requireUnrecorded() {
-    if (mark == null && (deferral == null || !deferral.isHeld())) {
+    if (openStep == null && (deferral == null || !deferral.isHeld())) {
       requireUnused();
     }
   }
@@ -178,10 +179,10 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
 
   @Override
   public <T extends @Nullable Object> T untimed(Callable<T> work) throws Exception {
-    if (mark == null) {
+    if (openStep == null) {
       return work.call();
     }
-    Runnable resume = steps.trail().suspend(mark, steps::now);
+    Runnable resume = steps.trail().suspend(openStep, steps::now);
     try {
       return work.call();
     } finally {

@@ -1,11 +1,11 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.core.internal.bundle.Disk;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
-import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationOutcome;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -107,7 +107,7 @@ public final class RequestLog {
   record Row(
       IterationState iteration,
       String label,
-      StepRecorder.@Nullable Mark group,
+      @Nullable OpenStep group,
       Call call,
       boolean warmUp,
       Reply reply,

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
@@ -407,14 +408,14 @@ public final class ScenarioRecorder {
   /**
    * Tells the log that a step has ended. A group is no further failure if a request in it failed.
    */
-  public void logEnd(long number, StepRecorder.Mark mark, Call call, List<String> tokens) {
-    boolean hasFailed = call.outcome == IterationOutcome.FAILED && mark.innerFailure() == null;
+  public void logEnd(long number, OpenStep openStep, Call call, List<String> tokens) {
+    boolean hasFailed = call.outcome == IterationOutcome.FAILED && openStep.innerFailure() == null;
     recorder
         .exchanges()
         .ended(
             new ExchangeLog.Source(workload, scenario, number),
-            mark.step().name(),
-            call.begin + mark.delay(),
+            openStep.step().name(),
+            call.begin + openStep.delay(),
             hasFailed ? call.failure : null,
             tokens);
   }

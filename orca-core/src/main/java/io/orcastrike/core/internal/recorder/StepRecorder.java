@@ -37,7 +37,7 @@ public final class StepRecorder {
 
   static {
     try {
-      OPEN = MethodHandles.lookup().findVarHandle(StepRecorder.class, "open", Mark.class);
+      OPEN = MethodHandles.lookup().findVarHandle(StepRecorder.class, "open", OpenStep.class);
     } catch (ReflectiveOperationException e) {
       throw new ExceptionInInitializerError(e);
     }
@@ -45,7 +45,7 @@ public final class StepRecorder {
 
   /** The last step that has not ended; written last, so that it publishes all else. */
   @SuppressWarnings("unused") // via OPEN
-  private @Nullable Mark open;
+  private @Nullable OpenStep open;
 
   private final SlowestSteps own = new SlowestSteps();
   private final ScenarioRecorder scenario;
@@ -62,7 +62,7 @@ public final class StepRecorder {
   /**
    * The innermost step that includes that delay: the first step, the first inside it, and so on.
    */
-  private @Nullable Mark delayed;
+  private @Nullable OpenStep delayed;
 
   /** Creates a recorder for an iteration of a scenario. */
   public StepRecorder(ScenarioRecorder scenario) {
@@ -114,17 +114,17 @@ public final class StepRecorder {
     volatile boolean hasFailed;
   }
 
-  /** A step that began. */
-  public static final class Mark {
+  /** A step that has begun. Once it has ended, it holds its time and outcome. */
+  public static final class OpenStep {
     private static final long IDLE = Long.MIN_VALUE;
 
     private final ScenarioRecorder.Step step;
-    private @Nullable Mark around;
+    private @Nullable OpenStep around;
     private final long begin;
-    private @Nullable Mark group;
+    private @Nullable OpenStep group;
 
     /** The wait whose trigger it is, or else its group. */
-    private @Nullable Mark outer;
+    private @Nullable OpenStep outer;
 
     /** Null unless it is a wait for a message. */
     private @Nullable Trigger trigger;
@@ -158,7 +158,7 @@ public final class StepRecorder {
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
     private Report report = Report.NONE;
 
-    private Mark(ScenarioRecorder.Step step, @Nullable Mark around, long begin) {
+    private OpenStep(ScenarioRecorder.Step step, @Nullable OpenStep around, long begin) {
       this.step = step;
       this.around = around;
       this.begin = begin;
@@ -170,7 +170,7 @@ public final class StepRecorder {
     }
 
     /** Returns the group around it, if any. */
-    public @Nullable Mark group() {
+    public @Nullable OpenStep group() {
       return group;
     }
 
@@ -256,8 +256,8 @@ public final class StepRecorder {
 
     /** Notes that a request inside it has failed, and so inside the groups around it. */
     public void failedInside(Throwable failure) {
-      for (Mark mark = this; mark != null && mark.innerFailure == null; mark = mark.group) {
-        mark.innerFailure = failure;
+      for (OpenStep openStep = this; openStep != null && openStep.innerFailure == null; openStep = openStep.group) {
+        openStep.innerFailure = failure;
       }
     }
 
@@ -315,28 +315,28 @@ public final class StepRecorder {
 
   /** Keeps the longest steps. */
   private static final class SlowestSteps {
-    private @Nullable Mark[] marks = new Mark[FEW];
+    private @Nullable OpenStep[] steps = new OpenStep[FEW];
     private int kept;
     private long all;
 
     /** A lower bound on the kept durations, which lets most steps skip the comparison. */
     private long floorNanos = -1;
 
-    void add(Mark mark) {
+    void add(OpenStep step) {
       all++;
       if (kept == SlowIteration.MAX_STEPS) {
-        replaceShortest(mark);
+        replaceShortest(step);
         return;
       }
-      if (kept == marks.length) {
-        marks = Arrays.copyOf(marks, SlowIteration.MAX_STEPS);
+      if (kept == steps.length) {
+        steps = Arrays.copyOf(steps, SlowIteration.MAX_STEPS);
       }
-      marks[kept++] = mark;
+      steps[kept++] = step;
     }
 
     /** Replaces the shortest step if the new one is longer. */
-    private void replaceShortest(Mark mark) {
-      if (mark.tookNanos <= floorNanos) {
+    private void replaceShortest(OpenStep step) {
+      if (step.tookNanos <= floorNanos) {
         return;
       }
       int shortest = 0;
@@ -344,38 +344,38 @@ public final class StepRecorder {
         shortest = took(i) < took(shortest) ? i : shortest;
       }
       floorNanos = took(shortest);
-      if (mark.tookNanos > floorNanos) {
-        marks[shortest] = mark;
+      if (step.tookNanos > floorNanos) {
+        steps[shortest] = step;
       }
     }
 
     private long took(int place) {
-      Mark mark = marks[place];
-      return mark == null ? 0 : mark.tookNanos;
+      OpenStep step = steps[place];
+      return step == null ? 0 : step.tookNanos;
     }
 
-    Stream<Mark> stream() {
-      return Arrays.stream(marks).filter(Objects::nonNull);
+    Stream<OpenStep> stream() {
+      return Arrays.stream(steps).filter(Objects::nonNull);
     }
   }
 
   /** The steps that other threads run for the iteration. */
   private static final class ConcurrentSteps {
     /** Each thread's innermost open step. */
-    private final Map<Thread, Mark> open = new HashMap<>();
+    private final Map<Thread, OpenStep> open = new HashMap<>();
 
     private final SlowestSteps ended = new SlowestSteps();
 
-    synchronized @Nullable Mark openOn(Thread thread) {
+    synchronized @Nullable OpenStep openOn(Thread thread) {
       return open.get(thread);
     }
 
-    synchronized void open(@Nullable Mark mark) {
-      open.compute(Thread.currentThread(), (thread, before) -> mark);
+    synchronized void open(@Nullable OpenStep openStep) {
+      open.compute(Thread.currentThread(), (thread, before) -> openStep);
     }
 
-    synchronized void add(Mark mark) {
-      ended.add(mark);
+    synchronized void add(OpenStep openStep) {
+      ended.add(openStep);
     }
   }
 
@@ -395,50 +395,50 @@ public final class StepRecorder {
    * @param kind {@code REQUEST} or {@code GROUP} if that is certain; null if it depends on the
    *     steps inside it
    */
-  public Mark begin(String name, SeriesKey.@Nullable Kind kind, Report report, long nanos) {
-    Mark mark = inGroup(name, open(), nanos);
-    mark.report = report;
-    mark.earlierPauses = ownPauses;
-    mark.trigger = report.isWait() ? new Trigger() : null;
-    mark.isCall = kind == SeriesKey.Kind.REQUEST;
+  public OpenStep begin(String name, SeriesKey.@Nullable Kind kind, Report report, long nanos) {
+    OpenStep openStep = inGroup(name, open(), nanos);
+    openStep.report = report;
+    openStep.earlierPauses = ownPauses;
+    openStep.trigger = report.isWait() ? new Trigger() : null;
+    openStep.isCall = kind == SeriesKey.Kind.REQUEST;
     if (kind == SeriesKey.Kind.GROUP) {
-      mark.isPoll = true;
-      mark.isGroup = true;
+      openStep.isPoll = true;
+      openStep.isGroup = true;
     }
-    open(mark);
-    return mark;
+    open(openStep);
+    return openStep;
   }
 
   /**
    * Creates a step inside the innermost open one of this thread, or else of the iteration's own.
    */
-  private Mark inGroup(String name, @Nullable Mark around, long nanos) {
-    Mark running = around == null ? (Mark) OPEN.getAcquire(this) : around;
-    Mark group = running != null && running.isCall ? running.group : running;
-    Mark mark =
-        new Mark(scenario.step(group == null ? null : group.step, name, previous), around, nanos);
-    previous = mark.step;
-    mark.outer = group;
+  private OpenStep inGroup(String name, @Nullable OpenStep around, long nanos) {
+    OpenStep running = around == null ? (OpenStep) OPEN.getAcquire(this) : around;
+    OpenStep group = running != null && running.isCall ? running.group : running;
+    OpenStep openStep =
+        new OpenStep(scenario.step(group == null ? null : group.step, name, previous), around, nanos);
+    previous = openStep.step;
+    openStep.outer = group;
     if (running != null && running.trigger != null) {
       running.trigger.hasSteps = true;
-      mark.outer = running;
+      openStep.outer = running;
     }
-    if (delay > 0 && Objects.equals(mark.outer, delayed)) {
-      takeDelay(mark);
+    if (delay > 0 && Objects.equals(openStep.outer, delayed)) {
+      takeDelay(openStep);
     }
     if (group != null) {
-      mark.group = group;
+      openStep.group = group;
       group.isGroup = true;
       group.progressed(nanos);
     }
-    return mark;
+    return openStep;
   }
 
   /** Of several steps that begin at once, only one is the first. */
-  private synchronized void takeDelay(Mark mark) {
-    if (Objects.equals(mark.outer, delayed)) {
-      mark.delay = delay;
-      delayed = mark;
+  private synchronized void takeDelay(OpenStep openStep) {
+    if (Objects.equals(openStep.outer, delayed)) {
+      openStep.delay = delay;
+      delayed = openStep;
     }
   }
 
@@ -448,50 +448,50 @@ public final class StepRecorder {
   }
 
   /** Sets an open request aside, and returns what opens it again without the time in between. */
-  public Runnable suspend(Mark mark, LongSupplier nanos) {
-    if (!mark.equals(open())) {
+  public Runnable suspend(OpenStep openStep, LongSupplier nanos) {
+    if (!openStep.equals(open())) {
       throw new IllegalStateException(
-          "request \"%s\" is not the innermost step of this thread".formatted(mark.step.name()));
+          "request \"%s\" is not the innermost step of this thread".formatted(openStep.step.name()));
     }
     long begin = nanos.getAsLong();
-    open(mark.around);
+    open(openStep.around);
     return () -> {
       long end = nanos.getAsLong();
-      mark.paused += end - begin;
-      mark.progressed(end);
-      open(mark);
+      openStep.paused += end - begin;
+      openStep.progressed(end);
+      open(openStep);
     };
   }
 
   /** Notes that a step ends, the one that the thread began last. */
-  public void end(Mark mark, ScenarioRecorder.Call call) {
-    keep(mark, call);
-    leave(mark, call.end());
+  public void end(OpenStep openStep, ScenarioRecorder.Call call) {
+    keep(openStep, call);
+    leave(openStep, call.end());
   }
 
   /** Notes the final time and outcome of a step. */
-  public void keep(Mark mark, ScenarioRecorder.Call call) {
-    mark.hasEnded = true;
-    mark.step.ended(call.outcome(), call.took() - mark.delay);
-    mark.tookNanos = call.took();
-    mark.outcome = call.outcome();
-    mark.report = Report.NONE; // it may hold on to a response
-    add(mark);
+  public void keep(OpenStep openStep, ScenarioRecorder.Call call) {
+    openStep.hasEnded = true;
+    openStep.step.ended(call.outcome(), call.took() - openStep.delay);
+    openStep.tookNanos = call.took();
+    openStep.outcome = call.outcome();
+    openStep.report = Report.NONE; // it may hold on to a response
+    add(openStep);
   }
 
   /** Notes that the thread no longer waits for its innermost step. */
-  public void leave(Mark mark, long nanos) {
-    if (mark.group != null) {
-      mark.group.progressed(nanos);
+  public void leave(OpenStep openStep, long nanos) {
+    if (openStep.group != null) {
+      openStep.group.progressed(nanos);
     }
-    open(mark.around);
+    open(openStep.around);
   }
 
   /** Notes that the calling thread waits again for a request that has yet to end. */
-  public void reopen(Mark mark, long nanos) {
-    mark.around = open();
-    mark.progressed(nanos);
-    open(mark);
+  public void reopen(OpenStep openStep, long nanos) {
+    openStep.around = open();
+    openStep.progressed(nanos);
+    open(openStep);
   }
 
   /**
@@ -499,30 +499,30 @@ public final class StepRecorder {
    *
    * @param around the {@linkplain #open() open step} of its thread
    */
-  public long delay(@Nullable Mark around) {
+  public long delay(@Nullable OpenStep around) {
     return Objects.equals(around == null ? OPEN.getAcquire(this) : around, delayed) ? delay : 0;
   }
 
   /** Notes the timeout of the thread's open step. */
   public void timeout(long nanos) {
-    Mark mark = open();
-    if (mark != null) {
-      mark.timeout(nanos);
+    OpenStep openStep = open();
+    if (openStep != null) {
+      openStep.timeout(nanos);
     }
   }
 
   /** Notes that the thread waits by its own choice, and not for an answer. */
   public void idle() {
-    Mark mark = open();
-    if (mark != null) {
-      mark.progress = Mark.IDLE;
+    OpenStep openStep = open();
+    if (openStep != null) {
+      openStep.progress = OpenStep.IDLE;
     }
   }
 
   /** Leaves a pause out of the thread's open steps. */
   public void paused(long nanos) {
-    for (Mark mark = open(); mark != null; mark = mark.around) {
-      mark.paused += nanos;
+    for (OpenStep openStep = open(); openStep != null; openStep = openStep.around) {
+      openStep.paused += nanos;
     }
     if (isOwner()) {
       long before = ownPauses;
@@ -531,14 +531,14 @@ public final class StepRecorder {
   }
 
   /** Leaves the pauses so far out of a deferred request, if this is the iteration's own thread. */
-  public void leaveOutPauses(Mark deferred) {
+  public void leaveOutPauses(OpenStep deferred) {
     if (isOwner()) {
       deferred.paused = Math.max(deferred.paused, ownPauses - deferred.earlierPauses);
     }
   }
 
   /** Notes that the calling thread began another request while one was deferred. */
-  public void requestedBeside(Mark deferred, long nanos) {
+  public void requestedBeside(OpenStep deferred, long nanos) {
     if (isOwner() && deferred.movedOnAt == null && ownPauses > deferred.earlierPauses) {
       deferred.movedOnAt = nanos;
     }
@@ -546,65 +546,65 @@ public final class StepRecorder {
 
   /** Notes that the thread is no longer {@link #idle}. */
   public void resume(long nanos) {
-    Mark mark = open();
-    if (mark != null) {
-      mark.progress = nanos - mark.begin;
+    OpenStep openStep = open();
+    if (openStep != null) {
+      openStep.progress = nanos - openStep.begin;
     }
   }
 
   /** Notes a request that was timed elsewhere, and returns it with its place in the iteration. */
-  public Mark request(String name, ScenarioRecorder.Call call, Report report, long now) {
-    Mark mark = inGroup(name, open(), now);
-    mark.report = report;
-    mark.step.ended(call.outcome(), call.took());
-    add(ended(mark.step, mark.call(call)));
-    return mark;
+  public OpenStep request(String name, ScenarioRecorder.Call call, Report report, long now) {
+    OpenStep openStep = inGroup(name, open(), now);
+    openStep.report = report;
+    openStep.step.ended(call.outcome(), call.took());
+    add(ended(openStep.step, openStep.call(call)));
+    return openStep;
   }
 
   /** Notes a phase. */
   public void phase(ScenarioRecorder.Step phase, ScenarioRecorder.Call call) {
-    Mark mark = ended(phase, call);
-    mark.isPhase = true;
-    add(mark);
+    OpenStep openStep = ended(phase, call);
+    openStep.isPhase = true;
+    add(openStep);
   }
 
-  private static Mark ended(ScenarioRecorder.Step step, ScenarioRecorder.Call call) {
-    Mark mark = new Mark(step, null, call.begin());
-    mark.tookNanos = call.took();
-    mark.outcome = call.outcome();
-    return mark;
+  private static OpenStep ended(ScenarioRecorder.Step step, ScenarioRecorder.Call call) {
+    OpenStep openStep = new OpenStep(step, null, call.begin());
+    openStep.tookNanos = call.took();
+    openStep.outcome = call.outcome();
+    return openStep;
   }
 
   /** Returns the calling thread's innermost open step, if any. */
-  public @Nullable Mark open() {
+  public @Nullable OpenStep open() {
     return isOwner() ? open : others().openOn(Thread.currentThread());
   }
 
   /** Returns the steps that a wait's trigger has open on another thread, the innermost first. */
-  public List<Mark> openInTrigger(Mark wait) {
+  public List<OpenStep> openInTrigger(OpenStep wait) {
     Thread thread = wait.trigger == null ? null : wait.trigger.thread;
-    List<Mark> steps = new ArrayList<>(0);
+    List<OpenStep> steps = new ArrayList<>(0);
     if (thread != null) {
-      for (Mark mark = others().openOn(thread); mark != null; mark = mark.around) {
-        steps.add(mark);
+      for (OpenStep openStep = others().openOn(thread); openStep != null; openStep = openStep.around) {
+        steps.add(openStep);
       }
     }
     return steps;
   }
 
-  private void open(@Nullable Mark mark) {
+  private void open(@Nullable OpenStep openStep) {
     if (isOwner()) {
-      OPEN.setRelease(this, mark);
+      OPEN.setRelease(this, openStep);
     } else {
-      others().open(mark);
+      others().open(openStep);
     }
   }
 
-  private void add(Mark mark) {
+  private void add(OpenStep openStep) {
     if (isOwner()) {
-      own.add(mark);
+      own.add(openStep);
     } else {
-      others().add(mark);
+      others().add(openStep);
     }
   }
 
@@ -623,10 +623,10 @@ public final class StepRecorder {
   }
 
   /** Returns the iteration's own open poll, if it is {@linkplain Grace#isOverdue overdue}. */
-  public Optional<Mark> overduePoll(long now) {
-    for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
-      if (mark.isPoll && Grace.isOverdue(now - mark.begin, mark.step.longestSuccess())) {
-        return Optional.of(mark);
+  public Optional<OpenStep> overduePoll(long now) {
+    for (OpenStep openStep = (OpenStep) OPEN.getAcquire(this); openStep != null; openStep = openStep.around) {
+      if (openStep.isPoll && Grace.isOverdue(now - openStep.begin, openStep.step.longestSuccess())) {
+        return Optional.of(openStep);
       }
     }
     return Optional.empty();
@@ -636,15 +636,15 @@ public final class StepRecorder {
    * Returns the step that has been waiting longest for an answer, on any thread. A group waits for
    * one only if it is a poll or has a timeout, and no other thread has a step open inside it.
    */
-  public Optional<Mark> longestWaiting() {
-    List<Mark> innermost = new ArrayList<>();
-    Optional.ofNullable((Mark) OPEN.getAcquire(this)).ifPresent(innermost::add);
+  public Optional<OpenStep> longestWaiting() {
+    List<OpenStep> innermost = new ArrayList<>();
+    Optional.ofNullable((OpenStep) OPEN.getAcquire(this)).ifPresent(innermost::add);
     ConcurrentSteps beside = others;
     if (beside != null) {
       synchronized (beside) {
         innermost.addAll(beside.open.values());
-        for (Mark last : beside.open.values()) {
-          for (Mark outer = last.outer; outer != null; outer = outer.outer) {
+        for (OpenStep last : beside.open.values()) {
+          for (OpenStep outer = last.outer; outer != null; outer = outer.outer) {
             innermost.remove(outer);
           }
         }
@@ -652,9 +652,9 @@ public final class StepRecorder {
     }
     return innermost.stream()
         .filter(
-            mark ->
-                mark.progress != Mark.IDLE && (!mark.isGroup || mark.isPoll || mark.timeout > 0))
-        .min(Comparator.comparingLong(Mark::waitingSince));
+            openStep ->
+                openStep.progress != OpenStep.IDLE && (!openStep.isGroup || openStep.isPoll || openStep.timeout > 0))
+        .min(Comparator.comparingLong(OpenStep::waitingSince));
   }
 
   /**
@@ -664,24 +664,24 @@ public final class StepRecorder {
    */
   RecordedSteps recorded(
       IterationOutcome outcome, long start, long now, UnaryOperator<String> mask) {
-    List<Mark> running = new ArrayList<>();
-    for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
-      running.add(mark);
+    List<OpenStep> running = new ArrayList<>();
+    for (OpenStep openStep = (OpenStep) OPEN.getAcquire(this); openStep != null; openStep = openStep.around) {
+      running.add(openStep);
     }
     ConcurrentSteps beside = others();
     synchronized (beside) {
-      for (Mark last : beside.open.values()) {
-        for (Mark mark = last; mark != null; mark = mark.around) {
-          running.add(mark);
+      for (OpenStep last : beside.open.values()) {
+        for (OpenStep openStep = last; openStep != null; openStep = openStep.around) {
+          running.add(openStep);
         }
       }
       List<SlowIteration.Step> longest =
           Stream.concat(
                   running.stream()
-                      .map(mark -> step(mark, outcome, now - mark.begin + mark.delay, start, mask)),
+                      .map(openStep -> step(openStep, outcome, now - openStep.begin + openStep.delay, start, mask)),
                   Stream.concat(own.stream(), beside.ended.stream())
-                      .filter(mark -> !running.contains(mark)) // may just have ended
-                      .map(mark -> step(mark, mark.outcome, mark.tookNanos, start, mask)))
+                      .filter(openStep -> !running.contains(openStep)) // may just have ended
+                      .map(openStep -> step(openStep, openStep.outcome, openStep.tookNanos, start, mask)))
               .sorted(Comparator.comparing(SlowIteration.Step::took).reversed())
               .limit(SlowIteration.MAX_STEPS)
               .sorted(Comparator.comparing(SlowIteration.Step::began))
@@ -699,12 +699,12 @@ public final class StepRecorder {
   record RecordedSteps(List<SlowIteration.Step> steps, long more) {}
 
   private static SlowIteration.Step step(
-      Mark mark, IterationOutcome outcome, long tookNanos, long start, UnaryOperator<String> mask) {
+      OpenStep openStep, IterationOutcome outcome, long tookNanos, long start, UnaryOperator<String> mask) {
     return new SlowStepData(
-        TextClipper.text(mask.apply(mark.step.name()), SlowIteration.MAX_TEXT_LENGTH),
-        mark.isPhase,
+        TextClipper.text(mask.apply(openStep.step.name()), SlowIteration.MAX_TEXT_LENGTH),
+        openStep.isPhase,
         outcome,
-        (mark.begin - mark.delay - start) / 1_000,
+        (openStep.begin - openStep.delay - start) / 1_000,
         Math.max(0, tookNanos / 1_000));
   }
 }

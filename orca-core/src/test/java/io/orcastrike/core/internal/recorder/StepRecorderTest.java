@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.Durations;
@@ -27,8 +28,8 @@ class StepRecorderTest {
 
   @Test
   void listsStepsInStartOrder() {
-    StepRecorder.Mark outer = begin("outer", 10 * MILLI);
-    StepRecorder.Mark inner = begin("inner", 12 * MILLI);
+    OpenStep outer = begin("outer", 10 * MILLI);
+    OpenStep inner = begin("inner", 12 * MILLI);
     end(inner, IterationOutcome.FAILED, 15 * MILLI);
     trail.phase(scenario.phase("outer", "first byte"), call(16 * MILLI, MILLI));
     end(outer, IterationOutcome.SUCCEEDED, 20 * MILLI);
@@ -44,8 +45,8 @@ class StepRecorderTest {
 
   @Test
   void leavesTheTimeOfASuspensionOutOfTheRequestButNotOfItsGroup() {
-    StepRecorder.Mark group = begin("group", 0);
-    StepRecorder.Mark request =
+    OpenStep group = begin("group", 0);
+    OpenStep request =
         trail.begin("call", SeriesKey.Kind.REQUEST, StepRecorder.Report.NONE, 0);
     AtomicLong now = new AtomicLong(MILLI);
 
@@ -108,8 +109,8 @@ class StepRecorderTest {
   }
 
   private void beside(long micros) {
-    StepRecorder.Mark mark = begin("beside", 5 * MILLI);
-    end(mark, IterationOutcome.SUCCEEDED, 5 * MILLI + 1_000 * micros);
+    OpenStep openStep = begin("beside", 5 * MILLI);
+    end(openStep, IterationOutcome.SUCCEEDED, 5 * MILLI + 1_000 * micros);
   }
 
   @Test
@@ -126,13 +127,13 @@ class StepRecorderTest {
     return trail.recorded(IterationOutcome.INTERRUPTED, 5 * MILLI, 100 * MILLI, text -> text);
   }
 
-  private StepRecorder.Mark begin(String name, long nanos) {
+  private OpenStep begin(String name, long nanos) {
     return trail.begin(name, null, StepRecorder.Report.NONE, nanos);
   }
 
-  private void end(StepRecorder.Mark mark, IterationOutcome outcome, long nanos) {
+  private void end(OpenStep openStep, IterationOutcome outcome, long nanos) {
     trail.end(
-        mark, new ScenarioRecorder.Call(outcome, null, mark.begin(), nanos, nanos - mark.begin()));
+        openStep, new ScenarioRecorder.Call(outcome, null, openStep.begin(), nanos, nanos - openStep.begin()));
   }
 
   private static ScenarioRecorder.Call call(long end, long took) {

@@ -15,7 +15,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.AllowedSources;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.DiagnosisText;
+import io.orcastrike.cli.terminal.CheckOutcomeText;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.plugin.Endpoint;
 import io.orcastrike.redis.RedisAddress;
@@ -101,12 +101,12 @@ public final class DoctorCommand implements Callable<Integer> {
     LogbackSetup.verbose(common.verbose);
     List<CheckOutcome> found = checks().run();
     boolean trouble =
-        found.stream().anyMatch(diagnosis -> diagnosis.level() == CheckOutcome.Level.TROUBLE);
+        found.stream().anyMatch(outcome -> outcome.level() == CheckOutcome.Level.TROUBLE);
     console.printSummary(
         json
             ? document(found, trouble) + System.lineSeparator()
             : String.join(
-                    System.lineSeparator(), DiagnosisText.lines(found, console.outCapabilities()))
+                    System.lineSeparator(), CheckOutcomeText.lines(found, console.outCapabilities()))
                 + System.lineSeparator());
     return (trouble ? Verdict.NO_QUORUM : Verdict.PASSED).exitCode();
   }
@@ -158,13 +158,13 @@ public final class DoctorCommand implements Callable<Integer> {
   private static String document(List<CheckOutcome> found, boolean trouble) {
     ObjectNode document = new ObjectMapper().createObjectNode().put("ok", !trouble);
     ArrayNode checks = document.putArray("checks");
-    for (CheckOutcome diagnosis : found) {
+    for (CheckOutcome outcome : found) {
       checks
           .addObject()
-          .put("check", diagnosis.check())
-          .put("level", diagnosis.level().name().toLowerCase(Locale.ROOT))
-          .put("figure", diagnosis.figure())
-          .put("remedy", diagnosis.remedy());
+          .put("check", outcome.check())
+          .put("level", outcome.level().name().toLowerCase(Locale.ROOT))
+          .put("figure", outcome.figure())
+          .put("remedy", outcome.remedy());
     }
     return document.toPrettyString();
   }

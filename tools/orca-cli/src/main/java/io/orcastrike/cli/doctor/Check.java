@@ -7,7 +7,7 @@ import java.util.List;
 public interface Check {
 
   /**
-   * Runs the check. Problems are returned as diagnoses, not thrown. Called once, on any thread;
+   * Runs the check. Problems are returned as outcomes, not thrown. Called once, on any thread;
    * blocks for seconds at most.
    */
   List<CheckOutcome> run() throws InterruptedException;

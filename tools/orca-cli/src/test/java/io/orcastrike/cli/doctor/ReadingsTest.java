@@ -42,10 +42,10 @@ class ReadingsTest {
     assertThat(check.run())
         .singleElement()
         .satisfies(
-            diagnosis -> {
-              assertThat(diagnosis.level()).as("%s", diagnosis).isEqualTo(level);
-              assertThat(diagnosis.figure()).contains(figure);
-              assertThat(diagnosis.remedy().isEmpty()).isEqualTo(level == Level.OK);
+            outcome -> {
+              assertThat(outcome.level()).as("%s", outcome).isEqualTo(level);
+              assertThat(outcome.figure()).contains(figure);
+              assertThat(outcome.remedy().isEmpty()).isEqualTo(level == Level.OK);
             });
   }
 

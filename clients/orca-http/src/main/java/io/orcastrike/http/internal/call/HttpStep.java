@@ -176,7 +176,7 @@ public final class HttpStep {
   }
 
   private void recordPhases() {
-    if (session.settings().parts()) {
+    if (session.settings().recordsPhases()) {
       timings.recordTo(request);
     } else {
       timings.recordTroubleTo(request);

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * @param marks the marks of the run, if responses are checked for leaks
  * @param excludedResources the paths of the resources that pages do not load
  * @param maxBody the most bytes of a body that are kept
- * @param parts whether the phases of steps are recorded
+ * @param recordsPhases whether the phases of steps are recorded
  * @param traced whether the calls of traced iterations send a trace header
  */
 @RecordBuilder
@@ -45,7 +45,7 @@ public record HttpSettings(
     Optional<Marks> marks,
     List<Pattern> excludedResources,
     long maxBody,
-    boolean parts,
+    boolean recordsPhases,
     boolean traced) {
 
   private static final int MAX_REDIRECTS = 100;

@@ -8,30 +8,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats the diagnoses of {@code orca doctor}. */
-public final class DiagnosisText {
+/** Formats the outcomes of the checks of {@code orca doctor}. */
+public final class CheckOutcomeText {
   private static final int WIDTH = 80;
   private static final int LEVEL = 9;
   private static final int CHECK = 17;
   private static final int MAX_LINES = 6;
 
-  private DiagnosisText() {}
+  private CheckOutcomeText() {}
 
-  public static List<String> lines(List<CheckOutcome> diagnoses, TerminalCapabilities capabilities) {
+  public static List<String> lines(List<CheckOutcome> outcomes, TerminalCapabilities capabilities) {
     List<String> lines = new ArrayList<>();
-    for (CheckOutcome diagnosis : diagnoses) {
-      String level = diagnosis.level().name().toLowerCase(Locale.ROOT);
+    for (CheckOutcome outcome : outcomes) {
+      String level = outcome.level().name().toLowerCase(Locale.ROOT);
       String head =
           "  "
-              + paint(diagnosis.level()).on(level, capabilities)
+              + paint(outcome.level()).on(level, capabilities)
               + " ".repeat(LEVEL - level.length())
-              + padded(TerminalText.harmless(diagnosis.check()));
-      indented(head, TextStyle.PLAIN, diagnosis.figure(), capabilities, lines);
-      if (!diagnosis.remedy().isEmpty()) {
+              + padded(TerminalText.harmless(outcome.check()));
+      indented(head, TextStyle.PLAIN, outcome.figure(), capabilities, lines);
+      if (!outcome.remedy().isEmpty()) {
         indented(
             " ".repeat(2 + LEVEL) + padded(capabilities.text("→", "->")),
             TextStyle.BOLD,
-            diagnosis.remedy(),
+            outcome.remedy(),
             capabilities,
             lines);
       }
