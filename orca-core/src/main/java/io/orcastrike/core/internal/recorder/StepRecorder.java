@@ -114,11 +114,31 @@ public final class StepRecorder {
     volatile boolean hasFailed;
   }
 
+  /** What is known of a step from its beginning. */
+  private enum Role {
+    /** A step of the test, which becomes a group if another step begins inside it. */
+    STEP,
+    /** A client's request. A step that begins inside it belongs to the group around it. */
+    REQUEST,
+    /** A group that waits for a result, even between the steps inside it. */
+    POLL,
+    /** A part of a request's time, which is reported when it is over. */
+    PHASE;
+
+    static Role of(SeriesKey.@Nullable Kind kind) {
+      if (kind == SeriesKey.Kind.REQUEST) {
+        return REQUEST;
+      }
+      return kind == SeriesKey.Kind.GROUP ? POLL : STEP;
+    }
+  }
+
   /** A step that has begun. Once it has ended, it holds its time and outcome. */
   public static final class OpenStep {
     private static final long IDLE = Long.MIN_VALUE;
 
     private final ScenarioRecorder.Step step;
+    private final Role role;
     private @Nullable OpenStep around;
     private final long begin;
     private @Nullable OpenStep group;
@@ -129,12 +149,9 @@ public final class StepRecorder {
     /** Null unless it is a wait for a message. */
     private @Nullable Trigger trigger;
 
-    private boolean isCall;
-    private boolean isPhase;
-    private boolean isPoll;
     private boolean hasEnded;
     private boolean isClaimed;
-    private volatile boolean isGroup;
+    private volatile boolean hasInnerSteps;
 
     /** When it last made progress, counted from its beginning. */
     private volatile long progress;
@@ -158,8 +175,9 @@ public final class StepRecorder {
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
     private Report report = Report.NONE;
 
-    private OpenStep(ScenarioRecorder.Step step, @Nullable OpenStep around, long begin) {
+    private OpenStep(ScenarioRecorder.Step step, Role role, @Nullable OpenStep around, long begin) {
       this.step = step;
+      this.role = role;
       this.around = around;
       this.begin = begin;
     }
@@ -176,7 +194,7 @@ public final class StepRecorder {
 
     /** Tells whether it is a poll, or has had a step inside it. */
     public boolean isGroup() {
-      return isGroup;
+      return role == Role.POLL || hasInnerSteps;
     }
 
     /** Notes that the calling thread runs the trigger of this wait. */
@@ -301,6 +319,10 @@ public final class StepRecorder {
       return delay;
     }
 
+    private boolean waitsForAnswer() {
+      return progress != IDLE && (!hasInnerSteps || role == Role.POLL || timeout > 0);
+    }
+
     private void progressed(long nanos) {
       if (progress != IDLE) {
         progress = nanos - begin;
@@ -396,15 +418,10 @@ public final class StepRecorder {
    *     steps inside it
    */
   public OpenStep begin(String name, SeriesKey.@Nullable Kind kind, Report report, long nanos) {
-    OpenStep openStep = inGroup(name, open(), nanos);
+    OpenStep openStep = inGroup(name, Role.of(kind), open(), nanos);
     openStep.report = report;
     openStep.earlierPauses = ownPauses;
     openStep.trigger = report.isWait() ? new Trigger() : null;
-    openStep.isCall = kind == SeriesKey.Kind.REQUEST;
-    if (kind == SeriesKey.Kind.GROUP) {
-      openStep.isPoll = true;
-      openStep.isGroup = true;
-    }
     open(openStep);
     return openStep;
   }
@@ -412,11 +429,11 @@ public final class StepRecorder {
   /**
    * Creates a step inside the innermost open one of this thread, or else of the iteration's own.
    */
-  private OpenStep inGroup(String name, @Nullable OpenStep around, long nanos) {
+  private OpenStep inGroup(String name, Role role, @Nullable OpenStep around, long nanos) {
     OpenStep running = around == null ? (OpenStep) OPEN.getAcquire(this) : around;
-    OpenStep group = running != null && running.isCall ? running.group : running;
+    OpenStep group = running != null && running.role == Role.REQUEST ? running.group : running;
     OpenStep openStep =
-        new OpenStep(scenario.step(group == null ? null : group.step, name, previous), around, nanos);
+        new OpenStep(scenario.step(group == null ? null : group.step, name, previous), role, around, nanos);
     previous = openStep.step;
     openStep.outer = group;
     if (running != null && running.trigger != null) {
@@ -428,7 +445,7 @@ public final class StepRecorder {
     }
     if (group != null) {
       openStep.group = group;
-      group.isGroup = true;
+      group.hasInnerSteps = true;
       group.progressed(nanos);
     }
     return openStep;
@@ -554,22 +571,20 @@ public final class StepRecorder {
 
   /** Notes a request that was timed elsewhere, and returns it with its place in the iteration. */
   public OpenStep request(String name, ScenarioRecorder.Call call, Report report, long now) {
-    OpenStep openStep = inGroup(name, open(), now);
+    OpenStep openStep = inGroup(name, Role.REQUEST, open(), now);
     openStep.report = report;
     openStep.step.ended(call.outcome(), call.took());
-    add(ended(openStep.step, openStep.call(call)));
+    add(ended(openStep.step, Role.REQUEST, openStep.call(call)));
     return openStep;
   }
 
   /** Notes a phase. */
   public void phase(ScenarioRecorder.Step phase, ScenarioRecorder.Call call) {
-    OpenStep openStep = ended(phase, call);
-    openStep.isPhase = true;
-    add(openStep);
+    add(ended(phase, Role.PHASE, call));
   }
 
-  private static OpenStep ended(ScenarioRecorder.Step step, ScenarioRecorder.Call call) {
-    OpenStep openStep = new OpenStep(step, null, call.begin());
+  private static OpenStep ended(ScenarioRecorder.Step step, Role role, ScenarioRecorder.Call call) {
+    OpenStep openStep = new OpenStep(step, role, null, call.begin());
     openStep.tookNanos = call.took();
     openStep.outcome = call.outcome();
     return openStep;
@@ -625,7 +640,7 @@ public final class StepRecorder {
   /** Returns the iteration's own open poll, if it is {@linkplain Grace#isOverdue overdue}. */
   public Optional<OpenStep> overduePoll(long now) {
     for (OpenStep openStep = (OpenStep) OPEN.getAcquire(this); openStep != null; openStep = openStep.around) {
-      if (openStep.isPoll && Grace.isOverdue(now - openStep.begin, openStep.step.longestSuccess())) {
+      if (openStep.role == Role.POLL && Grace.isOverdue(now - openStep.begin, openStep.step.longestSuccess())) {
         return Optional.of(openStep);
       }
     }
@@ -651,9 +666,7 @@ public final class StepRecorder {
       }
     }
     return innermost.stream()
-        .filter(
-            openStep ->
-                openStep.progress != OpenStep.IDLE && (!openStep.isGroup || openStep.isPoll || openStep.timeout > 0))
+        .filter(OpenStep::waitsForAnswer)
         .min(Comparator.comparingLong(OpenStep::waitingSince));
   }
 
@@ -702,7 +715,7 @@ public final class StepRecorder {
       OpenStep openStep, IterationOutcome outcome, long tookNanos, long start, UnaryOperator<String> mask) {
     return new SlowStepData(
         TextClipper.text(mask.apply(openStep.step.name()), SlowIteration.MAX_TEXT_LENGTH),
-        openStep.isPhase,
+        openStep.role == Role.PHASE,
         outcome,
         (openStep.begin - openStep.delay - start) / 1_000,
         Math.max(0, tookNanos / 1_000));
