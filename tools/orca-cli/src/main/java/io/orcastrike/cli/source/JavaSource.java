@@ -9,7 +9,6 @@ import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.loader.HostLibrary;
 import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.core.loader.InlineBundle;
-import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.result.internal.wording.Commands;
 import io.orcastrike.spi.TestLoader;
@@ -20,7 +19,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -49,8 +47,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JavaSource {
   private static final int MAX_MISTAKES = 10;
-  private static final String DEPENDENCIES = "//DEPS ";
-  private static final String FILES = "//FILES ";
 
   private final Path file;
   private final MavenLoader maven;
@@ -76,7 +72,7 @@ public final class JavaSource {
           "this Java runtime has no compiler",
           "ORCA_JAVA_HOME=<a JDK> orca run " + file);
     }
-    Compiled compiled = compile(compiler, libraries());
+    Compiled compiled = compile(compiler, Directives.in(file));
     if (compiled.classes.isEmpty()) {
       throw CliException.of(
           "the source file declares no class",
@@ -94,6 +90,7 @@ public final class JavaSource {
     private final Optional<String> defaultClass;
     private final Map<String, byte[]> classes;
     private final Map<String, Path> files;
+    private final List<String> dependencies;
     private final List<Path> libraries;
 
     private Compiled(
@@ -101,12 +98,14 @@ public final class JavaSource {
         Optional<String> defaultClass,
         Map<String, byte[]> classes,
         Map<String, Path> files,
+        List<String> dependencies,
         List<Path> libraries) {
       this.root = sources.root();
       this.otherSources = sources.others();
       this.defaultClass = defaultClass;
       this.classes = classes;
       this.files = files;
+      this.dependencies = dependencies;
       this.libraries = libraries;
     }
 
@@ -144,7 +143,7 @@ public final class JavaSource {
       String type = className.orElseGet(() -> file.getFileName().toString().replace(".java", ""));
       try {
         return InlineBundle.pack(
-            type, className.or(() -> defaultClass), classes, files, libraries, named(DEPENDENCIES));
+            type, className.or(() -> defaultClass), classes, files, libraries, dependencies);
       } catch (IOException | IllegalArgumentException e) {
         throw CliException.of(
             "cannot package the test: " + e.getMessage(),
@@ -155,78 +154,7 @@ public final class JavaSource {
     }
   }
 
-  /**
-   * Returns the files on //FILES lines, and those that the code reads.
-   *
-   * @param read as {@link NamedFiles} found them
-   * @param root the folder in which the packages start
-   */
-  private Map<String, Path> files(Map<String, String> read, Path root) throws CliException {
-    Map<String, Path> files = new TreeMap<>();
-    Path folder = file.toAbsolutePath().resolveSibling("").normalize();
-    for (String named : named(FILES)) {
-      String[] parts = named.split("=", 2);
-      Path source = folder.resolve(parts[parts.length - 1]).normalize();
-      if (!Files.isRegularFile(source)) {
-        throw CliException.of(
-            "//FILES must name files, was \"%s\"".formatted(named),
-            source,
-            "a wrong path, or a space in a name; paths are relative to the source file",
-            "//FILES rows.csv, or //FILES rows.csv=data/rows-2026.csv");
-      }
-      files.put(normalized(parts[0]), source);
-    }
-    for (Map.Entry<String, String> each : read.entrySet()) {
-      String path = each.getValue();
-      Optional<Path> source = Platform.resolve(folder, path).filter(Files::isRegularFile);
-      // An absolute path names a file on the drone. The call itself reports a missing file.
-      if (source.isPresent() && !Path.of(path).isAbsolute()) {
-        String name = normalized(each.getKey());
-        if (!files.containsKey(name) && !files.containsKey(normalized(path))) {
-          requireHarmless(path, source.get(), root);
-        }
-        files.putIfAbsent(name, files.getOrDefault(normalized(path), source.get()));
-      }
-    }
-    return files;
-  }
-
-  private static String normalized(String name) {
-    return Platform.portable(Path.of(name).normalize().toString());
-  }
-
-  /** Rejects a file that may travel only if a //FILES line lists it. */
-  private static void requireHarmless(String name, Path source, Path root) throws CliException {
-    try {
-      Path real = source.toRealPath();
-      boolean isOutside = !real.startsWith(root.toRealPath());
-      if (isOutside || PrivateKeys.areIn(source)) {
-        throw CliException.of(
-            "\"%s\" travels with the test only if a //FILES line lists it".formatted(name),
-            real,
-            isOutside ? "it is outside the test's folder" : "it is a private key or a key store",
-            "if drones and readers of Redis may see it, start the source with //FILES " + name);
-      }
-    } catch (IOException e) {
-      throw CliException.of(
-          "cannot read \"%s\": %s".formatted(name, e),
-          source,
-          "no read permission",
-          "ls -l " + source);
-    }
-  }
-
-  private List<Path> libraries() throws CliException {
-    List<String> dependencies = named(DEPENDENCIES); // JBang syntax
-    for (String each : dependencies) {
-      if (!Coordinates.isCoordinates(each)) {
-        throw CliException.of(
-            "//DEPS must name group:artifact:version, was \"%s\"".formatted(each),
-            file,
-            "a typo",
-            "//DEPS com.google.code.gson:gson:2.13.2");
-      }
-    }
+  private List<Path> libraries(List<String> dependencies) throws CliException {
     try {
       return maven.libraries(dependencies);
     } catch (TestNotFoundException e) {
@@ -234,23 +162,8 @@ public final class JavaSource {
     }
   }
 
-  private List<String> named(String mark) throws CliException {
-    try (Stream<String> lines = Files.lines(file)) {
-      return lines
-          .takeWhile(line -> line.isBlank() || line.startsWith("//"))
-          .filter(line -> line.startsWith(mark))
-          .flatMap(line -> Stream.of(line.substring(mark.length()).strip().split("[ ,]+", -1)))
-          .toList();
-    } catch (IOException | UncheckedIOException e) {
-      throw CliException.of(
-          "cannot read the source file: " + e.getMessage(),
-          file,
-          "no read permission, or the file is not UTF-8",
-          "ls -l " + file);
-    }
-  }
-
-  private Compiled compile(JavaCompiler compiler, List<Path> libraries) throws CliException {
+  private Compiled compile(JavaCompiler compiler, Directives directives) throws CliException {
+    List<Path> libraries = libraries(directives.dependencies());
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     String classPath =
         Stream.of(locations(HostLibrary.shared()), libraries, locations(HostLibrary.copied()))
@@ -285,8 +198,9 @@ public final class JavaSource {
       Optional<String> defaultClass = sources.defaultClass(task);
       task.generate();
       requireNoErrors(diagnostics);
+      Map<String, Path> files = TravellingFiles.of(file, directives.files(), read, sources.root());
       return new Compiled(
-          sources, defaultClass, memory.classes(), files(read, sources.root()), libraries);
+          sources, defaultClass, memory.classes(), files, directives.dependencies(), libraries);
     } catch (IOException e) {
       throw new UncheckedIOException("compiling " + file, e);
     }

@@ -1,0 +1,52 @@
+package io.orcastrike.cli.source;
+
+import io.orcastrike.cli.process.CliException;
+import io.orcastrike.maven.Coordinates;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the comments at the top of a source file ask for, in JBang's syntax.
+ *
+ * @param dependencies the Maven coordinates on //DEPS lines
+ * @param files the entries of //FILES lines, each {@code path} or {@code name=path}
+ */
+record Directives(List<String> dependencies, List<String> files) {
+  static Directives in(Path file) throws CliException {
+    List<String> header = header(file);
+    List<String> dependencies = entries(header, "//DEPS ");
+    for (String each : dependencies) {
+      if (!Coordinates.isCoordinates(each)) {
+        throw CliException.of(
+            "//DEPS must name group:artifact:version, was \"%s\"".formatted(each),
+            file,
+            "a typo",
+            "//DEPS com.google.code.gson:gson:2.13.2");
+      }
+    }
+    return new Directives(dependencies, entries(header, "//FILES "));
+  }
+
+  private static List<String> header(Path file) throws CliException {
+    try (Stream<String> lines = Files.lines(file)) {
+      return lines.takeWhile(line -> line.isBlank() || line.startsWith("//")).toList();
+    } catch (IOException | UncheckedIOException e) {
+      throw CliException.of(
+          "cannot read the source file: " + e.getMessage(),
+          file,
+          "no read permission, or the file is not UTF-8",
+          "ls -l " + file);
+    }
+  }
+
+  private static List<String> entries(List<String> header, String prefix) {
+    return header.stream()
+        .filter(line -> line.startsWith(prefix))
+        .flatMap(line -> Stream.of(line.substring(prefix.length()).strip().split("[ ,]+", -1)))
+        .toList();
+  }
+}
