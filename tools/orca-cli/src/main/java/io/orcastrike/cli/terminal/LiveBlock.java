@@ -59,7 +59,7 @@ public final class LiveBlock {
     lines.addAll(block.wrapped("load", String.join("; ", info.load()), TextStyle.PLAIN));
     lines.add(block.activity());
     lines.add(block.times());
-    lines.add(block.failed());
+    lines.add(block.failed(block.failures()));
     lines.addAll(block.limits());
     lines.add(block.slowest());
     lines.add(block.drones());
@@ -166,31 +166,47 @@ public final class LiveBlock {
   }
 
   private String times() {
-    Distribution times = isRecent() ? requests.times() : progress.measured().timesMicros();
-    if (times.isEmpty() && !isRecent()) {
-      return line("times").add(Formats.NONE).toString();
+    TerminalLine line = line("times");
+    if (!isRecent()) {
+      Distribution overall = progress.measured().timesMicros();
+      return overall.isEmpty()
+          ? line.add(Formats.NONE).toString()
+          : percentiles(line.add("overall: "), overall);
     }
-    TerminalLine line = line("times").add(isRecent() ? requests.span() + ": " : "overall: ");
-    if (times.isEmpty()) {
+    line.add(requests.span() + ": ");
+    if (requests.times().isEmpty()) {
       return line.add(requests.ended() == 0 ? "no request ended" : "no request succeeded")
           .toString();
     }
+    return percentiles(line, requests.times());
+  }
+
+  private static String percentiles(TerminalLine line, Distribution times) {
     return line.add("median %s ms".formatted(millis(times, 50)))
         .add("   p95 %s ms".formatted(millis(times, 95)))
         .add("   max %s ms".formatted(Formats.millis(times.max())))
         .toString();
   }
 
-  /** The counts, and the most frequent error. */
-  private String failed() {
-    List<String> counts = new ArrayList<>();
+  /** The failed requests of the whole run, or else of its last seconds. */
+  private record Failures(boolean isOverall, long count, double share) {}
+
+  /** Takes the last seconds only while nothing has been measured, as in the warm-up. */
+  private Failures failures() {
     Stats all = progress.measured();
-    boolean isMeasured = all.count() > 0 || !isRecent();
-    long failed = isMeasured ? all.failed() : requests.failed();
-    String when = isMeasured ? "overall: " : requests.span() + ": ";
+    return all.count() == 0 && isRecent()
+        ? new Failures(false, requests.failed(), requests.errorRate())
+        : new Failures(true, all.failed(), all.errorRate().orElse(0));
+  }
+
+  /** The counts, and the most frequent error. */
+  private String failed(Failures failures) {
+    List<String> counts = new ArrayList<>();
+    long failed = failures.count();
+    String when = failures.isOverall() ? "overall: " : requests.span() + ": ";
     if (failed > 0) {
-      double share = isMeasured ? all.errorRate().orElseThrow() : requests.errorRate();
-      counts.add("%s (%s)".formatted(Formats.plural(failed, "request"), Formats.percent(share)));
+      counts.add(
+          "%s (%s)".formatted(Formats.plural(failed, "request"), Formats.percent(failures.share())));
     } else if (now.failedIterations() > 0) {
       counts.add(Formats.plural(now.failedIterations(), "iteration"));
     }
@@ -199,7 +215,7 @@ public final class LiveBlock {
       counts.add(Formats.plural(dropped, "iteration") + " never started");
     }
     if (counts.isEmpty()) {
-      return line("failed").add(isMeasured ? "" : when).add("none").toString();
+      return line("failed").add(failures.isOverall() ? "" : when).add("none").toString();
     }
     TerminalLine line = line("failed").add(when).add(String.join(", ", counts), TextStyle.BAD);
     if (failed + now.failedIterations() > 0 && !progress.errors().isEmpty()) {
