@@ -20,7 +20,6 @@ import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.plugin.Endpoint;
 import io.orcastrike.redis.RedisAddress;
 import io.orcastrike.redis.internal.RedisTransportProvider;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.PluginSettings;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.Transport;
@@ -58,6 +57,9 @@ import picocli.CommandLine.Option;
       "Exit codes: 0 passed, possibly with warnings, 2 usage error, 3 a check failed."
     })
 public final class DoctorCommand implements Callable<Integer> {
+  /** The exit code if a check failed. */
+  private static final int CHECK_FAILED = 3;
+
   private final Console console;
 
   @Option(
@@ -108,7 +110,7 @@ public final class DoctorCommand implements Callable<Integer> {
             : String.join(
                     System.lineSeparator(), CheckOutcomeText.lines(found, console.outCapabilities()))
                 + System.lineSeparator());
-    return (trouble ? Verdict.NO_QUORUM : Verdict.PASSED).exitCode();
+    return trouble ? CHECK_FAILED : 0;
   }
 
   private CheckList checks() throws CliException, InterruptedException {
