@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ElasticsearchSinkContractTest extends ResultSinkContract {
   private static RestApi api;
 
-  /** The first sink's: the reports that the contract has are of the same run. */
+  /**
+   * The namespace of the first sink that a test creates, which is the one that is checked. Each
+   * sink has its own, because the contract's sample reports share one run id.
+   */
   private String namespace;
 
   @TempDir Path folder;

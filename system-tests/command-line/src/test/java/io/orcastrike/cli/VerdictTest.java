@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run is called, whose disaster, or health, anybody sees who looks at its numbers. */
+/** The verdicts and exit codes of runs whose figures leave no doubt about the outcome. */
 @Tag("slow")
 class VerdictTest {
   @TempDir Path folder;

@@ -30,9 +30,10 @@ class CostHistoryTest {
   void countsFromLastReadingBeforeLoadToFirstOneAfterIt() {
     read("shop", -0.5, 12.5, time -> 50 * Math.clamp(time, 0, 10) + (time > 11 ? 999 : 0));
 
-    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
-    assertThat(only().standardError().orElseThrow()).isCloseTo(0, within(1e-6));
-    assertThat(only().coverage()).isEqualTo(1);
+    CostResult cost = runToEnd();
+    assertThat(cost.perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
+    assertThat(cost.standardError().orElseThrow()).isCloseTo(0, within(1e-6));
+    assertThat(cost.coverage()).isEqualTo(1);
   }
 
   @Test
@@ -41,8 +42,9 @@ class CostHistoryTest {
 
     read("shop", -0.5, 10.5, time -> 50 * Math.clamp(time, 0, 10) + 1_000 * Math.min(time, 4));
 
-    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
-    assertThat(only().coverage()).isCloseTo(4.0 / 6, within(1e-9));
+    CostResult cost = runToEnd();
+    assertThat(cost.perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
+    assertThat(cost.coverage()).isCloseTo(4.0 / 6, within(1e-9));
   }
 
   @ParameterizedTest
@@ -55,7 +57,7 @@ class CostHistoryTest {
     add(new Increase("shop", "late", 9.5, 10.5, 1)); // must not affect the other cost
     read("shop", -0.5, 13.5, time -> 50 * Math.clamp(time - pauseBeforeWork, 0, 10));
 
-    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
+    assertThat(runToEnd().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
   }
 
   @Test
@@ -66,7 +68,7 @@ class CostHistoryTest {
 
     read("shop", -0.5, 16.5, time -> 25 * (Math.clamp(time, 0, 4) + Math.clamp(time, 0, 16)));
 
-    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
+    assertThat(runToEnd().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
   }
 
   @Test
@@ -77,7 +79,7 @@ class CostHistoryTest {
 
     read("shop", -0.5, 30.5, time -> time > 20 ? 75 : 0);
 
-    assertThat(only().perIteration().orElseThrow()).isCloseTo(75 / 80.0, within(1e-9));
+    assertThat(runToEnd().perIteration().orElseThrow()).isCloseTo(75 / 80.0, within(1e-9));
   }
 
   @Test
@@ -86,15 +88,16 @@ class CostHistoryTest {
 
     read("shop", -0.5, 10.5, time -> 50 * Math.clamp(time, 0, 10));
 
-    assertThat(only().coverage()).isCloseTo(0.75, within(1e-9));
+    assertThat(runToEnd().coverage()).isCloseTo(0.75, within(1e-9));
   }
 
   @Test
   void dividesOnlyByIterationsBetweenReadings() {
     read("shop", -0.5, 2.5, time -> 50 * Math.max(0, time));
 
-    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
-    assertThat(only().coverage()).isCloseTo(0.25, within(1e-9));
+    CostResult cost = runToEnd();
+    assertThat(cost.perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
+    assertThat(cost.coverage()).isCloseTo(0.25, within(1e-9));
   }
 
   @Test
@@ -102,7 +105,7 @@ class CostHistoryTest {
     read("one", -0.5, 10.5, time -> 30 * Math.clamp(time, 0, 10));
     read("two", -0.5, 5.5, time -> 20 * Math.clamp(time, 0, 10));
 
-    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
+    assertThat(runToEnd().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
   }
 
   @Test
@@ -112,7 +115,7 @@ class CostHistoryTest {
     add(new Increase("shop", "calls", -0.5, 7, 0));
     add(new Increase("shop", "calls", 7, 8, 30));
 
-    assertThat(only().perIteration().orElseThrow()).isCloseTo(0.5, within(1e-9));
+    assertThat(runToEnd().perIteration().orElseThrow()).isCloseTo(0.5, within(1e-9));
   }
 
   @Test
@@ -120,7 +123,7 @@ class CostHistoryTest {
     warmUp(2);
     add(new Increase("shop", "calls", 1.5, 10.5, 450));
 
-    assertThat(only().coverage()).isZero();
+    assertThat(runToEnd().coverage()).isZero();
   }
 
   @Test
@@ -128,7 +131,7 @@ class CostHistoryTest {
     probes = List.of(new ProbeResult("JvmProbe", true), new ProbeResult("JvmProbe", false));
     read("one", -0.5, 10.5, time -> 30 * Math.clamp(time, 0, 10));
 
-    assertThat(only().coverage()).isZero();
+    assertThat(runToEnd().coverage()).isZero();
   }
 
   private void read(String source, double first, double last, DoubleUnaryOperator counter) {
@@ -148,7 +151,8 @@ class CostHistoryTest {
     costs.add(new ProbeBatch(List.of(), List.of(), List.of(increase)));
   }
 
-  private CostResult only() {
+  /** Plays the load until it has drained, and returns the first cost. */
+  private CostResult runToEnd() {
     for (int second = load.seconds(); second < drained; second++) {
       load.add(
           IntervalDataBuilder.builder()
