@@ -10,6 +10,7 @@ import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.verdict.HungRequests.LastingFailure;
 import io.orcastrike.core.internal.verdict.Replacements.Effect;
+import io.orcastrike.core.internal.verdict.Replacements.Ruling;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
@@ -64,8 +65,8 @@ final class DefaultThresholds {
 
   /** A default, and its effect; without one, {@link Replacements} decides that. */
   private record Rule(Threshold threshold, ThresholdEvaluator evaluator, Optional<Effect> effect) {
-    Effect effect(Measurements run) {
-      return effect.orElseGet(new Replacements(run, threshold)::effect);
+    Ruling ruling(Measurements run) {
+      return effect.map(Ruling::new).orElseGet(new Replacements(run, threshold)::ruling);
     }
   }
 
@@ -253,14 +254,12 @@ final class DefaultThresholds {
     if (result.state() == State.PASSED || result.state() == State.NO_DATA) {
       return Optional.empty();
     }
-    Effect effect = rule.effect(run);
+    Ruling ruling = rule.ruling(run);
+    Effect effect = ruling.effect();
     if (effect == Effect.NONE || others.stream().anyMatch(each -> wasTooSlowAnyway(result, each))) {
       return Optional.empty();
     }
-    ThresholdResult narrowed =
-        rule.effect.isPresent()
-            ? result
-            : new Replacements(run, rule.threshold).narrow(result, effect);
+    ThresholdResult narrowed = ruling.narrowing().apply(result);
     boolean isWarning =
         effect == Effect.WARNS || others.stream().anyMatch(each -> repeats(narrowed, each));
     return Optional.of(new Breach(rule.threshold, narrowed, isWarning))
@@ -353,7 +352,7 @@ final class DefaultThresholds {
     boolean limitsTime = limits(metric -> ON_TIME.contains(metric.kind()));
     return rules.stream()
         .filter(rule -> !(limitsTime && rule.threshold.metric().kind() == Kind.SLOWDOWN))
-        .allMatch(rule -> rule.evaluator.heldAtEnd(run) || rule.effect(run) != Effect.DECIDES);
+        .allMatch(rule -> rule.evaluator.heldAtEnd(run) || rule.ruling(run).effect() != Effect.DECIDES);
   }
 
   /** Tells whether a larger share of some checks failed than the default allows. */

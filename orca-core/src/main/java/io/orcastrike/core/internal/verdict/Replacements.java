@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -38,13 +39,26 @@ record Replacements(Measurements run, Threshold ofDefault) {
    */
   private record Remainder(List<String> without, long failed, double share) {}
 
-  /** Returns the effect of the default if it is exceeded. */
-  Effect effect() {
+  /**
+   * What the plan leaves of a default.
+   *
+   * @param narrowing takes the errors that the plan accepts out of the default's result
+   */
+  record Ruling(Effect effect, UnaryOperator<ThresholdResult> narrowing) {
+    /** Creates a ruling that leaves the result as it is. */
+    Ruling(Effect effect) {
+      this(effect, UnaryOperator.identity());
+    }
+  }
+
+  /** Returns what follows if the default is exceeded. */
+  Ruling ruling() {
     return switch (ofDefault.metric().kind()) {
-      case ERROR_RATE -> of().step().map(this::ofRequest).orElseGet(this::ofScenario);
-      case FAILED_TIME -> decidesIf(isTimeOfFailures() && !holds(remainingTime()));
-      case CHECK_RATE -> decidesIf(isJudged(scenariosOfCheck()));
-      case LOST_CONNECTIONS -> ofConnections();
+      case ERROR_RATE ->
+          of().step().map(name -> new Ruling(ofRequest(name))).orElseGet(this::ofScenario);
+      case FAILED_TIME -> ofFailedTime();
+      case CHECK_RATE -> new Ruling(decidesIf(isJudged(scenariosOfCheck())));
+      case LOST_CONNECTIONS -> new Ruling(ofConnections());
       default -> throw new IllegalArgumentException("not a share of errors: " + ofDefault);
     };
   }
@@ -59,16 +73,29 @@ record Replacements(Measurements run, Threshold ofDefault) {
     return limits.replaceDefaultOf(name) ? warnsIf(limits.isSurprise(request)) : Effect.DECIDES;
   }
 
-  private Effect ofScenario() {
+  private Ruling ofScenario() {
     ErrorLimits limits = limits();
     if (!limits.times().contains(JudgedTime.of(ofDefault))) {
-      return Effect.NONE;
+      return new Ruling(Effect.NONE);
+    }
+    Remainder rest = remainingErrors(limits.withoutLimited());
+    if (!holds(rest)) {
+      return new Ruling(Effect.DECIDES, result -> narrow(result, rest));
     }
     // A few failed requests can end many long iterations.
     boolean isOverlooked = of().scope() == Selector.Scope.ITERATIONS && !limits.speakOfIterations();
-    return holds(remainingErrors())
-        ? warnsIf(isOverlooked || !limits.surprises().isEmpty())
-        : Effect.DECIDES;
+    Set<String> surprises = limits.surprises();
+    return new Ruling(
+        warnsIf(isOverlooked || !surprises.isEmpty()),
+        result -> withFaults(result, surprises::contains).build());
+  }
+
+  private Ruling ofFailedTime() {
+    if (!isTimeOfFailures()) {
+      return new Ruling(Effect.NONE);
+    }
+    Remainder rest = remainingTime();
+    return new Ruling(decidesIf(!holds(rest)), result -> narrow(result, rest));
   }
 
   private Effect ofConnections() {
@@ -121,8 +148,7 @@ record Replacements(Measurements run, Threshold ofDefault) {
         && (rest.share <= ofDefault.bound() || rest.failed < run.minCases(ofDefault.metric()));
   }
 
-  private Remainder remainingErrors() {
-    Rest rest = limits().withoutLimited();
+  private Remainder remainingErrors(Rest rest) {
     Stats iterations = run.measured().scenario(scenario()).iterations();
     boolean ofIterations = of().scope() == Selector.Scope.ITERATIONS;
     long failed = ofIterations ? Math.min(rest.failed(), iterations.failed()) : rest.failed();
@@ -159,16 +185,8 @@ record Replacements(Measurements run, Threshold ofDefault) {
         seconds == 0 ? 0 : seconds / lost.total);
   }
 
-  /** Returns the default's result without the errors that the plan accepts. */
-  ThresholdResult narrow(ThresholdResult result, Effect effect) {
-    boolean isOfScenario = result.kind() == Kind.ERROR_RATE && result.step().isEmpty();
-    if (effect == Effect.WARNS) {
-      return isOfScenario ? withFaults(result, limits().surprises()::contains).build() : result;
-    }
-    if (!isOfScenario && result.kind() != Kind.FAILED_TIME) {
-      return result;
-    }
-    Remainder rest = isOfScenario ? remainingErrors() : remainingTime();
+  /** Returns the default's result with the figure and the faults of the remainder. */
+  private ThresholdResult narrow(ThresholdResult result, Remainder rest) {
     List<String> named = rest.without.stream().filter(name -> !name.isEmpty()).toList();
     if (named.isEmpty()) {
       return result;
