@@ -5,7 +5,6 @@ import io.orcastrike.core.internal.verdict.model.Judge.Finding;
 import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -31,13 +30,13 @@ public final class VerdictErrors {
     List<Finding> all =
         LongStream.range(first, first + seeds).parallel().mapToObj(Judge::of).toList();
     for (Finding each : all) {
-      each.problem()
-          .or(() -> Optional.of("no warning").filter(any -> each.isMissed() && !each.isWarned()))
-          .or(
-              () ->
-                  Optional.of("healthy")
-                      .filter(any -> each.isHealthyButFailed() && !each.breaksALimit()))
-          .ifPresent(problem -> System.out.println(problem + "; was " + each.description()));
+      if (each.problem().isPresent()) {
+        System.out.println(each.problem().get() + "; was " + each.description());
+      } else if (each.isMissed() && !each.isWarned()) {
+        System.out.println("no warning; was " + each.description());
+      } else if (each.isHealthyButFailed() && !each.breaksALimit()) {
+        System.out.println("healthy; was " + each.description());
+      }
     }
     count("runs", all, each -> true);
     count("  too close to a limit", all, each -> !each.isClear());

@@ -325,9 +325,11 @@ public record DebugRun(
     }
     for (Threshold threshold : plan.plan().thresholds()) {
       Metric metric = threshold.metric();
+      if (plan.part().mayLack(metric)) {
+        continue;
+      }
       names
           .unknown(metric)
-          .filter(any -> !plan.part().mayLack(metric))
           .map(
               remark ->
                   ThresholdWording.remark(metric.kind(), metric.subject().orElseThrow(), remark))

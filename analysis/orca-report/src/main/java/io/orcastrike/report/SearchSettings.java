@@ -163,7 +163,9 @@ record SearchSettings(
   List<String> warnings(boolean mayPass) {
     List<String> warnings = new ArrayList<>();
     if (search.unit() == LoadUnit.ARRIVALS_PER_SECOND) {
-      overshoot().filter(any -> mayPass).ifPresent(warnings::add);
+      if (mayPass) {
+        overshoot().ifPresent(warnings::add);
+      }
       for (Workload workload : Inspection.workloads(plan)) {
         if (workload.profile() instanceof Users users) {
           warnings.add(

@@ -98,14 +98,14 @@ public final class OrcaRunner {
    * accepted too.
    */
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
-    Optional<Baseline> baseline = settings.baseline().filter(any -> expected == Verdict.PASSED);
+    Optional<Baseline> baseline = expected == Verdict.PASSED ? settings.baseline() : Optional.empty();
     Path folder = nextFolder();
     Orca.Builder run = configure(asked);
     if (settings.smoke()) {
       run.scale(settings.scale()).maxDuration(settings.duration());
     }
     ResultFiles plain = ResultFiles.in(folder);
-    ResultFiles files = baseline.filter(any -> !isSmoke()).map(plain::against).orElse(plain);
+    ResultFiles files = isSmoke() ? plain : baseline.map(plain::against).orElse(plain);
     run.sink(files);
     Run ended;
     String link;

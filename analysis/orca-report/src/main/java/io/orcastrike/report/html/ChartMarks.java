@@ -49,21 +49,21 @@ final class ChartMarks {
   static List<Mark> of(Progress progress) {
     List<Mark> marks = events(progress.rates(), progress.elapsed(), progress.losses());
     for (ThresholdResult limit : progress.thresholds()) {
-      limit
-          .period()
-          .filter(any -> limit.state() == ThresholdResult.State.FAILED)
-          .flatMap(it -> failure(limit, it.from()))
-          .ifPresent(marks::add);
+      if (limit.state() == ThresholdResult.State.FAILED) {
+        limit.period().flatMap(it -> failure(limit, it.from())).ifPresent(marks::add);
+      }
     }
     return marks;
   }
 
   /** A ledger is marked by the periods of its writes instead. */
   private static Optional<Mark> failure(ThresholdResult limit, Duration from) {
+    if (limit.kind() == Threshold.Kind.LEDGER) {
+      return Optional.empty();
+    }
     String label = "failed from " + Formats.clock(from.toSeconds());
     String text = "the limit on %s %s".formatted(limit.description(), label);
-    return Optional.of(new Mark(from.toSeconds(), ChartColor.ORANGE, text, label))
-        .filter(any -> limit.kind() != Threshold.Kind.LEDGER);
+    return Optional.of(new Mark(from.toSeconds(), ChartColor.ORANGE, text, label));
   }
 
   /** Returns the marks of everything but limits. */

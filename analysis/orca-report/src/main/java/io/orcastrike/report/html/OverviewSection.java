@@ -33,7 +33,7 @@ final class OverviewSection {
       return;
     }
     boolean isInvalid = report.verdict() == Verdict.INVALID;
-    Optional<Breach> breach = Breach.all(report).stream().findFirst().filter(any -> !isInvalid);
+    Optional<Breach> breach = isInvalid ? Optional.empty() : Breach.all(report).stream().findFirst();
     List<Mark> marks = ChartMarks.events(report);
     breach
         .filter(it -> it.limit().kind() != Threshold.Kind.LEDGER) // its writes have marks

@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import java.util.Optional;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.DecidingRuns;
@@ -60,14 +61,14 @@ public final class ReportPage {
     StyledAnswer answer = concluded.answer();
     Consumer<PageBody> opening =
         body -> {
-          concluded
-              .comparison()
-              .filter(any -> concluded.isComparisonDecisive())
-              .ifPresentOrElse(
-                  it ->
-                      ComparisonSection.writeOpening(body.top(), report.info().plan(), answer, it),
-                  () -> HeaderSection.write(body.top(), report, answer));
-          concluded.comparison().ifPresent(it -> ComparisonSection.writeDetails(body.folded(), it));
+          Optional<ComparisonAnswer> comparison = concluded.comparison();
+          if (comparison.isPresent() && concluded.isComparisonDecisive()) {
+            ComparisonSection.writeOpening(
+                body.top(), report.info().plan(), answer, comparison.get());
+          } else {
+            HeaderSection.write(body.top(), report, answer);
+          }
+          comparison.ifPresent(it -> ComparisonSection.writeDetails(body.folded(), it));
         };
     return new ReportPage(
         report,

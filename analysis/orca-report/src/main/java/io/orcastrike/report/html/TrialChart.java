@@ -46,11 +46,11 @@ record TrialChart(LoadScale scale, ThresholdResult limit, List<Point> points) {
                       trial.outcome() == Outcome.PASSED))
           .ifPresent(points::add);
     }
+    if (points.isEmpty()) {
+      return Optional.empty();
+    }
     points.sort(Comparator.comparingDouble(Point::load).thenComparingDouble(Point::value));
-    return figures
-        .deciding()
-        .filter(any -> !points.isEmpty())
-        .map(limit -> new TrialChart(scale, limit, points));
+    return figures.deciding().map(limit -> new TrialChart(scale, limit, points));
   }
 
   /** A limit on each request can have another worst request at each load. */

@@ -262,8 +262,10 @@ final class DefaultThresholds {
     ThresholdResult narrowed = ruling.narrowing().apply(result);
     boolean isWarning =
         effect == Effect.WARNS || others.stream().anyMatch(each -> repeats(narrowed, each));
-    return Optional.of(new Breach(rule.threshold, narrowed, isWarning))
-        .filter(any -> !isWarning || result.state() == State.FAILED);
+    if (isWarning && result.state() != State.FAILED) {
+      return Optional.empty();
+    }
+    return Optional.of(new Breach(rule.threshold, narrowed, isWarning));
   }
 
   /** Tells whether a scenario that slowed down has also broken a limit of the plan on its time. */

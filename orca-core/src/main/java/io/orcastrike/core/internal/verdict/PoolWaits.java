@@ -154,10 +154,9 @@ record PoolWaits(Measurements run) {
         phases.stream().mapToLong(each -> longest(each, slowShare * rest)).sum()
             + Math.max(0, rest - inPhases)
                 / Math.max(1, all.count() * (isOverhead ? 1 : slowShare));
-    return Optional.of(
-            new Fault.PoolWait(
-                Math.min(1, waited / all.sum()), Durations.ofMicros(Math.round(micros))))
-        .filter(any -> micros < limitMicros);
+    return micros < limitMicros
+        ? Optional.of(new Fault.PoolWait(Math.min(1, waited / all.sum()), Durations.ofMicros(Math.round(micros))))
+        : Optional.empty();
   }
 
   private static double allowance(Threshold threshold) {

@@ -94,7 +94,7 @@ public final class RecordedNames {
                   case CHECK_RATE -> unknown(name, checks);
                   case SHARE -> unknown(name, shares);
                   case DISTRIBUTION -> unknown(name, distributions);
-                  case COUNTER -> unknown(name, counters).filter(any -> mayBeTypo(name));
+                  case COUNTER -> mayBeTypo(name) ? unknown(name, counters) : Optional.empty();
                   default -> Optional.empty();
                 });
   }

@@ -63,8 +63,9 @@ public record FigureOverTime(
           case LATENCY -> ChartedLimit.of(judged).map(it -> times(report, part, it.statistic()));
           // Nothing ends while a service hangs, so only its throughput shows that.
           case ERROR_RATE ->
-              Optional.of(failures(report, part))
-                  .filter(any -> limit.faults().stream().noneMatch(Fault.Hang.class::isInstance));
+              limit.faults().stream().anyMatch(Fault.Hang.class::isInstance)
+                  ? Optional.empty()
+                  : Optional.of(failures(report, part));
           case THROUGHPUT ->
               Optional.of(successes(report, part, new ThresholdLabels(limit).rateUnit()));
           case TARGET -> ofTarget(report, limit);
@@ -188,8 +189,9 @@ public record FigureOverTime(
     ThresholdLabels words = new ThresholdLabels(result);
     String span = words.span().map(" for any "::concat).orElse(" overall");
     Optional<Limit> line =
-        Optional.of(new Limit(words.inRateUnit(result.bound()), words.limit() + span))
-            .filter(any -> !words.mustSucceedOnce());
+        words.mustSucceedOnce()
+            ? Optional.empty()
+            : Optional.of(new Limit(words.inRateUnit(result.bound()), words.limit() + span));
     return new FigureOverTime(result.description(), name, label, measured, warmUp, line);
   }
 

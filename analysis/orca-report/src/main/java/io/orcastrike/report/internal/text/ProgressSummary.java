@@ -139,9 +139,11 @@ public record ProgressSummary(Progress progress) {
 
   /** Says what the run is waiting for after its load; empty unless iterations are running then. */
   public Optional<String> waiting() {
+    if (inFlight() <= 0) {
+      return Optional.empty();
+    }
     return progress
         .graceLeft()
-        .filter(left -> inFlight() > 0)
         .map(
             left ->
                 left.isZero()

@@ -137,7 +137,7 @@ public final class Names {
       return Optional.of("log out");
     }
     String noun = noun(path).replaceAll("[_-]", " ");
-    return verb(write).filter(verb -> !noun.isEmpty()).map(verb -> verb + " " + noun);
+    return noun.isEmpty() ? Optional.empty() : verb(write).map(verb -> verb + " " + noun);
   }
 
   private static Optional<String> verb(Exchange write) {

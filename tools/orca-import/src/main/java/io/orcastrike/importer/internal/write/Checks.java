@@ -46,14 +46,11 @@ final class Checks {
     if (!exchange.hasResponse() || !(exchange.isWrite() || isActionLink(exchange))) {
       return checks;
     }
-    Optional<URI> redirect =
-        exchange
-            .location()
-            .or(
-                () ->
-                    Optional.of(exchange.finalUri())
-                        .filter(to -> exchange.isRedirected() || !exchange.isWrite()))
-            .filter(visit::includes);
+    Optional<URI> location = exchange.location();
+    if (location.isEmpty() && (exchange.isRedirected() || !exchange.isWrite())) {
+      location = Optional.of(exchange.finalUri());
+    }
+    Optional<URI> redirect = location.filter(visit::includes);
     redirect.ifPresent(to -> checks.add(Symbol.REDIRECTED_TO.with(text(shape(to, exchange)))));
     if (!exchange.isWrite()) {
       return checks;
