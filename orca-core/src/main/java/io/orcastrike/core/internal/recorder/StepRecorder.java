@@ -274,8 +274,8 @@ public final class StepRecorder {
 
     /** Notes that a request inside it has failed, and so inside the groups around it. */
     public void failedInside(Throwable failure) {
-      for (OpenStep openStep = this; openStep != null && openStep.innerFailure == null; openStep = openStep.group) {
-        openStep.innerFailure = failure;
+      for (OpenStep each = this; each != null && each.innerFailure == null; each = each.group) {
+        each.innerFailure = failure;
       }
     }
 
@@ -538,8 +538,8 @@ public final class StepRecorder {
 
   /** Leaves a pause out of the thread's open steps. */
   public void paused(long nanos) {
-    for (OpenStep openStep = open(); openStep != null; openStep = openStep.around) {
-      openStep.paused += nanos;
+    for (OpenStep each = open(); each != null; each = each.around) {
+      each.paused += nanos;
     }
     if (isOwner()) {
       long before = ownPauses;
@@ -600,8 +600,8 @@ public final class StepRecorder {
     Thread thread = wait.trigger == null ? null : wait.trigger.thread;
     List<OpenStep> steps = new ArrayList<>(0);
     if (thread != null) {
-      for (OpenStep openStep = others().openOn(thread); openStep != null; openStep = openStep.around) {
-        steps.add(openStep);
+      for (OpenStep each = others().openOn(thread); each != null; each = each.around) {
+        steps.add(each);
       }
     }
     return steps;
@@ -639,9 +639,9 @@ public final class StepRecorder {
 
   /** Returns the iteration's own open poll, if it is {@linkplain Grace#isOverdue overdue}. */
   public Optional<OpenStep> overduePoll(long now) {
-    for (OpenStep openStep = (OpenStep) OPEN.getAcquire(this); openStep != null; openStep = openStep.around) {
-      if (openStep.role == Role.POLL && Grace.isOverdue(now - openStep.begin, openStep.step.longestSuccess())) {
-        return Optional.of(openStep);
+    for (OpenStep each = (OpenStep) OPEN.getAcquire(this); each != null; each = each.around) {
+      if (each.role == Role.POLL && Grace.isOverdue(now - each.begin, each.step.longestSuccess())) {
+        return Optional.of(each);
       }
     }
     return Optional.empty();
@@ -678,23 +678,23 @@ public final class StepRecorder {
   RecordedSteps recorded(
       IterationOutcome outcome, long start, long now, UnaryOperator<String> mask) {
     List<OpenStep> running = new ArrayList<>();
-    for (OpenStep openStep = (OpenStep) OPEN.getAcquire(this); openStep != null; openStep = openStep.around) {
-      running.add(openStep);
+    for (OpenStep each = (OpenStep) OPEN.getAcquire(this); each != null; each = each.around) {
+      running.add(each);
     }
     ConcurrentSteps beside = others();
     synchronized (beside) {
       for (OpenStep last : beside.open.values()) {
-        for (OpenStep openStep = last; openStep != null; openStep = openStep.around) {
-          running.add(openStep);
+        for (OpenStep each = last; each != null; each = each.around) {
+          running.add(each);
         }
       }
       List<SlowIteration.Step> longest =
           Stream.concat(
                   running.stream()
-                      .map(openStep -> step(openStep, outcome, now - openStep.begin + openStep.delay, start, mask)),
+                      .map(each -> step(each, outcome, now - each.begin + each.delay, start, mask)),
                   Stream.concat(own.stream(), beside.ended.stream())
-                      .filter(openStep -> !running.contains(openStep)) // may just have ended
-                      .map(openStep -> step(openStep, openStep.outcome, openStep.tookNanos, start, mask)))
+                      .filter(each -> !running.contains(each)) // may just have ended
+                      .map(each -> step(each, each.outcome, each.tookNanos, start, mask)))
               .sorted(Comparator.comparing(SlowIteration.Step::took).reversed())
               .limit(SlowIteration.MAX_STEPS)
               .sorted(Comparator.comparing(SlowIteration.Step::began))
