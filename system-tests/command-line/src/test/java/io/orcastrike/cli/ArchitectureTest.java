@@ -95,6 +95,10 @@ class ArchitectureTest {
       return roots.stream().anyMatch(root -> (packageName + ".").startsWith(ORCA + root + "."));
     }
 
+    Stream<String> packages() {
+      return roots.stream().map(root -> ORCA + root);
+    }
+
     JavaClasses classes() {
       return all.that(DescribedPredicate.describe(name(), type -> contains(type.getPackageName())));
     }

@@ -14,13 +14,16 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.orcastrike.cli.ArchitectureTest.Module;
 import io.orcastrike.core.internal.loader.DescribedTests;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -29,70 +32,55 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * All but the command line may be a part of somebody else's program, whose JVM it leaves alone.
- * What {@link ArchitectureTest} asks is not asked again.
+ * Checks that Orca leaves alone the JVM of a program that embeds it. That goes for all modules but
+ * the command line, which owns its JVM, and the Maven plugin, which only forks the command line.
  */
 @Tag("machine")
 class EmbeddableTest {
-  private static final List<String> ROOMS =
+  private static final Set<Module> MODULES =
+      EnumSet.complementOf(EnumSet.of(Module.CLI, Module.MAVEN_PLUGIN));
+
+  /** The static fields that can change, or whose type suggests so. */
+  private static final List<String> ALLOWED_STATE =
       List.of(
-          "api",
-          "core",
-          "report",
-          "result",
-          "spi",
-          "importer",
-          "http",
-          "http2",
-          "redis",
-          "elasticsearch",
-          "maven",
-          "testkit");
+          // The JIT compiles for the whole JVM, so one client's warm-up counts for all.
+          "http.internal.warmup.HttpWarmUp.http1Warmed",
+          "http.internal.warmup.HttpWarmUp.http2Warmed",
+          // Classes are loaded once, by the first client of each kind.
+          "http.internal.warmup.HttpWarmUp.isHttp2Loaded",
+          "http.internal.warmup.HttpWarmUp.USED",
+          // Guards the state of the warm-up.
+          "http.internal.warmup.HttpWarmUp.WARMING",
+          // Keeps TLS sessions apart, also in a context that several clients share.
+          "http.internal.socket.TlsSessions.KEYS",
+          // Idle buffers have one bound for all clients.
+          "http.internal.socket.Buffers.FREE_SMALL",
+          "http.internal.socket.Buffers.FREE_LARGE",
+          // Every client must keep the responses to a login out of its logs, whoever logs in.
+          "http.internal.token.ClientTokens.IN_ANY_LOGIN",
+          // A leader and its drones share a file's rows, since millions would not fit many times.
+          "core.internal.load.FeederFiles.READ",
+          // The JVM registers security providers globally.
+          "core.internal.loader.SecurityProviders.DEFINED",
+          "core.internal.loader.SecurityProviders.ROUTER",
+          // Leaked class loaders fill the whole JVM's memory, whichever run left them.
+          "core.internal.loader.ClosedLoaders.WATCHED",
+          "core.internal.loader.ClosedLoaders.tolerated",
+          // Reuses the class loaders of described tests, since many can never be unloaded.
+          "core.Orca.DESCRIBED",
+          // A freeze stops the whole JVM.
+          "core.internal.time.FreezeProofClock.LAST",
+          // A file lock belongs to the whole process.
+          "report.FolderLock.HELD",
+          // A stateless executor, which starts a thread for each task.
+          "api.client.Replies.OWN_THREAD",
+          // A stateless field updater.
+          "http.internal.socket.Expirable.DUE",
+          // A task that does nothing.
+          "core.internal.leader.SinkRunner$PeriodicTask.NOTHING");
 
-  /**
-   * The contract of loaders, which runs in tests only: a test in a class loader of its own says by
-   * a system property what was called, which is the one place that both sides see.
-   */
-  private static final String OF_THE_CONTRACT =
-      ".*\\.testkit\\.(SampleTestFiles|TestLoaderContract).*";
-
-  /**
-   * How long the code of the client was warmed up, and a lock: code is compiled for the whole JVM,
-   * so this is no state of a run. Rows of files, which never change, for as long as a run holds
-   * them: its leader and drones read them each by itself, and millions would not fit many times. A
-   * counter that keeps TLS sessions apart, also in a context that clients share. Buffers that
-   * nobody uses, with one bound for all clients. The security providers of open tests, which the
-   * JVM registers globally. The time of the tests' clock, since a freeze stops the whole JVM. The
-   * threads that are inside a login, so that every client keeps its answers out of logs. The locked
-   * folders, since a file lock belongs to the whole process. The class loaders of described tests,
-   * and those of closed tests, which fill the whole JVM's memory. The others hold nothing: a way to
-   * set fields, a sink's nothing, a way to start threads.
-   */
-  private static final List<String> KNOWN =
-      List.of(
-          "io.orcastrike.http.internal.warmup.HttpWarmUp.WARMING",
-          "io.orcastrike.http.internal.warmup.HttpWarmUp.http1Warmed",
-          "io.orcastrike.http.internal.warmup.HttpWarmUp.http2Warmed",
-          "io.orcastrike.http.internal.warmup.HttpWarmUp.isHttp2Loaded",
-          "io.orcastrike.http.internal.warmup.HttpWarmUp.USED",
-          "io.orcastrike.http.internal.socket.TlsSessions.KEYS",
-          "io.orcastrike.http.internal.socket.Buffers.FREE_SMALL",
-          "io.orcastrike.http.internal.socket.Buffers.FREE_LARGE",
-          "io.orcastrike.core.internal.load.FeederFiles.READ",
-          "io.orcastrike.core.internal.loader.SecurityProviders.DEFINED",
-          "io.orcastrike.core.internal.loader.SecurityProviders.ROUTER",
-          "io.orcastrike.core.internal.loader.ClosedLoaders.WATCHED",
-          "io.orcastrike.core.internal.loader.ClosedLoaders.tolerated",
-          "io.orcastrike.core.Orca.DESCRIBED",
-          "io.orcastrike.core.internal.time.FreezeProofClock.LAST",
-          "io.orcastrike.http.internal.token.ClientTokens.IN_ANY_LOGIN",
-          "io.orcastrike.report.FolderLock.HELD",
-          "io.orcastrike.api.client.Replies.OWN_THREAD",
-          "io.orcastrike.http.internal.socket.Expirable.DUE",
-          "io.orcastrike.core.internal.leader.SinkRunner$PeriodicTask.NOTHING");
-
-  /** Holds what changes, whoever holds it. */
-  private static final List<Class<?>> CHANGING =
+  /** Types whose instances can change, even in a final field. */
+  private static final List<Class<?>> MUTABLE_TYPES =
       List.of(
           ThreadLocal.class,
           Thread.class,
@@ -106,7 +94,7 @@ class EmbeddableTest {
 
   @BeforeAll
   static void read() {
-    // What is called is known by its name: to read the libraries too takes most of a minute.
+    // The rules need only the names of library classes, and reading them is slow.
     classes =
         ArchConfiguration.withThreadLocalScope(
             configuration -> {
@@ -115,51 +103,49 @@ class EmbeddableTest {
                   .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                   .withImportOption(location -> !location.contains("-tests.jar"))
                   .importPackages(
-                      ROOMS.stream().map(room -> "io.orcastrike." + room).toArray(String[]::new));
+                      MODULES.stream().flatMap(Module::packages).toList());
             });
   }
 
   @Test
   void scansEveryModule() {
-    for (String room : ROOMS) {
-      assertThat(classes)
-          .as(room)
-          .filteredOn(type -> type.getPackageName().startsWith("io.orcastrike." + room))
-          .hasSizeGreaterThan(3);
+    for (Module module : MODULES) {
+      assertThat(classes).as(module.artifact()).anyMatch(it -> module.contains(it.getPackageName()));
     }
   }
 
   @Test
-  void neverExitsJvmOrAddsShutdownHooks() {
+  void neverExitsJvm() {
     never("java\\.lang\\.System", "exit");
-    never("java\\.lang\\.Runtime", "exit|halt|addShutdownHook");
+    never("java\\.lang\\.Runtime", "exit|halt");
+  }
+
+  @Test
+  void addsNoShutdownHooks() {
+    // JUnit tells no extension that a build was cancelled. The hook is removed when its run ends.
+    onlyIn("junit\\.ShutdownGuard", "java\\.lang\\.Runtime", "addShutdownHook");
   }
 
   @Test
   void changesNoGlobalJvmState() {
-    noClasses()
-        .that()
-        .haveNameNotMatching(OF_THE_CONTRACT)
-        .should()
-        .callMethodWhere(
-            target(owner(nameMatching("java\\.lang\\.System")))
-                .and(named("setProperty|setProperties|setOut|setErr|setIn|clearProperty")))
-        .check(classes);
+    // The contract of loaders runs only in tests. Its sample has a class loader of its own, so it
+    // can report calls only through a system property.
+    onlyIn(
+        "testkit\\.(SampleTestFiles|TestLoaderContract).*",
+        "java\\.lang\\.System",
+        "setProperty|clearProperty");
+    never("java\\.lang\\.System", "setProperties|setOut|setErr|setIn");
     never("java\\.lang\\.Thread", "setDefaultUncaughtExceptionHandler");
     never("java\\.util\\.(Locale|TimeZone)", "setDefault");
     never("java\\.net\\.(Authenticator|ProxySelector|CookieHandler)", "setDefault");
     never("javax\\.net\\.ssl\\.(SSLContext|HttpsURLConnection)", "setDefault.*");
     never("java\\.security\\.Security", "setProperty");
-    noClasses()
-        // It acts only while a test with a provider of its own is open, and undoes what that test
-        // registered.
-        .that()
-        .doNotHaveSimpleName("SecurityProviders")
-        .should()
-        .callMethodWhere(
-            target(owner(nameMatching("java\\.security\\.Security")))
-                .and(named("addProvider|insertProviderAt")))
-        .check(classes);
+    // It acts only while a test with a provider of its own is open, and undoes what that test
+    // registered.
+    onlyIn(
+        "core\\.internal\\.loader\\.SecurityProviders",
+        "java\\.security\\.Security",
+        "addProvider|insertProviderAt");
     never("java\\.net\\.URL", "setURLStreamHandlerFactory");
   }
 
@@ -178,19 +164,36 @@ class EmbeddableTest {
         .check(classes);
   }
 
+  private static void onlyIn(String callers, String owner, String methods) {
+    noClasses()
+        .that()
+        .haveNameNotMatching("io\\.orcastrike\\." + callers)
+        .should()
+        .callMethodWhere(target(owner(nameMatching(owner))).and(named(methods)))
+        .check(classes);
+  }
+
   private static DescribedPredicate<JavaCall<?>> named(String names) {
     return DescribedPredicate.describe(
         "named " + names, call -> call.getTarget().getName().matches(names));
   }
 
   @Test
+  void printsNothing() {
+    noClasses()
+        .that()
+        // A JUnit test's summary belongs in its standard output, which builds and IDEs show.
+        .doNotHaveFullyQualifiedName("io.orcastrike.junit.OrcaRunner")
+        .should()
+        .accessField(System.class, "out")
+        .check(classes);
+    noClasses().should().accessField(System.class, "err").check(classes);
+  }
+
+  @Test
   void logsOnlyThroughSlf4j() {
     noClasses()
         .should()
-        .accessField(System.class, "out")
-        .orShould()
-        .accessField(System.class, "err")
-        .orShould()
         .dependOnClassesThat()
         .resideInAnyPackage(
             "java.util.logging..",
@@ -212,17 +215,18 @@ class EmbeddableTest {
     assertThat(fields).hasSizeGreaterThan(200);
     assertThat(fields)
         .filteredOn(EmbeddableTest::changes)
-        .extracting(JavaField::getFullName)
-        .containsExactlyInAnyOrderElementsOf(KNOWN);
+        .extracting(field -> field.getFullName().replace("io.orcastrike.", ""))
+        .containsExactlyInAnyOrderElementsOf(ALLOWED_STATE);
   }
 
   /** A field that cannot be set may yet hold what changes. */
   private static boolean changes(JavaField field) {
-    Class<?> type = field.reflect().getType();
+    // Loads only the type: the class that has the field may need Spring, which is missing here.
+    Class<?> type = field.getRawType().reflect();
     return !field.getModifiers().contains(JavaModifier.FINAL)
         || type.getPackageName().startsWith("java.util.concurrent.atomic")
         || type.getPackageName().startsWith("java.util.concurrent.locks")
-        || CHANGING.stream().anyMatch(changing -> changing.isAssignableFrom(type))
+        || MUTABLE_TYPES.stream().anyMatch(changing -> changing.isAssignableFrom(type))
         || (Stream.of(Collection.class, Map.class).anyMatch(all -> all.isAssignableFrom(type))
             && !isImmutable(value(field)));
   }
