@@ -35,7 +35,7 @@ final class EventLog implements IterationListener {
   private final List<IterationEvent> events = new ArrayList<>();
 
   /** Each thread's innermost open step. */
-  private final Map<Thread, Frame> open = new HashMap<>();
+  private final Map<Thread, PendingStep> open = new HashMap<>();
 
   /** Where in the list each step is. */
   private final Map<OpenStep, Integer> positions = new HashMap<>();
@@ -60,8 +60,8 @@ final class EventLog implements IterationListener {
   }
 
   /** What the log collects for a step until it ends. */
-  private static final class Frame {
-    final @Nullable Frame around;
+  private static final class PendingStep {
+    final @Nullable PendingStep around;
 
     /**
      * Its checks, counts and values, which are listed after it; those after an inner step follow
@@ -74,7 +74,7 @@ final class EventLog implements IterationListener {
 
     boolean hasInnerSteps;
 
-    Frame(@Nullable Frame around) {
+    PendingStep(@Nullable PendingStep around) {
       this.around = around;
     }
   }
@@ -85,30 +85,30 @@ final class EventLog implements IterationListener {
 
   @Override
   public synchronized void stepBegan() {
-    Frame around = current();
+    PendingStep around = current();
     if (around != null) {
       around.hasInnerSteps = true;
     }
-    open.put(Thread.currentThread(), new Frame(around));
+    open.put(Thread.currentThread(), new PendingStep(around));
   }
 
   @Override
   public synchronized void stepEnded(
       String name, long took, @Nullable Throwable failure, OpenStep step) {
-    Frame frame = Objects.requireNonNull(current());
-    open.compute(Thread.currentThread(), (thread, ended) -> frame.around);
+    PendingStep pending = Objects.requireNonNull(current());
+    open.compute(Thread.currentThread(), (thread, ended) -> pending.around);
     boolean counts = !step.failedInTrigger(failure);
-    if (frame.around != null) {
-      frame.around.inside += frame.inside + (counts ? 1 : 0);
+    if (pending.around != null) {
+      pending.around.inside += pending.inside + (counts ? 1 : 0);
     }
     if (!counts) {
-      events.addAll(frame.held);
+      events.addAll(pending.held);
       return;
     }
     String reported = step.report().noteText();
     String note =
-        reported.isEmpty() && step.isGroup() && frame.inside > 0
-            ? "group of the %s above".formatted(frame.inside == 1 ? "step" : frame.inside + " steps")
+        reported.isEmpty() && step.isGroup() && pending.inside > 0
+            ? "group of the %s above".formatted(pending.inside == 1 ? "step" : pending.inside + " steps")
             : reported;
     positions.put(step, events.size());
     events.add(
@@ -118,7 +118,7 @@ final class EventLog implements IterationListener {
             Optional.ofNullable(failure).filter(thrown -> !(thrown instanceof CutOff)),
             note,
             false));
-    events.addAll(frame.held);
+    events.addAll(pending.held);
   }
 
   @Override
@@ -173,13 +173,13 @@ final class EventLog implements IterationListener {
 
   @Override
   public synchronized void happened(IterationEvent event) {
-    Frame frame = current();
+    PendingStep pending = current();
     boolean followsStep =
         event instanceof IterationEvent.Check
             || event instanceof IterationEvent.Count
             || event instanceof IterationEvent.Value;
-    if (followsStep && frame != null && !frame.hasInnerSteps) {
-      frame.held.add(event);
+    if (followsStep && pending != null && !pending.hasInnerSteps) {
+      pending.held.add(event);
     } else {
       events.add(event);
     }
@@ -213,7 +213,7 @@ final class EventLog implements IterationListener {
     loadEnd.complete(true);
   }
 
-  private @Nullable Frame current() {
+  private @Nullable PendingStep current() {
     return open.get(Thread.currentThread());
   }
 }

@@ -115,7 +115,7 @@ public final class StepRecorder {
   }
 
   /** What is known of a step from its beginning. */
-  private enum Role {
+  private enum StepRole {
     /** A step of the test, which becomes a group if another step begins inside it. */
     STEP,
     /** A client's request. A step that begins inside it belongs to the group around it. */
@@ -125,7 +125,7 @@ public final class StepRecorder {
     /** A part of a request's time, which is reported when it is over. */
     PHASE;
 
-    static Role of(SeriesKey.@Nullable Kind kind) {
+    static StepRole of(SeriesKey.@Nullable Kind kind) {
       if (kind == SeriesKey.Kind.REQUEST) {
         return REQUEST;
       }
@@ -138,7 +138,7 @@ public final class StepRecorder {
     private static final long IDLE = Long.MIN_VALUE;
 
     private final ScenarioRecorder.Step step;
-    private final Role role;
+    private final StepRole role;
     private @Nullable OpenStep around;
     private final long begin;
     private @Nullable OpenStep group;
@@ -175,7 +175,7 @@ public final class StepRecorder {
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
     private Report report = Report.NONE;
 
-    private OpenStep(ScenarioRecorder.Step step, Role role, @Nullable OpenStep around, long begin) {
+    private OpenStep(ScenarioRecorder.Step step, StepRole role, @Nullable OpenStep around, long begin) {
       this.step = step;
       this.role = role;
       this.around = around;
@@ -194,7 +194,7 @@ public final class StepRecorder {
 
     /** Tells whether it is a poll, or has had a step inside it. */
     public boolean isGroup() {
-      return role == Role.POLL || hasInnerSteps;
+      return role == StepRole.POLL || hasInnerSteps;
     }
 
     /** Notes that the calling thread runs the trigger of this wait. */
@@ -320,7 +320,7 @@ public final class StepRecorder {
     }
 
     private boolean waitsForAnswer() {
-      return progress != IDLE && (!hasInnerSteps || role == Role.POLL || timeout > 0);
+      return progress != IDLE && (!hasInnerSteps || role == StepRole.POLL || timeout > 0);
     }
 
     private void progressed(long nanos) {
@@ -418,7 +418,7 @@ public final class StepRecorder {
    *     steps inside it
    */
   public OpenStep begin(String name, SeriesKey.@Nullable Kind kind, Report report, long nanos) {
-    OpenStep openStep = inGroup(name, Role.of(kind), open(), nanos);
+    OpenStep openStep = inGroup(name, StepRole.of(kind), open(), nanos);
     openStep.report = report;
     openStep.earlierPauses = ownPauses;
     openStep.trigger = report.isWait() ? new Trigger() : null;
@@ -429,9 +429,9 @@ public final class StepRecorder {
   /**
    * Creates a step inside the innermost open one of this thread, or else of the iteration's own.
    */
-  private OpenStep inGroup(String name, Role role, @Nullable OpenStep around, long nanos) {
+  private OpenStep inGroup(String name, StepRole role, @Nullable OpenStep around, long nanos) {
     OpenStep running = around == null ? (OpenStep) OPEN.getAcquire(this) : around;
-    OpenStep group = running != null && running.role == Role.REQUEST ? running.group : running;
+    OpenStep group = running != null && running.role == StepRole.REQUEST ? running.group : running;
     OpenStep openStep =
         new OpenStep(scenario.step(group == null ? null : group.step, name, previous), role, around, nanos);
     previous = openStep.step;
@@ -571,19 +571,19 @@ public final class StepRecorder {
 
   /** Notes a request that was timed elsewhere, and returns it with its place in the iteration. */
   public OpenStep request(String name, ScenarioRecorder.Call call, Report report, long now) {
-    OpenStep openStep = inGroup(name, Role.REQUEST, open(), now);
+    OpenStep openStep = inGroup(name, StepRole.REQUEST, open(), now);
     openStep.report = report;
     openStep.step.ended(call.outcome(), call.took());
-    add(ended(openStep.step, Role.REQUEST, openStep.call(call)));
+    add(ended(openStep.step, StepRole.REQUEST, openStep.call(call)));
     return openStep;
   }
 
   /** Notes a phase. */
   public void phase(ScenarioRecorder.Step phase, ScenarioRecorder.Call call) {
-    add(ended(phase, Role.PHASE, call));
+    add(ended(phase, StepRole.PHASE, call));
   }
 
-  private static OpenStep ended(ScenarioRecorder.Step step, Role role, ScenarioRecorder.Call call) {
+  private static OpenStep ended(ScenarioRecorder.Step step, StepRole role, ScenarioRecorder.Call call) {
     OpenStep openStep = new OpenStep(step, role, null, call.begin());
     openStep.tookNanos = call.took();
     openStep.outcome = call.outcome();
@@ -640,7 +640,7 @@ public final class StepRecorder {
   /** Returns the iteration's own open poll, if it is {@linkplain Grace#isOverdue overdue}. */
   public Optional<OpenStep> overduePoll(long now) {
     for (OpenStep each = (OpenStep) OPEN.getAcquire(this); each != null; each = each.around) {
-      if (each.role == Role.POLL && Grace.isOverdue(now - each.begin, each.step.longestSuccess())) {
+      if (each.role == StepRole.POLL && Grace.isOverdue(now - each.begin, each.step.longestSuccess())) {
         return Optional.of(each);
       }
     }
@@ -715,7 +715,7 @@ public final class StepRecorder {
       OpenStep openStep, IterationOutcome outcome, long tookNanos, long start, UnaryOperator<String> mask) {
     return new SlowStepData(
         TextClipper.text(mask.apply(openStep.step.name()), SlowIteration.MAX_TEXT_LENGTH),
-        openStep.role == Role.PHASE,
+        openStep.role == StepRole.PHASE,
         outcome,
         (openStep.begin - openStep.delay - start) / 1_000,
         Math.max(0, tookNanos / 1_000));

@@ -189,18 +189,18 @@ public final class LiveBlock {
   }
 
   /** The failed requests of the whole run, or else of its last seconds. */
-  private record Failures(boolean isOverall, long count, double share) {}
+  private record FailedRequests(boolean isOverall, long count, double share) {}
 
   /** Takes the last seconds only while nothing has been measured, as in the warm-up. */
-  private Failures failures() {
+  private FailedRequests failures() {
     Stats all = progress.measured();
     return all.count() == 0 && isRecent()
-        ? new Failures(false, requests.failed(), requests.errorRate())
-        : new Failures(true, all.failed(), all.errorRate().orElse(0));
+        ? new FailedRequests(false, requests.failed(), requests.errorRate())
+        : new FailedRequests(true, all.failed(), all.errorRate().orElse(0));
   }
 
   /** The counts, and the most frequent error. */
-  private String failed(Failures failures) {
+  private String failed(FailedRequests failures) {
     List<String> counts = new ArrayList<>();
     long failed = failures.count();
     String when = failures.isOverall() ? "overall: " : requests.span() + ": ";
