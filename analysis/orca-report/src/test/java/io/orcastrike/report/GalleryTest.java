@@ -1,6 +1,5 @@
 package io.orcastrike.report;
 
-import io.orcastrike.report.internal.answer.StyledAnswer;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.failedTime;
@@ -27,6 +26,7 @@ import io.orcastrike.api.internal.Holds;
 import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.internal.answer.RunAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.result.Answer;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
@@ -684,7 +684,9 @@ class GalleryTest {
 
     StyledAnswer answer = RunAnswer.of(report().build());
     assertThat(answer.headline())
-        .isEqualTo("the run of shop had failures at 10 arrivals a second: scenario \"buy\" failed 300 of 300 times");
+        .isEqualTo(
+            "the run of shop had failures at 10 arrivals a second: scenario \"buy\" failed 300 of"
+                + " 300 times");
     assertThat(answer.cause().getFirst().text()).startsWith("An iteration failed at Shop.java:31");
   }
 

@@ -1,6 +1,5 @@
 package io.orcastrike.result.internal;
 
-import io.orcastrike.result.internal.wording.Symptoms;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.orcastrike.result.Answer;
 import io.orcastrike.result.CheckResult;
@@ -34,6 +33,7 @@ import io.orcastrike.result.WorkloadResult;
 import io.orcastrike.result.internal.wording.AnswerWording;
 import io.orcastrike.result.internal.wording.ReportedFault;
 import io.orcastrike.result.internal.wording.ReportedFaults;
+import io.orcastrike.result.internal.wording.Symptoms;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;

@@ -152,7 +152,9 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(notices(report)).map(ReportedFault::text).containsExactly(unrecorded("step \"pay\""));
+    assertThat(notices(report))
+        .map(ReportedFault::text)
+        .containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test
@@ -167,7 +169,9 @@ class MistakesTest {
         };
     RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
 
-    assertThat(notices(report)).map(ReportedFault::text).containsExactly(unrecorded("step \"pay\""));
+    assertThat(notices(report))
+        .map(ReportedFault::text)
+        .containsExactly(unrecorded("step \"pay\""));
   }
 
   @Test

@@ -80,7 +80,8 @@ class IncidentsTest {
         report.verdict()
             + "\n"
             + section("Cause", cause(name).lines())
-            + section("Next", report.verdict() == Verdict.FAILED ? next(name).lines() : Stream.empty())
+            + section(
+                "Next", report.verdict() == Verdict.FAILED ? next(name).lines() : Stream.empty())
             + section(
                 "Findings",
                 report.findings().stream()

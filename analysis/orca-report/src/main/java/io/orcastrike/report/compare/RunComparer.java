@@ -264,7 +264,8 @@ public final class RunComparer {
   /** Tells whether the later run failed on a threshold that the earlier run passed. */
   private static boolean breaksThreshold(RunReport before, RunReport after) {
     return after.verdict() == Verdict.FAILED
-        && after.thresholds().stream().anyMatch(is -> ThresholdResults.formerPass(before, is).isPresent());
+        && after.thresholds().stream()
+            .anyMatch(is -> ThresholdResults.formerPass(before, is).isPresent());
   }
 
   /** Returns the reasons to doubt a run's results. */

@@ -15,6 +15,7 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -60,14 +61,14 @@ public final class ReportPage {
     StyledAnswer answer = concluded.answer();
     Consumer<PageBody> opening =
         body -> {
-          concluded
-              .comparison()
-              .filter(any -> concluded.isComparisonDecisive())
-              .ifPresentOrElse(
-                  it ->
-                      ComparisonSection.writeOpening(body.top(), report.info().plan(), answer, it),
-                  () -> HeaderSection.write(body.top(), report, answer));
-          concluded.comparison().ifPresent(it -> ComparisonSection.writeDetails(body.folded(), it));
+          Optional<ComparisonAnswer> comparison = concluded.comparison();
+          if (comparison.isPresent() && concluded.isComparisonDecisive()) {
+            ComparisonSection.writeOpening(
+                body.top(), report.info().plan(), answer, comparison.get());
+          } else {
+            HeaderSection.write(body.top(), report, answer);
+          }
+          comparison.ifPresent(it -> ComparisonSection.writeDetails(body.folded(), it));
         };
     return new ReportPage(
         report,

@@ -1,6 +1,5 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.RunTables;
@@ -12,6 +11,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Breaches;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;

@@ -11,8 +11,8 @@ import io.orcastrike.report.internal.chart.SvgChart;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.wording.ThresholdResults;
 import io.orcastrike.result.internal.wording.ThresholdLabels;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -46,11 +46,11 @@ record TrialChart(LoadScale scale, ThresholdResult limit, List<Point> points) {
                       trial.outcome() == Outcome.PASSED))
           .ifPresent(points::add);
     }
+    if (points.isEmpty()) {
+      return Optional.empty();
+    }
     points.sort(Comparator.comparingDouble(Point::load).thenComparingDouble(Point::value));
-    return figures
-        .deciding()
-        .filter(any -> !points.isEmpty())
-        .map(limit -> new TrialChart(scale, limit, points));
+    return figures.deciding().map(limit -> new TrialChart(scale, limit, points));
   }
 
   /** A limit on each request can have another worst request at each load. */

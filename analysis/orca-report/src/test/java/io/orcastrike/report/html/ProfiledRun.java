@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.result.Profile;
-import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.CodePlace;
+import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric.Kind;

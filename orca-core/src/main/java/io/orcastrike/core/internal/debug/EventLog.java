@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Waits;
 import io.orcastrike.core.internal.engine.IterationListener;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.StepRecorder;
+import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -34,10 +35,10 @@ final class EventLog implements IterationListener {
   private final List<IterationEvent> events = new ArrayList<>();
 
   /** Each thread's innermost open step. */
-  private final Map<Thread, OpenStep> open = new HashMap<>();
+  private final Map<Thread, PendingStep> open = new HashMap<>();
 
   /** Where in the list each step is. */
-  private final Map<StepRecorder.Mark, Integer> positions = new HashMap<>();
+  private final Map<OpenStep, Integer> positions = new HashMap<>();
 
   /** The places in the code that have asked whether the load goes on. */
   private final Set<List<StackTraceElement>> askers = new HashSet<>();
@@ -58,8 +59,9 @@ final class EventLog implements IterationListener {
     }
   }
 
-  private static final class OpenStep {
-    final @Nullable OpenStep around;
+  /** What the log collects for a step until it ends. */
+  private static final class PendingStep {
+    final @Nullable PendingStep around;
 
     /**
      * Its checks, counts and values, which are listed after it; those after an inner step follow
@@ -72,7 +74,7 @@ final class EventLog implements IterationListener {
 
     boolean hasInnerSteps;
 
-    OpenStep(@Nullable OpenStep around) {
+    PendingStep(@Nullable PendingStep around) {
       this.around = around;
     }
   }
@@ -83,32 +85,33 @@ final class EventLog implements IterationListener {
 
   @Override
   public synchronized void stepBegan() {
-    OpenStep around = current();
+    PendingStep around = current();
     if (around != null) {
       around.hasInnerSteps = true;
     }
-    open.put(Thread.currentThread(), new OpenStep(around));
+    open.put(Thread.currentThread(), new PendingStep(around));
   }
 
   @Override
   public synchronized void stepEnded(
-      String name, long took, @Nullable Throwable failure, StepRecorder.Mark mark) {
-    OpenStep step = Objects.requireNonNull(current());
-    open.compute(Thread.currentThread(), (thread, ended) -> step.around);
-    boolean counts = !mark.failedInTrigger(failure);
-    if (step.around != null) {
-      step.around.inside += step.inside + (counts ? 1 : 0);
+      String name, long took, @Nullable Throwable failure, OpenStep step) {
+    PendingStep pending = Objects.requireNonNull(current());
+    open.compute(Thread.currentThread(), (thread, ended) -> pending.around);
+    boolean counts = !step.failedInTrigger(failure);
+    if (pending.around != null) {
+      pending.around.inside += pending.inside + (counts ? 1 : 0);
     }
     if (!counts) {
-      events.addAll(step.held);
+      events.addAll(pending.held);
       return;
     }
-    String reported = mark.report().noteText();
+    String reported = step.report().noteText();
     String note =
-        reported.isEmpty() && mark.isGroup() && step.inside > 0
-            ? "group of the %s above".formatted(step.inside == 1 ? "step" : step.inside + " steps")
+        reported.isEmpty() && step.isGroup() && pending.inside > 0
+            ? "group of the %s above"
+                .formatted(pending.inside == 1 ? "step" : pending.inside + " steps")
             : reported;
-    positions.put(mark, events.size());
+    positions.put(step, events.size());
     events.add(
         new IterationEvent.Step(
             name,
@@ -116,13 +119,12 @@ final class EventLog implements IterationListener {
             Optional.ofNullable(failure).filter(thrown -> !(thrown instanceof CutOff)),
             note,
             false));
-    events.addAll(step.held);
+    events.addAll(pending.held);
   }
 
   @Override
-  public synchronized void stepExtended(
-      StepRecorder.Mark mark, long took, @Nullable Throwable failure) {
-    int position = Objects.requireNonNull(positions.get(mark));
+  public synchronized void stepExtended(OpenStep step, long took, @Nullable Throwable failure) {
+    int position = Objects.requireNonNull(positions.get(step));
     IterationEvent.Step run = (IterationEvent.Step) events.get(position);
     events.set(position, step(run.name(), took, failure, run.note(), false));
   }
@@ -171,13 +173,13 @@ final class EventLog implements IterationListener {
 
   @Override
   public synchronized void happened(IterationEvent event) {
-    OpenStep step = current();
+    PendingStep pending = current();
     boolean followsStep =
         event instanceof IterationEvent.Check
             || event instanceof IterationEvent.Count
             || event instanceof IterationEvent.Value;
-    if (followsStep && step != null && !step.hasInnerSteps) {
-      step.held.add(event);
+    if (followsStep && pending != null && !pending.hasInnerSteps) {
+      pending.held.add(event);
     } else {
       events.add(event);
     }
@@ -211,7 +213,7 @@ final class EventLog implements IterationListener {
     loadEnd.complete(true);
   }
 
-  private @Nullable OpenStep current() {
+  private @Nullable PendingStep current() {
     return open.get(Thread.currentThread());
   }
 }

@@ -332,7 +332,9 @@ record Warnings(Measurements run) {
           .filter(group -> !limited.contains(group.name()))
           .filter(group -> group.failed() >= uncaught + Measurements.MIN_CASES)
           .filter(group -> group.errorRate().orElse(0) > DefaultThresholds.MAX_ERRORS_OF_NAME)
-          .map(group -> ThresholdFaults.withoutCause(run.place(scenario.name(), group.name()), group))
+          .map(
+              group ->
+                  ThresholdFaults.withoutCause(run.place(scenario.name(), group.name()), group))
           .forEach(warnings::add);
     }
     return warnings;

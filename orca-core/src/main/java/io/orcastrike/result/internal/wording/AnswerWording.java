@@ -1,21 +1,18 @@
 package io.orcastrike.result.internal.wording;
 
-import java.util.ArrayList;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Answer;
-import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.ReportedFault.Part;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,7 +68,9 @@ public final class AnswerWording {
         without(headline.inHeadline(), allWarnings),
         trust.level(),
         trust.details(),
-        outcome == report.verdict() ? new NextStepChooser(symptoms).afterRun(warnings) : NextSteps.SOLVE_IT);
+        outcome == report.verdict()
+            ? new NextStepChooser(symptoms).afterRun(warnings)
+            : NextSteps.SOLVE_IT);
   }
 
   /** Returns what follows the first words of a pass with some warnings. */

@@ -122,7 +122,8 @@ public final class Breaches {
   }
 
   private List<Fault> signs(Fault.Place place, long failed, Optional<Fault.Cause> cause) {
-    long alike = cause.map(it -> it.status().isPresent() ? 0 : it.count().orElse(failed)).orElse(0L);
+    long alike =
+        cause.map(it -> it.status().isPresent() ? 0 : it.count().orElse(failed)).orElse(0L);
     return faults.stream()
         .filter(
             fault ->

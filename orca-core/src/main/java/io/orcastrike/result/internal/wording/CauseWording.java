@@ -1,14 +1,9 @@
 package io.orcastrike.result.internal.wording;
 
-import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.BuiltInCounters;
-import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Answer.Line;
-import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Load;
@@ -16,21 +11,11 @@ import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
-import io.orcastrike.result.TargetMetric;
-import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Verdict;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Says why the limits of a run failed. */
 public final class CauseWording {
@@ -49,8 +34,10 @@ public final class CauseWording {
   /** Returns the causes of the errors and of the slow responses, those of the worse first. */
   public List<Line> lines() {
     List<Line> errors = ofErrors();
-    List<Line> slowness = symptoms.isSlow() && symptoms.trust().isUsable() ? ofSlowness() : List.of();
-    boolean isSlowFirst = breaches.worst().filter(it -> it.hasFailed(Breach.Topic.SPEED)).isPresent();
+    List<Line> slowness =
+        symptoms.isSlow() && symptoms.trust().isUsable() ? ofSlowness() : List.of();
+    boolean isSlowFirst =
+        breaches.worst().filter(it -> it.hasFailed(Breach.Topic.SPEED)).isPresent();
     return Stream.of(isSlowFirst ? slowness : errors, isSlowFirst ? errors : slowness)
         .flatMap(List::stream)
         .toList();
@@ -72,7 +59,8 @@ public final class CauseWording {
   /** The errors come last, since a line that follows a response reads like a part of it. */
   private List<Line> ofErrors() {
     List<Line> lines = new ArrayList<>();
-    symptoms.warnings(symptoms::explainsErrors)
+    symptoms
+        .warnings(symptoms::explainsErrors)
         .forEach(each -> lines.add(Line.sentence(each.text())));
     for (ErrorGroup error : symptoms.errors()) {
       lines.add(Line.text(describe(error)));
@@ -88,8 +76,15 @@ public final class CauseWording {
   /** Returns the commonest error of a page's resources, if the answer mentions their check. */
   private Optional<ErrorGroup> missingResources() {
     boolean isMentioned =
-        breaches.failed().stream().flatMap(each -> each.fault().stream()).anyMatch(Failures::isOfResources) || !symptoms.warnings(Failures::isOfResources).isEmpty();
-    return symptoms.failures().afterWarmUp().filter(each -> isMentioned && Failures.isOfResources(each)).findFirst();
+        breaches.failed().stream()
+                .flatMap(each -> each.fault().stream())
+                .anyMatch(Failures::isOfResources)
+            || !symptoms.warnings(Failures::isOfResources).isEmpty();
+    return symptoms
+        .failures()
+        .afterWarmUp()
+        .filter(each -> isMentioned && Failures.isOfResources(each))
+        .findFirst();
   }
 
   private String describe(ErrorGroup error) {
@@ -122,9 +117,9 @@ public final class CauseWording {
     if (!known.isEmpty() || symptoms.isLimitedByClient()) {
       return known;
     }
-    boolean isAboutMore =
-        symptoms.hasErrors() || breaches.anyFailed(Breach.Topic.DATA);
-    String slow = symptoms.slowRequests().findFirst().map(FaultWording::quote).orElse("the service");
+    boolean isAboutMore = symptoms.hasErrors() || breaches.anyFailed(Breach.Topic.DATA);
+    String slow =
+        symptoms.slowRequests().findFirst().map(FaultWording::quote).orElse("the service");
     String lead = isAboutMore ? "why " + slow + " was slow is not known" : "not known";
     return Stream.concat(Stream.of(lead + ": " + whyUnknown()), busiestPlace().stream())
         .map(Line::sentence)

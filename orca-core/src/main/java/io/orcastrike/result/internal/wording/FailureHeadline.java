@@ -43,7 +43,9 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     String overall = first.failedInPart() ? "overall, " : "";
     String rest =
         second(first)
-            .map(it -> ", and " + (it.isOverall() && !first.isOverall() ? overall : "") + it.clause())
+            .map(
+                it ->
+                    ", and " + (it.isOverall() && !first.isOverall() ? overall : "") + it.clause())
             .orElse(
                 situation instanceof BlameUnclear && failures.wereBetweenRequests()
                     ? ", but no request failed"

@@ -1,7 +1,5 @@
 package io.orcastrike.result.internal.wording;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Duration;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.UserLeftException;
@@ -14,8 +12,9 @@ import io.orcastrike.result.Stats;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -92,7 +91,9 @@ public record Failures(RunReport report) {
     return report.errors().stream().filter(Failures::isDeparture);
   }
 
-  /** Returns when the request began whose failure was the first of its kind, or a little earlier. */
+  /**
+   * Returns when the request began whose failure was the first of its kind, or a little earlier.
+   */
   Duration firstBegan(ErrorGroup error) {
     long longest = requestOf(error).failureTimesMicros().max().orElse(0);
     Duration began = error.firstAt().minus(longest, ChronoUnit.MICROS);

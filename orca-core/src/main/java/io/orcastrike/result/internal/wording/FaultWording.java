@@ -129,7 +129,8 @@ public record FaultWording(int drones) {
       case Fault.IterationsFailed it ->
           say("%s failed %s times", place(it.place()), of(it.failed(), it.total()))
               .adding(
-                  cause(it.cause(), it.failed()) + (it.line().isEmpty() ? "" : " (" + it.line() + ")"));
+                  cause(it.cause(), it.failed())
+                      + (it.line().isEmpty() ? "" : " (" + it.line() + ")"));
       case Fault.CheckFailed it ->
           say(
               "check \"%s\"%s failed %s times",
@@ -349,10 +350,11 @@ public record FaultWording(int drones) {
                 .formatted(count(fault.atLimit()), full, count(late));
     Words words =
         say(
-            "%s arrivals of %s%s were not started",
-            of(fault.dropped(), fault.planned()),
-            workload(fault.workload()),
-            afterWarmUp(fault.hadWarmUp())).adding(", " + why);
+                "%s arrivals of %s%s were not started",
+                of(fault.dropped(), fault.planned()),
+                workload(fault.workload()),
+                afterWarmUp(fault.hadWarmUp()))
+            .adding(", " + why);
     if (fault.atLimit() == 0) {
       return words;
     }

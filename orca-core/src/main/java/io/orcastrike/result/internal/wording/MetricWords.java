@@ -1,7 +1,7 @@
 package io.orcastrike.result.internal.wording;
 
-import java.util.Optional;
 import static io.orcastrike.result.internal.wording.FaultWording.quote;
+
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
@@ -9,6 +9,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Names what a threshold measures in words, such as {@code failed iterations of "buy"}. */
 public final class MetricWords {

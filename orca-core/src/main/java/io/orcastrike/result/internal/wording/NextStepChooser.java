@@ -111,7 +111,8 @@ public final class NextStepChooser {
           .orElse(measured.get());
     }
     if (symptoms.needsMoreArrivals(worst.worst())) {
-      return say("the planned load cannot reach this minimum. Raise the load, or lower the minimum");
+      return say(
+          "the planned load cannot reach this minimum. Raise the load, or lower the minimum");
     }
 
     // Slowness. If the service had coped with the same load before, something else has changed.
@@ -141,7 +142,8 @@ public final class NextStepChooser {
       return steps.once("see whether the check fails without load too");
     }
     if (kind == Kind.CHECK_RATE && worst.fault().filter(Failures::isOfResources).isEmpty()) {
-      return say("use require instead of check, so that Orca names an iteration that you can repeat");
+      return say(
+          "use require instead of check, so that Orca names an iteration that you can repeat");
     }
 
     // Errors
@@ -159,7 +161,9 @@ public final class NextStepChooser {
     }
     // Unless the server or the network failed, one iteration shows what is wrong.
     Optional<List<Line>> repeat =
-        error.filter(it -> status / 100 != 5 && !Failures.couldNotConnect(it)).flatMap(this::repeat);
+        error
+            .filter(it -> status / 100 != 5 && !Failures.couldNotConnect(it))
+            .flatMap(this::repeat);
     if (isOfErrors && !timedOut && repeat.isPresent()) {
       return repeat.get();
     }
@@ -224,7 +228,9 @@ public final class NextStepChooser {
         .filter(failures::mayBeLostMessage)
         .map(failures::firstBegan)
         .or(() -> breach.period().flatMap(Period::from))
-        .or(() -> breach.topic() == Topic.ERRORS ? error.map(ErrorGroup::firstAt) : Optional.empty())
+        .or(
+            () ->
+                breach.topic() == Topic.ERRORS ? error.map(ErrorGroup::firstAt) : Optional.empty())
         .orElse(Duration.ZERO);
   }
 

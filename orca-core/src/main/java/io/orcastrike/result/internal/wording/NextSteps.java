@@ -40,7 +40,10 @@ public record NextSteps(RunInfo info) {
   }
 
   static Optional<List<Line>> firstAdvice(List<ReportedFault> reported) {
-    return reported.stream().flatMap(each -> each.advice().stream()).findFirst().map(NextSteps::say);
+    return reported.stream()
+        .flatMap(each -> each.advice().stream())
+        .findFirst()
+        .map(NextSteps::say);
   }
 
   /** Returns a step, and another for those to whom the first does not apply. */

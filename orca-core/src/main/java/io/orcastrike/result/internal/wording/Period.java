@@ -4,7 +4,6 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Interval;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;

@@ -1,9 +1,9 @@
 package io.orcastrike.result.internal.wording;
 
-import io.orcastrike.result.TargetMetric;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,7 +36,10 @@ public final class Remedies {
    * cause.
    */
   public static List<Finding> findings(RunReport report) {
-    return report.findings().reversed().stream().dropWhile(Remedies::isContention).toList().reversed();
+    return report.findings().reversed().stream()
+        .dropWhile(Remedies::isContention)
+        .toList()
+        .reversed();
   }
 
   /** The share of a pause or a capacity is no share of the delay. */

@@ -108,14 +108,18 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
           ? Optional.empty()
           : Optional.of(ThresholdWording.advice(it.threshold()));
     }
-    return faults.stream().findFirst().flatMap(first -> FaultWording.ALONE.sentence(first).advice());
+    return faults.stream()
+        .findFirst()
+        .flatMap(first -> FaultWording.ALONE.sentence(first).advice());
   }
 
   /** Returns the text, followed by the figure of a default and by any advice. */
   @Override
   public String toString() {
     String figure =
-        fault instanceof Fault.DefaultExceeded it ? "; " + new ThresholdLabels(it.threshold()).breach() : "";
+        fault instanceof Fault.DefaultExceeded it
+            ? "; " + new ThresholdLabels(it.threshold()).breach()
+            : "";
     return new FaultWording.Words(text(), figure, advice()).inFull();
   }
 }

@@ -46,7 +46,9 @@ public final class ReportedFaults {
         .anyMatch(each -> each instanceof Fault.DronesLost || each instanceof Fault.LoadFailed);
   }
 
-  /** Of the thresholds with one cause, it reports those of the plan that failed, or else only one. */
+  /**
+   * Of the thresholds with one cause, it reports those of the plan that failed, or else only one.
+   */
   private void addThresholds(Fault.ThresholdNotPassed first) {
     List<Fault.ThresholdNotPassed> alike =
         report.faults(Fault.ThresholdNotPassed.class).stream()

@@ -41,7 +41,8 @@ public final class ThresholdResults {
 
   /** Tells whether the measured figure is beyond its limit, whatever was decided about it. */
   public static boolean isBeyondBound(ThresholdResult result) {
-    return result.observed().stream().anyMatch(it -> !result.comparison().passes(it, result.bound()));
+    return result.observed().stream()
+        .anyMatch(it -> !result.comparison().passes(it, result.bound()));
   }
 
   private static boolean isOfTimeouts(ThresholdResult result, Stats run) {

@@ -153,7 +153,8 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(receive(number, new Message.LeaderHeartbeat(Order.ABORT, "a double", t0, Map.of())))
         .isEmpty();
     assertThat(
-            receive(number - 1, new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, Map.of())))
+            receive(
+                number - 1, new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, Map.of())))
         .isEmpty();
     assertThat(only(order(Order.ABORT, t0), Effect.Abort.class)).hasSize(1);
   }

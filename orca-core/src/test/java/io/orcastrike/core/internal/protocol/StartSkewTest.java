@@ -13,7 +13,8 @@ class StartSkewTest extends DroneFixture {
     times.pass(firstMillis);
     long answeredAt = times.now().wall();
     times.pass(secondMillis);
-    receive(++number, answeredAt, new Message.Acknowledgement(Membership.WELCOME, "", 1, sentAt, 1));
+    receive(
+        ++number, answeredAt, new Message.Acknowledgement(Membership.WELCOME, "", 1, sentAt, 1));
   }
 
   private Message.FinalReport end() {

@@ -30,7 +30,8 @@ class RedirectWarningTest {
   }
 
   private static List<String> warnings(Slices... drones) {
-    return new ReportedFaults(run(drones).report()).warnings().stream().map(ReportedFault::text).toList();
+    return new ReportedFaults(run(drones).report())
+        .warnings().stream().map(ReportedFault::text).toList();
   }
 
   @Test

@@ -146,7 +146,8 @@ final class Judge {
     } else {
       outcome = Outcome.of(fault, fault.site(draw.site()), finding.get());
     }
-    List<CodePlace> places = report.profiles().stream().flatMap(jvm -> jvm.places().stream()).toList();
+    List<CodePlace> places =
+        report.profiles().stream().flatMap(jvm -> jvm.places().stream()).toList();
     int row = Outcome.row(fault.site(draw.site()), places);
     if (outcome != Outcome.NOT_SLOW && !WITHOUT_LINE.contains(fault)) {
       rows.add(row);

@@ -25,7 +25,8 @@ record TimeLimitedCheck(String name, Duration max, Check check) implements Check
               "timed out after %s s".formatted(max.toSeconds()),
               "check the network and the server's load"));
     } catch (ExecutionException e) {
-      return List.of(CheckOutcome.trouble(name, String.valueOf(e.getCause()), "report this as a bug"));
+      return List.of(
+          CheckOutcome.trouble(name, String.valueOf(e.getCause()), "report this as a bug"));
     }
   }
 }

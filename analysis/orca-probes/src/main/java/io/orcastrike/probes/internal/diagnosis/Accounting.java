@@ -90,16 +90,22 @@ final class Accounting {
   /** Returns the places among threads and queues at which requests were delayed. */
   List<CandidateFinding> places() {
     // A queue for connections is a cause of its own. Any other may be the queue of a bottleneck.
-    boolean hasBottleneck = lines.hasBottleneck() || pool.filter(each -> each.limit() > 0).isPresent();
-    Optional<Queues.Queue> ofBottleneck = queue.filter(each -> hasBottleneck && !each.isForConnections());
+    boolean hasBottleneck =
+        lines.hasBottleneck() || pool.filter(each -> each.limit() > 0).isPresent();
+    Optional<Queues.Queue> ofBottleneck =
+        queue.filter(each -> hasBottleneck && !each.isForConnections());
     // Calls wait for a bottleneck only if its threads make them, or would read their responses.
     boolean delaysCalls =
         lines.bottleneckDelaysCalls()
             || pool.filter(each -> each.threads().activity() == Activity.HTTP).isPresent();
     double behind =
-        hasBottleneck ? unseen + (ofBottleneck.isPresent() ? queued : 0) + (delaysCalls ? calling : 0) : 0;
+        hasBottleneck
+            ? unseen + (ofBottleneck.isPresent() ? queued : 0) + (delaysCalls ? calling : 0)
+            : 0;
     Link rest =
-        ofBottleneck.map(Queues.Queue::link).orElse(new Link.Threadless(behind, lines.stoodStill()));
+        ofBottleneck
+            .map(Queues.Queue::link)
+            .orElse(new Link.Threadless(behind, lines.stoodStill()));
 
     List<CandidateFinding> candidates = new ArrayList<>(lines.candidates());
     lines.bottleneckCandidate(behind).ifPresent(it -> candidates.add(it.delaying(rest)));

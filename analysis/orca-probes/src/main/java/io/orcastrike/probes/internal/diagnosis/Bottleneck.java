@@ -62,8 +62,7 @@ record Bottleneck(Kind kind, long threads) {
   }
 
   private static boolean holdsIn(List<ThreadDump> dumps, Predicate<ThreadDump> test, double share) {
-    return dumps.stream().filter(test).count()
-        >= Math.max(MIN_SAMPLES, share * dumps.size());
+    return dumps.stream().filter(test).count() >= Math.max(MIN_SAMPLES, share * dumps.size());
   }
 
   /** Returns the level at which a number stands still, or 0 if it varies. */

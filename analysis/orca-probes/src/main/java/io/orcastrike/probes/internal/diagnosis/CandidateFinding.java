@@ -48,17 +48,20 @@ record CandidateFinding(
 
   /** Returns a copy whose chain begins with requests that wait behind it. */
   CandidateFinding delaying(Link first) {
-    return new CandidateFinding(metric, concat(List.of(first), chain), context, sources, share, blame);
+    return new CandidateFinding(
+        metric, concat(List.of(first), chain), context, sources, share, blame);
   }
 
   /** Returns a copy whose chain goes on to another culprit. */
   CandidateFinding leadingTo(Link end, Blame endBlame) {
-    return new CandidateFinding(metric, concat(chain, List.of(end)), context, sources, share, endBlame);
+    return new CandidateFinding(
+        metric, concat(chain, List.of(end)), context, sources, share, endBlame);
   }
 
   /** Returns a copy with more context. */
   CandidateFinding noting(Link other) {
-    return new CandidateFinding(metric, chain, concat(context, List.of(other)), sources, share, blame);
+    return new CandidateFinding(
+        metric, chain, concat(context, List.of(other)), sources, share, blame);
   }
 
   /** Tells whether it accounts for at least half of the delay. */

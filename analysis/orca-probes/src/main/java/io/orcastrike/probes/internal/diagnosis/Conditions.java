@@ -54,7 +54,8 @@ final class Conditions {
     List<CandidateFinding> all =
         Stream.concat(measured, fullHeap(series, seconds).stream())
             .sorted(
-                Comparator.comparing((CandidateFinding one) -> one.blame().kind() == Kind.CPU_CONTENTION)
+                Comparator.comparing(
+                        (CandidateFinding one) -> one.blame().kind() == Kind.CPU_CONTENTION)
                     .thenComparingDouble(one -> -one.share()))
             .filter(one -> mentioned.add(one.blame().kind()))
             .toList();
@@ -66,7 +67,10 @@ final class Conditions {
    * ends at threads that need none.
    */
   static CandidateFinding withShortage(
-      CandidateFinding cause, List<TargetSeries> series, List<Evidence> evidence, SlowSeconds seconds) {
+      CandidateFinding cause,
+      List<TargetSeries> series,
+      List<Evidence> evidence,
+      SlowSeconds seconds) {
     if (!cause.isPoolOrQueue()) {
       return cause;
     }
@@ -171,7 +175,8 @@ final class Conditions {
    * Reports a heap that was full at its last reading up to the end of the slow seconds. That
    * reading may be older than they are, since a JVM that is out of memory stops answering.
    */
-  private static Optional<CandidateFinding> fullHeap(List<TargetSeries> series, SlowSeconds seconds) {
+  private static Optional<CandidateFinding> fullHeap(
+      List<TargetSeries> series, SlowSeconds seconds) {
     int end = seconds.slow().getLast().slot().toSecond();
     List<TargetSeries> heaps = series.stream().filter(Conditions::isHeap).toList();
     Map<String, Double> bySource = new HashMap<>();

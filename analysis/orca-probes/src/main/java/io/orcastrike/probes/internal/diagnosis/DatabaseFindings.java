@@ -108,7 +108,8 @@ final class DatabaseFindings {
                       || all.stream().noneMatch(DatabaseFindings::isUsedBy))
           .ifPresent(it -> addAlone(it, all));
     } else {
-      CandidateFinding start = Collections.min(symptoms, comparing(each -> each.blame().site().isEmpty()));
+      CandidateFinding start =
+          Collections.min(symptoms, comparing(each -> each.blame().site().isEmpty()));
       int place = all.indexOf(symptoms.getFirst());
       all.remove(start);
       all.add(place, continued(start, end(start).orElseThrow()));
@@ -134,7 +135,8 @@ final class DatabaseFindings {
                         || each.share() >= work.share)
             .count();
     TargetMetric metric = DatabaseHistory.metric(work.source, work.sessions.usual().state());
-    all.add((int) place, new CandidateFinding(metric, List.of(work.end), work.share, blame(work.end)));
+    all.add(
+        (int) place, new CandidateFinding(metric, List.of(work.end), work.share, blame(work.end)));
   }
 
   /** The share of a small place is not that of a statement, so only a lock continues its chain. */
@@ -183,9 +185,7 @@ final class DatabaseFindings {
             .limit(MAX_HEAVIEST)
             .toList();
     Optional<Link.Statement> byUse =
-        byTime.isEmpty() && place.share() >= NOTABLE
-            ? wasteful.or(this::mostUsed)
-            : wasteful;
+        byTime.isEmpty() && place.share() >= NOTABLE ? wasteful.or(this::mostUsed) : wasteful;
     return new Link.Heaviest(
         byTime,
         byUse,
@@ -306,9 +306,7 @@ final class DatabaseFindings {
     return place.blame().kind() == Kind.STATEMENT
         || place
             .lastThreads()
-            .filter(
-                it ->
-                    it.only(DatabaseFindings::isUsedBy).count() >= NOTABLE * it.count())
+            .filter(it -> it.only(DatabaseFindings::isUsedBy).count() >= NOTABLE * it.count())
             .isPresent();
   }
 

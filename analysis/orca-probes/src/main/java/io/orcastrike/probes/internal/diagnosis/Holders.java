@@ -47,11 +47,11 @@ record Holders(Threads all, int dumps, boolean areInferred, boolean areJobs) {
     }
     double shown = holders.count();
     // A pool for which threads wait has lent all that it has, so its users' number stands still.
-    double lent = inUse > 0 ? inUse : Bottleneck.steadyLevel(seen.stream().mapToDouble(Users::count));
+    double lent =
+        inUse > 0 ? inUse : Bottleneck.steadyLevel(seen.stream().mapToDouble(Users::count));
     boolean fits =
         lent > 0
-            ? past.count() > HALF * (lent - shown)
-                && past.count() <= (1 + NOTABLE) * (lent - shown)
+            ? past.count() > HALF * (lent - shown) && past.count() <= (1 + NOTABLE) * (lent - shown)
             : shown < NOTABLE;
     if (fits) {
       holders.add(past);

@@ -51,7 +51,8 @@ sealed interface Link {
    * @param queue the metric that counts them, if they wait for a pool
    * @param users how many threads used that pool
    */
-  record Waiting(Threads threads, Optional<TargetMetric> queue, double users, Optional<Bottleneck> bottleneck)
+  record Waiting(
+      Threads threads, Optional<TargetMetric> queue, double users, Optional<Bottleneck> bottleneck)
       implements OfThreads {}
 
   /** The threads that hold what others wait for. */

@@ -62,7 +62,8 @@ final class Places {
         : waiting.blockers();
   }
 
-  private static CodePlace place(Key key, Threads threads, Threads holders, Map<Key, Threads> usual) {
+  private static CodePlace place(
+      Key key, Threads threads, Threads holders, Map<Key, Threads> usual) {
     Optional<String> holder =
         holders.count() > 0 && !holders.site().label().equals(threads.site().label())
             ? Optional.of(holders.site().label())

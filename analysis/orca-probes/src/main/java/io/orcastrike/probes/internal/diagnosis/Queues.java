@@ -173,7 +173,8 @@ final class Queues {
             .filter(each -> each.metric().source().equals(metric.source()))
             .mapToDouble(Evidence::slow)
             .findFirst();
-    return new CandidateFinding(new Link.Measured(metric, queue.length, users), share).on(queue.bySource);
+    return new CandidateFinding(new Link.Measured(metric, queue.length, users), share)
+        .on(queue.bySource);
   }
 
   /**

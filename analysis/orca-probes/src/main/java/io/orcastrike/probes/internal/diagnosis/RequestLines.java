@@ -302,7 +302,9 @@ final class RequestLines {
 
   /** Returns the candidate for the threads at a bottleneck, and the requests that wait for them. */
   Optional<CandidateFinding> bottleneckCandidate(double waiting) {
-    return bottleneck.map(any -> candidate(atBottleneck.usual(holdups()), atBottleneck.count() + waiting, bottleneck));
+    return bottleneck.map(
+        any ->
+            candidate(atBottleneck.usual(holdups()), atBottleneck.count() + waiting, bottleneck));
   }
 
   CandidateFinding follow(BusyPool pool, double requests) {
@@ -336,7 +338,8 @@ final class RequestLines {
     return candidate(inside.threads(), group.increase, List.of(new Link.InParts(inside)), blame);
   }
 
-  private CandidateFinding candidate(Threads threads, double requests, Optional<Bottleneck> bottleneck) {
+  private CandidateFinding candidate(
+      Threads threads, double requests, Optional<Bottleneck> bottleneck) {
     Threads lead = threads.usual(SampledThread::activity);
     Chain chain = waitChains.follow(lead);
     boolean endsHere = chain.links().isEmpty();
@@ -356,7 +359,8 @@ final class RequestLines {
     return candidate(threads, requests, links, blame);
   }
 
-  private CandidateFinding candidate(Threads threads, double requests, List<Link> chain, Blame blame) {
+  private CandidateFinding candidate(
+      Threads threads, double requests, List<Link> chain, Blame blame) {
     Map<String, Double> sources = new LinkedHashMap<>();
     bySource.forEach((source, all) -> sources.put(source, all.only(threads::contains).count()));
     String fullest = Collections.max(sources.entrySet(), Map.Entry.comparingByValue()).getKey();

@@ -34,7 +34,8 @@ final class Sentences {
   /** Returns the clauses of a finding, the culprit first. */
   static List<String> of(CandidateFinding candidate) {
     List<String> clauses = new ArrayList<>();
-    concat(candidate.chain().reversed(), candidate.context()).forEach(link -> clauses.addAll(of(link)));
+    concat(candidate.chain().reversed(), candidate.context())
+        .forEach(link -> clauses.addAll(of(link)));
     clauses.set(0, clauses.getFirst() + where(candidate.sources()));
     return clauses;
   }
@@ -63,7 +64,8 @@ final class Sentences {
   }
 
   /**
-   * Returns a clause for each of the heaviest statements that a candidate's other clauses leave out.
+   * Returns a clause for each of the heaviest statements that a candidate's other clauses leave
+   * out.
    */
   static List<String> of(Link.Heaviest heaviest, CandidateFinding candidate) {
     return heaviest
@@ -98,12 +100,15 @@ final class Sentences {
       case Link.AtLine it -> atLine(it);
       case Link.InParts it -> inParts(it.breakdown());
       case Link.Waiting it ->
-          concat(List.of(waiting(it)), it.bottleneck().map(Sentences::bottleneck).stream().toList());
+          concat(
+              List.of(waiting(it)), it.bottleneck().map(Sentences::bottleneck).stream().toList());
       case Link.Holding it ->
           holders(
               it.holders(),
               held(it.waiting()),
-              it.wantsSecondConnection() ? "waiting for a second connection" : activities(it.threads()));
+              it.wantsSecondConnection()
+                  ? "waiting for a second connection"
+                  : activities(it.threads()));
       case Link.Working it -> holders(it.workers(), kept(it.pool()), activities(it.threads()));
       case Link.Unused it ->
           List.of(
@@ -163,16 +168,21 @@ final class Sentences {
   private static List<String> atLine(Link.AtLine link) {
     Threads lead = link.threads().usual(SampledThread::activity);
     boolean isOwn = link.site().method().equals(lead.inUsualMethod().site().method());
-    String library = isOwn ? lead.libraryCall().map(name -> name + ", called from ").orElse("") : "";
+    String library =
+        isOwn ? lead.libraryCall().map(name -> name + ", called from ").orElse("") : "";
     String subject =
-        link.bottleneck().map(it -> bottleneck(it) + ", most often").orElse(were(lead.count(), "thread"));
+        link.bottleneck()
+            .map(it -> bottleneck(it) + ", most often")
+            .orElse(were(lead.count(), "thread"));
     List<String> clauses = new ArrayList<>();
     clauses.add(
         "%s %s in %s%s".formatted(subject, lead.description(), library, link.site().label()));
     clauses.addAll(isOwn ? lead.callers() : List.of());
     link.threads().largeActivities().stream()
         .skip(1)
-        .forEach(other -> clauses.add(were(other.count(), "thread") + " " + other.descriptionWithCall()));
+        .forEach(
+            other ->
+                clauses.add(were(other.count(), "thread") + " " + other.descriptionWithCall()));
     return clauses;
   }
 
@@ -232,11 +242,14 @@ final class Sentences {
         holders.named().isMostOf(holders.all())
             ? label
             : "several methods, most often " + label + ",";
-    return concat(List.of("%s %s while %s".formatted(subject, action, activities)), usual.callers());
+    return concat(
+        List.of("%s %s while %s".formatted(subject, action, activities)), usual.callers());
   }
 
   private static String activities(Threads threads) {
-    return threads.largeActivities().stream().map(Threads::descriptionWithCall).collect(joining(" or "));
+    return threads.largeActivities().stream()
+        .map(Threads::descriptionWithCall)
+        .collect(joining(" or "));
   }
 
   /** The frame in which threads wait for a lock tells what the lock guards, such as a cache. */

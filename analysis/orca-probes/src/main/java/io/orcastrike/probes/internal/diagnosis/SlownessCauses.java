@@ -44,7 +44,8 @@ final class SlownessCauses {
     accounting = new Accounting(seconds, queues, dumps);
     pause = pause();
     List<CandidateFinding> found = new ArrayList<>(accounting.places());
-    boolean isExplained = pause.isPresent() || found.stream().anyMatch(CandidateFinding::isDominant);
+    boolean isExplained =
+        pause.isPresent() || found.stream().anyMatch(CandidateFinding::isDominant);
     // Calls also look slow if the service lacks the capacity to read their responses.
     capacity = isExplained ? Optional.empty() : fullCapacity();
     if (!isExplained) {
@@ -63,7 +64,8 @@ final class SlownessCauses {
   }
 
   private static List<CandidateFinding> largest(List<CandidateFinding> found) {
-    List<CandidateFinding> ranked = found.stream().sorted(comparingDouble(each -> -each.share())).toList();
+    List<CandidateFinding> ranked =
+        found.stream().sorted(comparingDouble(each -> -each.share())).toList();
     return ranked.stream()
         .filter(each -> matters(each, ranked.getFirst()))
         .limit(MAX_PLACES)
@@ -142,7 +144,8 @@ final class SlownessCauses {
   }
 
   /**
-   * Returns the fullest capacity, if it was used up in the slow seconds only. It is a bottleneck too.
+   * Returns the fullest capacity, if it was used up in the slow seconds only. It is a bottleneck
+   * too.
    */
   private Optional<CandidateFinding> fullCapacity() {
     return ofKind(Kind.SHARE)

@@ -130,7 +130,10 @@ final class DumpParser {
     }
     if (verb.equals("waiting to lock") || verb.startsWith("waiting to re-lock")) {
       String type = monitor.group(4) == null ? monitor.group(3) : monitor.group(4);
-      thread.monitorType = type.startsWith("[") ? "array" : ClassifiedFrame.clipped(ClassifiedFrame.simpleName(type));
+      thread.monitorType =
+          type.startsWith("[")
+              ? "array"
+              : ClassifiedFrame.clipped(ClassifiedFrame.simpleName(type));
     }
   }
 }

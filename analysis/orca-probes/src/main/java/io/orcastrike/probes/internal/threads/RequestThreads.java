@@ -103,7 +103,8 @@ final class RequestThreads {
         .filter(
             thread ->
                 showsConnection(thread)
-                    || asking.stream().anyMatch(at -> thread.frames.stream().anyMatch(at::isBefore)))
+                    || asking.stream()
+                        .anyMatch(at -> thread.frames.stream().anyMatch(at::isBefore)))
         .toList();
   }
 
@@ -152,11 +153,13 @@ final class RequestThreads {
    * line may be in a helper, so its callers count. Beyond the first caller, only a later line does,
    * because unrelated requests may share the line.
    */
-  private static List<DumpedThread> pastTheWait(List<ClassifiedFrame> asking, Set<DumpedThread> others) {
+  private static List<DumpedThread> pastTheWait(
+      List<ClassifiedFrame> asking, Set<DumpedThread> others) {
     List<DumpedThread> found = List.of();
     for (int depth = 0; depth < asking.size() && found.isEmpty(); depth++) {
       ClassifiedFrame line = asking.get(depth);
-      Predicate<ClassifiedFrame> isPast = depth < 2 ? frame -> frame.isAtOrAfter(line) : line::isBefore;
+      Predicate<ClassifiedFrame> isPast =
+          depth < 2 ? frame -> frame.isAtOrAfter(line) : line::isBefore;
       found = others.stream().filter(thread -> thread.frames.stream().anyMatch(isPast)).toList();
     }
     return found;
@@ -318,7 +321,8 @@ final class RequestThreads {
     return switch (activity.kind()) {
       case LOCK -> owners.get(thread.awaited);
       case POOL, PERMIT ->
-          inTurn(users.computeIfAbsent(activity.resource(), any -> candidates(activity)).likeliest());
+          inTurn(
+              users.computeIfAbsent(activity.resource(), any -> candidates(activity)).likeliest());
       case LOGGING -> thread.awaited.isEmpty() ? null : inTurn(logging);
       case CARRIER -> inTurn(mounted);
       default -> null;

@@ -130,7 +130,8 @@ record Stack(List<ClassifiedFrame> frames) {
             .takeWhile(frame -> !frame.is(Role.CHAIN))
             .filter(frame -> !frame.is(Role.JDK))
             .toList();
-    List<ClassifiedFrame> server = handling.stream().takeWhile(frame -> frame.is(Role.SERVER)).toList();
+    List<ClassifiedFrame> server =
+        handling.stream().takeWhile(frame -> frame.is(Role.SERVER)).toList();
     return has(Role.CHAIN)
             && server.size() < handling.size()
             && new Stack(server).has(Role.DISPATCHER)
@@ -142,7 +143,8 @@ record Stack(List<ClassifiedFrame> frames) {
   private Site library() {
     List<ClassifiedFrame> others =
         frames.stream().filter(frame -> !frame.is(Role.JDK) && !frame.isApplication()).toList();
-    List<ClassifiedFrame> called = others.stream().takeWhile(frame -> !frame.is(Role.DISPATCHER)).toList();
+    List<ClassifiedFrame> called =
+        others.stream().takeWhile(frame -> !frame.is(Role.DISPATCHER)).toList();
     String name =
         called.reversed().stream()
             .filter(frame -> !frame.is(Role.SERVER))

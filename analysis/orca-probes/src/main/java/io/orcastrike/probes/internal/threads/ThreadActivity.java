@@ -81,7 +81,8 @@ record ThreadActivity(Activity kind, String description, String resource, Option
       return pool(stack, pool.get(), hikariPool);
     }
     if (jdk.has(Role.SEMAPHORE)) {
-      return ofPeer(stack).orElse(new ThreadActivity(Activity.PERMIT, "waiting for a Semaphore", ""));
+      return ofPeer(stack)
+          .orElse(new ThreadActivity(Activity.PERMIT, "waiting for a Semaphore", ""));
     }
     return ofPeer(stack)
         .orElse(new ThreadActivity(jdk.has(Role.FULL_QUEUE) ? Activity.QUEUE : Activity.THREAD));
@@ -116,6 +117,7 @@ record ThreadActivity(Activity kind, String description, String resource, Option
         .findFirst()
         .map(
             peer ->
-                new ThreadActivity(peer.activity(), peer.description(), peer.resource(), Optional.of(peer)));
+                new ThreadActivity(
+                    peer.activity(), peer.description(), peer.resource(), Optional.of(peer)));
   }
 }

@@ -216,7 +216,8 @@ class DatabaseFindingsTest {
 
     assertThat(join(sessions, loop, pool))
         .extracting(Finding::kind, Finding::culprit, Finding::remedy)
-        .containsExactly(tuple(Kind.CONNECTION_POOL, Diagnosis.finding(pool).culprit(), Optional.empty()));
+        .containsExactly(
+            tuple(Kind.CONNECTION_POOL, Diagnosis.finding(pool).culprit(), Optional.empty()));
     assertThat(join(Map.of(WAITER, 9), loop, pool).getFirst().kind()).isEqualTo(Kind.DATABASE_LOCK);
   }
 
@@ -242,7 +243,8 @@ class DatabaseFindingsTest {
   void doesNotAssumeThatAnAggregateLacksAnIndex() {
     Link sum =
         new Link.Statement("select sum(a) from t", Link.Flaw.READS_TOO_MUCH, 1, 1, 90, 1, 4_000);
-    CandidateFinding candidate = barePool().leadingTo(sum, new CandidateFinding.Blame(Kind.STATEMENT, ""));
+    CandidateFinding candidate =
+        barePool().leadingTo(sum, new CandidateFinding.Blame(Kind.STATEMENT, ""));
 
     assertThat(Diagnosis.finding(candidate).remedy().orElseThrow()).contains("cache the result");
   }
@@ -342,7 +344,8 @@ class DatabaseFindingsTest {
   }
 
   /** The same, with what the scan used in each second. */
-  private static List<Finding> join(Map<Session, Integer> sessions, Usage scan, CandidateFinding... others) {
+  private static List<Finding> join(
+      Map<Session, Integer> sessions, Usage scan, CandidateFinding... others) {
     DatabaseHistory database = new DatabaseHistory("db", text -> text);
     IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
     IntStream.range(0, 10).forEach(s -> database.add(s, s + 1, Map.of(SCAN.statement(), scan)));
@@ -359,7 +362,8 @@ class DatabaseFindingsTest {
 
   private static CandidateFinding candidate(Kind kind, String resource) {
     return candidate(
-        new CandidateFinding.Blame(kind, resource, Optional.of(new Site("Pets.find", "Pets.find")), ""));
+        new CandidateFinding.Blame(
+            kind, resource, Optional.of(new Site("Pets.find", "Pets.find")), ""));
   }
 
   private static CandidateFinding candidate(CandidateFinding.Blame blame) {

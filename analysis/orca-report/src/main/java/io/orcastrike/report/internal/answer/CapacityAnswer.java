@@ -1,7 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import io.orcastrike.result.internal.wording.Symptoms;
-import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Outcome;
@@ -16,8 +14,9 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.result.internal.wording.CauseWording;
+import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.result.internal.wording.Texts;
 import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
@@ -68,7 +67,9 @@ public final class CapacityAnswer {
   private StyledAnswer answer() {
     List<Line> cause =
         runs.lowestFailure()
-            .map(run -> new CauseWording(Symptoms.ofTrial(run.report())).linesAt(run.trial().offered()))
+            .map(
+                run ->
+                    new CauseWording(Symptoms.ofTrial(run.report())).linesAt(run.trial().offered()))
             .orElse(List.of());
     return new StyledAnswer(
         style(),

@@ -1,6 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
@@ -10,12 +9,12 @@ import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.result.internal.wording.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Chooses the {@link StyledAnswer} of a comparison. Whatever names no run is about the later one.
@@ -73,7 +72,9 @@ public final class ComparisonAnswer {
         figures.showsRequestRate()
             ? ""
             : RequestFigures.rate(after.measured()).map("now "::concat).orElse("");
-    return List.of(figures.brief(isDecidedByAllowance()).noting(rate), LimitFigures.of(after, new Breaches(after)));
+    return List.of(
+        figures.brief(isDecidedByAllowance()).noting(rate),
+        LimitFigures.of(after, new Breaches(after)));
   }
 
   private List<String> reasons(StyledAnswer run, ComparisonHeadline headline) {
@@ -97,7 +98,9 @@ public final class ComparisonAnswer {
 
   /** Returns the figure that decided the outcome or, if none changed, came closest to it. */
   public Optional<ComparedFigure> deciding() {
-    return outcome == Outcome.NOT_COMPARABLE ? Optional.empty() : figures.deciding().stream().findFirst();
+    return outcome == Outcome.NOT_COMPARABLE
+        ? Optional.empty()
+        : figures.deciding().stream().findFirst();
   }
 
   /** Tells whether it takes the allowance to explain the outcome, because no limit does. */

@@ -12,10 +12,10 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.ThresholdResults;
-import io.orcastrike.result.internal.wording.Period;
 import io.orcastrike.result.internal.wording.Breaches;
+import io.orcastrike.result.internal.wording.Period;
 import io.orcastrike.result.internal.wording.ThresholdLabels;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import io.orcastrike.result.internal.wording.Trust;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +37,8 @@ public record LimitFigures(RunReport report) {
     Stream<ThresholdResult> shown =
         report.thresholds().stream()
             .filter(each -> each.origin() == Origin.PLAN || distinct.contains(each.expression()))
-            .filter(each -> report.measured().count() > 0 || ThresholdResults.isBreach(report, each));
+            .filter(
+                each -> report.measured().count() > 0 || ThresholdResults.isBreach(report, each));
     return limits
         .figures(shown, MAX_ROWS, limits::wasJudged)
         .noting(breaches.worst().map(Breach::note).orElse(""));

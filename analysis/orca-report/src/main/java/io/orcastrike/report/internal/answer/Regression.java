@@ -1,6 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.Comparison;
@@ -15,6 +14,7 @@ import io.orcastrike.result.internal.wording.CauseWording;
 import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.result.internal.wording.Remedies;
+import io.orcastrike.result.internal.wording.Symptoms;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -11,8 +11,8 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.ThresholdResults;
 import io.orcastrike.result.internal.wording.ThresholdLabels;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -180,7 +180,8 @@ final class RequestFigures {
     return tightest
         .filter(
             each ->
-                each.coversAllRequests() && ThresholdResults.worst(each.threshold()).windowEnd().isPresent())
+                each.coversAllRequests()
+                    && ThresholdResults.worst(each.threshold()).windowEnd().isPresent())
         .map(each -> each.threshold().requests())
         .orElse(List.of());
   }

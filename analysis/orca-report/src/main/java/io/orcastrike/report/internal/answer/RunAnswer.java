@@ -1,6 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.SelectionWords;
@@ -15,11 +14,10 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.AnswerWording;
-import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.result.internal.wording.Period;
-import io.orcastrike.result.internal.wording.Texts;
 import io.orcastrike.result.internal.wording.ReportedFault;
-import io.orcastrike.result.internal.wording.Trust;
+import io.orcastrike.result.internal.wording.Symptoms;
+import io.orcastrike.result.internal.wording.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +76,8 @@ public final class RunAnswer {
   }
 
   private List<Figures<?>> figures() {
-    RequestFigures steps = new RequestFigures(report, symptoms.breaches().all(), symptoms.trust().hasTimes());
+    RequestFigures steps =
+        new RequestFigures(report, symptoms.breaches().all(), symptoms.trust().hasTimes());
     List<Figures<?>> figures = new ArrayList<>();
     figures.add(steps.requests());
     steps.waits().ifPresent(figures::add);

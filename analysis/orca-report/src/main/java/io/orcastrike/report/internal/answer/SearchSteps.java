@@ -1,7 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import io.orcastrike.result.internal.wording.Symptoms;
-import io.orcastrike.result.internal.wording.NextStepChooser;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Outcome;
@@ -14,9 +12,10 @@ import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.wording.CauseWording;
 import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.NextStepChooser;
 import io.orcastrike.result.internal.wording.NextSteps;
+import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.result.internal.wording.Trust;
 import java.time.Duration;
 import java.util.List;

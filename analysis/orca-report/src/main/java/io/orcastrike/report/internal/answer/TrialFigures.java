@@ -12,8 +12,8 @@ import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.ThresholdResults;
 import io.orcastrike.result.internal.wording.ThresholdLabels;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +39,9 @@ public final class TrialFigures {
   /** Trials with the same load and outcome. The one with the worst figure stands for all. */
   private record Row(Trial trial, int count, Optional<ThresholdResult> limit) {
     String words(Function<ThresholdLabels, String> part) {
-      return limit.map(it -> part.apply(new ThresholdLabels(ThresholdResults.worst(it)))).orElse("");
+      return limit
+          .map(it -> part.apply(new ThresholdLabels(ThresholdResults.worst(it))))
+          .orElse("");
     }
   }
 
@@ -66,7 +68,9 @@ public final class TrialFigures {
           case INVALID -> "could not be judged";
         };
     String why =
-        tightest(trial).map(it -> new ThresholdLabels(ThresholdResults.worst(it)).breach()).orElse(otherReasons(trial));
+        tightest(trial)
+            .map(it -> new ThresholdLabels(ThresholdResults.worst(it)).breach())
+            .orElse(otherReasons(trial));
     return "Trial %s %s at %s%s"
         .formatted(
             number,

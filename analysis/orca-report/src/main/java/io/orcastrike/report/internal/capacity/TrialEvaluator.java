@@ -22,10 +22,10 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.WorkloadResult;
-import io.orcastrike.result.internal.wording.ThresholdResults;
 import io.orcastrike.result.internal.wording.ReportedFault;
 import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import io.orcastrike.result.internal.wording.ReportedFaults;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -225,7 +225,9 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
     return report.thresholds().stream()
         .filter(
-            each -> each.origin() == ThresholdResult.Origin.PLAN || ThresholdResults.isBreach(report, each))
+            each ->
+                each.origin() == ThresholdResult.Origin.PLAN
+                    || ThresholdResults.isBreach(report, each))
         .toList();
   }
 

@@ -1,6 +1,5 @@
 package io.orcastrike.report.internal.answer;
 
-import io.orcastrike.result.internal.wording.Breaches;
 import static io.orcastrike.report.internal.table.Nodes.request;
 import static io.orcastrike.report.internal.table.Nodes.run;
 import static io.orcastrike.report.internal.table.Nodes.scenario;
@@ -43,6 +42,7 @@ import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.result.internal.wording.Trust;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
@@ -242,7 +242,8 @@ class RunAnswerTest {
   @DisabledOnOs(OS.WINDOWS)
   void offersAnotherScaleWithoutTheBaseline(
       Launch.Tool tool, String run, String baseline, String offered) {
-    assertThat(next(by(new Launch(tool, run + baseline, run, "", "", ""), passed()))).endsWith(offered);
+    assertThat(next(by(new Launch(tool, run + baseline, run, "", "", ""), passed())))
+        .endsWith(offered);
   }
 
   @Test
@@ -345,7 +346,8 @@ class RunAnswerTest {
   @Test
   void saysWhereTheThreadsWereIfThereIsNoFinding() {
     Optional<String> none = Optional.empty();
-    Profile.CodePlace place = new Profile.CodePlace("Mail.send", none, "sleeping", none, none, 6.7, 0);
+    Profile.CodePlace place =
+        new Profile.CodePlace("Mail.send", none, "sleeping", none, none, 6.7, 0);
     Profile profile = new ProfileData("shop", 2, 1, 0, Duration.ZERO, List.of(place), List.of());
 
     Fault unknown = new Fault.CauseUnknown("70% were not seen");

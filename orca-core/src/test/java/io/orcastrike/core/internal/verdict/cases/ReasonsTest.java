@@ -19,8 +19,8 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.result.internal.wording.ThresholdLabels;
 import io.orcastrike.result.internal.wording.ReportedFault.Part;
+import io.orcastrike.result.internal.wording.ThresholdLabels;
 import java.util.List;
 
 /** The names and figures beside a verdict are true. */
