@@ -1,6 +1,5 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.chart.ChartColor;
@@ -14,6 +13,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.result.internal.wording.Period;
 import java.time.Duration;
 import java.util.Comparator;
