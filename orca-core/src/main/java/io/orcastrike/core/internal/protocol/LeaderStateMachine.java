@@ -262,7 +262,7 @@ public final class LeaderStateMachine {
       effects.add(merge.get());
     }
     Message.FinalReport last = batch.last();
-    if (state == State.RUNNING && last != null) {
+    if (state == State.RUNNING && last != null && formation.isMember(drone)) {
       running.checkReport(drone, last, now);
     }
   }

@@ -271,6 +271,21 @@ class LeaderLossTest extends LeaderFixture {
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
   }
 
+  @Test
+  void ignoresTheFailureOfADroneOutsideTheTeam() {
+    leader = leader(2, 2);
+    long t0 = started("a", "b");
+    join("c");
+    evict("c");
+    hear("a", new Message.Confirm(t0));
+    hear("b", new Message.Confirm(t0));
+
+    hear("c", failedBatch(1, "out of memory"));
+
+    assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
+    assertThat(leader.failure()).isEmpty();
+  }
+
   private void evict(String process) {
     Header from =
         new Header(Header.VERSION, Times.RUN, Times.LEADER, process, ++number, times.now().wall());
