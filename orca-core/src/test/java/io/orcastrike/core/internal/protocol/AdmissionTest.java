@@ -35,9 +35,9 @@ class AdmissionTest extends LeaderFixture {
     idle("a", "b", "c");
     assertThat(List.of("a", "b", "c")).allMatch(this::getsPlace);
     assertThat(sent(join("a"), Message.Start.class)).isEmpty();
-    pass(4);
+    advance(4);
     assertThat(sent(join("b"), Message.Start.class)).isEmpty();
-    pass(1);
+    advance(1);
 
     assertThat(sent(join("a"), Message.Start.class)).hasSize(2);
   }
@@ -49,7 +49,7 @@ class AdmissionTest extends LeaderFixture {
       assertThat(getsPlace(drone)).isTrue();
       assertThat(
               sent(
-                  hear(drone, new Message.Refuse(drone, "policy", RefusalKind.OTHER)),
+                  receive(drone, new Message.Refuse(drone, "policy", RefusalKind.OTHER)),
                   Message.Invitation.class))
           .hasSize(1);
     }
@@ -63,7 +63,7 @@ class AdmissionTest extends LeaderFixture {
     for (String drone : List.of("a", "b")) {
       assertThat(getsPlace(drone)).isTrue();
       for (int repeat = 0; repeat < 3; repeat++) {
-        hear(drone, new Message.Refuse(drone, "no tenant", RefusalKind.PREPARE_FAILED));
+        receive(drone, new Message.Refuse(drone, "no tenant", RefusalKind.PREPARE_FAILED));
       }
     }
 
@@ -80,7 +80,8 @@ class AdmissionTest extends LeaderFixture {
     idle("spare");
     List.of("d10", "d11")
         .forEach(
-            drone -> hear(drone, new Message.Refuse(drone, "no disk", RefusalKind.PREPARE_FAILED)));
+            drone ->
+                receive(drone, new Message.Refuse(drone, "no disk", RefusalKind.PREPARE_FAILED)));
     for (int i = 0; i < 10; i++) {
       assertThat(getsPlace("spare")).isFalse();
       join("d" + i);
@@ -88,7 +89,7 @@ class AdmissionTest extends LeaderFixture {
     assertThat(getsPlace("spare")).isTrue();
     assertThat(leader.failure()).isEmpty();
 
-    hear("spare", new Message.Refuse("spare", "no disk", RefusalKind.PREPARE_FAILED));
+    receive("spare", new Message.Refuse("spare", "no disk", RefusalKind.PREPARE_FAILED));
 
     assertThat(leader.failure().orElseThrow()).endsWith("d10, d11, spare refused: no disk");
   }
@@ -111,7 +112,7 @@ class AdmissionTest extends LeaderFixture {
     for (int outage = 0; outage < 3; outage++) {
       idle("a");
       assertThat(getsPlace("a")).isTrue();
-      pass(16);
+      advance(16);
     }
 
     assertThat(leader.failure()).isEmpty();
@@ -134,10 +135,10 @@ class AdmissionTest extends LeaderFixture {
   @Test
   void givesNoPlaceForARequestThatArrivesAfterTheDroneHasLeft() {
     number = 10;
-    hear("a", status("a", State.FINISHING, ""));
+    receive("a", status("a", State.FINISHING, ""));
     number = 0;
 
-    hear("a", status("a", State.PREPARING, Times.RUN));
+    receive("a", status("a", State.PREPARING, Times.RUN));
 
     assertThat(getsPlace("a")).isFalse();
   }
@@ -147,8 +148,8 @@ class AdmissionTest extends LeaderFixture {
     leader = reserving(2, 2);
     passWhileIdle(2, "a");
 
-    assertThat(hear("new a", status("a", State.IDLE, ""))).isEmpty();
-    pass(1);
+    assertThat(receive("new a", status("a", State.IDLE, ""))).isEmpty();
+    advance(1);
     assertThat(leader.waitingReason())
         .contains("0 of 2 drones joined; the swarm has only 1 drone for this run (a)");
   }
@@ -157,13 +158,13 @@ class AdmissionTest extends LeaderFixture {
   void leavesDroneThatRefusedAndRestartedToOtherRunsForAWhile() {
     idle("a");
     getsPlace("a");
-    hear("a", new Message.Refuse("a", "too fast", RefusalKind.OTHER));
-    pass(30);
-    assertThat(hear("new a", idleFor(5, "a"))).isEmpty();
+    receive("a", new Message.Refuse("a", "too fast", RefusalKind.OTHER));
+    advance(30);
+    assertThat(receive("new a", idleFor(5, "a"))).isEmpty();
 
-    pass(1);
+    advance(1);
 
-    assertThat(hear("new a", idleFor(5, "a"))).hasSize(1);
+    assertThat(receive("new a", idleFor(5, "a"))).hasSize(1);
   }
 
   @Test
@@ -171,9 +172,9 @@ class AdmissionTest extends LeaderFixture {
     refuseForLimits("a");
 
     for (int second = 0; second < 50; second++) {
-      hear("b", status("b", State.RUNNING, "another"));
-      assertThat(hear("new a", idleFor(second, "a"))).isEmpty();
-      pass(1);
+      receive("b", status("b", State.RUNNING, "another"));
+      assertThat(receive("new a", idleFor(second, "a"))).isEmpty();
+      advance(1);
     }
     assertThat(leader.failure()).as("b may still take the run").isEmpty();
   }
@@ -184,8 +185,8 @@ class AdmissionTest extends LeaderFixture {
 
     for (int second = 0; second <= 30; second++) {
       assertThat(leader.failure()).isEmpty();
-      hear("new a", status("a", State.IDLE, ""));
-      pass(1);
+      receive("new a", status("a", State.IDLE, ""));
+      advance(1);
     }
     assertThat(leader.failure()).contains("0 of 1 drones joined; a refused: too fast");
   }
@@ -200,8 +201,8 @@ class AdmissionTest extends LeaderFixture {
 
     for (int second = 0; second <= 30; second++) {
       assertThat(leader.failure()).isEmpty();
-      hear("new b", status("b", State.IDLE, ""));
-      pass(1);
+      receive("new b", status("b", State.IDLE, ""));
+      advance(1);
     }
     assertThat(leader.failure().orElseThrow()).endsWith("; a, b refused: too fast");
   }
@@ -210,20 +211,21 @@ class AdmissionTest extends LeaderFixture {
   void doesNotAskARestartedDroneThatOvertookItsOwnRefusal() {
     idle("a");
     getsPlace("a");
-    hear("new a", status("a", State.IDLE, ""));
+    receive("new a", status("a", State.IDLE, ""));
 
-    List<Effect> effects = hear("a", new Message.Refuse("a", "too fast", RefusalKind.OVER_LIMITS));
+    List<Effect> effects =
+        receive("a", new Message.Refuse("a", "too fast", RefusalKind.OVER_LIMITS));
 
     assertThat(sent(effects, Message.Invitation.class)).isEmpty();
-    assertThat(hear("new a", idleFor(5, "a"))).isEmpty();
+    assertThat(receive("new a", idleFor(5, "a"))).isEmpty();
   }
 
   @Test
   void doesNotCountAnOutageAsRefusals() {
     refuseForLimits("a");
-    pass(50);
-    hear("new a", status("a", State.IDLE, ""));
-    pass(1);
+    advance(50);
+    receive("new a", status("a", State.IDLE, ""));
+    advance(1);
 
     assertThat(leader.failure()).isEmpty();
   }
@@ -231,23 +233,23 @@ class AdmissionTest extends LeaderFixture {
   private void refuseForLimits(String drone) {
     idle(drone);
     getsPlace(drone);
-    hear(drone, new Message.Refuse(drone, "too fast", RefusalKind.OVER_LIMITS));
+    receive(drone, new Message.Refuse(drone, "too fast", RefusalKind.OVER_LIMITS));
   }
 
   @Test
   void asksADroneThatHasRefusedOnlyIfNoOtherRunWantsIt() {
     refuseAndLetExpire("a");
 
-    assertThat(hear("new a", status("a", State.PREPARING, "younger"))).isEmpty();
-    assertThat(hear("new a", idleFor(4, "a"))).as("just restarted").isEmpty();
-    assertThat(hear("new a", idleFor(5, "a"))).hasSize(1);
+    assertThat(receive("new a", status("a", State.PREPARING, "younger"))).isEmpty();
+    assertThat(receive("new a", idleFor(4, "a"))).as("just restarted").isEmpty();
+    assertThat(receive("new a", idleFor(5, "a"))).hasSize(1);
   }
 
   private void refuseAndLetExpire(String drone) {
     idle(drone);
     getsPlace(drone);
-    hear(drone, new Message.Refuse(drone, "test not found", RefusalKind.OTHER));
-    pass(31);
+    receive(drone, new Message.Refuse(drone, "test not found", RefusalKind.OTHER));
+    advance(31);
   }
 
   private static Message.Status idleFor(int seconds, String name) {
@@ -258,12 +260,12 @@ class AdmissionTest extends LeaderFixture {
 
   @Test
   void doesNotCountThePreparationAsWaitingForDrones() {
-    pass(50);
+    advance(50);
     idle("a");
     getsPlace("a");
     for (int second = 0; second < 110; second++) {
-      hear("a", status("a", State.PREPARING, Times.RUN));
-      pass(1);
+      receive("a", status("a", State.PREPARING, Times.RUN));
+      advance(1);
     }
 
     assertThat(sent(join("a"), Message.Start.class)).hasSize(1);
@@ -275,8 +277,8 @@ class AdmissionTest extends LeaderFixture {
     idle("a", "b");
     assertThat(List.of("a", "b")).allMatch(this::getsPlace);
     for (int second = 0; second < 70; second++) {
-      List.of("a", "b").forEach(drone -> hear(drone, status(drone, State.PREPARING, Times.RUN)));
-      pass(1);
+      List.of("a", "b").forEach(drone -> receive(drone, status(drone, State.PREPARING, Times.RUN)));
+      advance(1);
     }
 
     assertThat(sent(join("a"), Message.Start.class)).isEmpty();
@@ -288,8 +290,8 @@ class AdmissionTest extends LeaderFixture {
     idle("a");
     getsPlace("a");
     for (int second = 0; second < 300; second++) {
-      hear("a", status("a", State.PREPARING, Times.RUN));
-      pass(1);
+      receive("a", status("a", State.PREPARING, Times.RUN));
+      advance(1);
     }
 
     assertThat(leader.failure().orElseThrow()).endsWith("still loading or preparing the test: a");
@@ -300,7 +302,7 @@ class AdmissionTest extends LeaderFixture {
     running("a");
 
     List<Effect> effects =
-        hear(
+        receive(
             "a",
             new Message.Refuse("a", "the test called System.exit", RefusalKind.PREPARE_FAILED));
 
@@ -315,7 +317,7 @@ class AdmissionTest extends LeaderFixture {
   private void passWhileIdle(int seconds, String drone) {
     for (int second = 0; second < seconds; second++) {
       idle(drone);
-      pass(1);
+      advance(1);
     }
   }
 }

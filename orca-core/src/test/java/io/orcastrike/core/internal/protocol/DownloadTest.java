@@ -47,9 +47,11 @@ class DownloadTest extends LeaderFixture {
   }
 
   private void begin(Map<String, byte[]> attachments, int places) {
-    LeaderSettings role =
-        LeaderSettingsBuilder.builder(role(LEADER, 1, places, 0)).attachments(attachments).build();
-    leader = setUp(role);
+    LeaderSettings settings =
+        LeaderSettingsBuilder.builder(settings(LEADER, 1, places, 0))
+            .attachments(attachments)
+            .build();
+    leader = setUp(settings);
     drone =
         new DroneStateMachine("d", "north", "", Times.SWARM, CHANNELS, new Codec(), times.now());
     onTheWay.clear();
@@ -155,12 +157,12 @@ class DownloadTest extends LeaderFixture {
     for (int second = 0; second < 3; second++) {
       List<Effect> effects = new ArrayList<>();
       for (int i = 0; i < 40; i++) {
-        effects.addAll(hear("a", fetch("rows", i * PIECE_BYTES, i)));
+        effects.addAll(receive("a", fetch("rows", i * PIECE_BYTES, i)));
       }
       assertThat(only(effects, Effect.Send.class))
           .extracting(Effect.Send::channel)
           .containsExactly(CHANNELS.drone("a"));
-      pass(1);
+      advance(1);
     }
   }
 
@@ -170,8 +172,8 @@ class DownloadTest extends LeaderFixture {
     List<Effect> effects = new ArrayList<>();
     for (String process : IntStream.range(0, 300).mapToObj(Integer::toString).toList()) {
       admit(process);
-      effects.addAll(hear(process, fetch("rows", 0, 0)));
-      hear(process, status(process, DroneInfo.State.IDLE, ""));
+      effects.addAll(receive(process, fetch("rows", 0, 0)));
+      receive(process, status(process, DroneInfo.State.IDLE, ""));
     }
 
     assertThat(sent(effects, Message.Piece.class)).hasSize(Attachments.WINDOW);
@@ -182,13 +184,13 @@ class DownloadTest extends LeaderFixture {
     begin(ATTACHMENTS, 20);
     for (int drone = 0; drone < 20; drone++) {
       admit("d" + drone);
-      assertThat(hear("d" + drone, fetch("rows", 0, 0)))
+      assertThat(receive("d" + drone, fetch("rows", 0, 0)))
           .hasSize(drone < Attachments.WINDOW ? 1 : 0);
     }
     long receipt = times.now().wall();
 
-    List<Effect> effects = new ArrayList<>(hear("d0", fetch("test", 0, receipt)));
-    effects.addAll(hear("d1", fetch("", 0, receipt)));
+    List<Effect> effects = new ArrayList<>(receive("d0", fetch("test", 0, receipt)));
+    effects.addAll(receive("d1", fetch("", 0, receipt)));
 
     assertThat(only(effects, Effect.Send.class))
         .extracting(Effect.Send::channel)
@@ -199,18 +201,18 @@ class DownloadTest extends LeaderFixture {
   void sendsNoCopyForARequestThatCrossedThePiece() {
     admit("a");
     Message.Fetch repeated = fetch("rows", 0, 0);
-    assertThat(hear("a", repeated)).hasSize(1);
-    pass(2);
+    assertThat(receive("a", repeated)).hasSize(1);
+    advance(2);
 
-    assertThat(hear("a", repeated)).isEmpty();
+    assertThat(receive("a", repeated)).isEmpty();
   }
 
   @Test
   void doesNotCountSlowRollCallsAsWaitingForDrones() {
     admit("a");
     for (int i = 0; i < 40; i++) {
-      hear("a", status("a", DroneInfo.State.PREPARING, RUN));
-      times.pass(5_000);
+      receive("a", status("a", DroneInfo.State.PREPARING, RUN));
+      times.advance(5_000);
       tick();
     }
 
@@ -222,11 +224,11 @@ class DownloadTest extends LeaderFixture {
     admit("a");
     idle("b");
 
-    assertThat(hear("b", fetch("rows", 0, 0))).isEmpty();
-    assertThat(hear("a", fetch("other", 0, 0))).isEmpty();
-    assertThat(hear("a", fetch("rows", -1, 0))).isEmpty();
-    assertThat(hear("a", fetch("rows", Integer.MAX_VALUE, 0))).isEmpty();
-    assertThat(hear("a", fetch("rows", 0, 0))).hasSize(1);
+    assertThat(receive("b", fetch("rows", 0, 0))).isEmpty();
+    assertThat(receive("a", fetch("other", 0, 0))).isEmpty();
+    assertThat(receive("a", fetch("rows", -1, 0))).isEmpty();
+    assertThat(receive("a", fetch("rows", Integer.MAX_VALUE, 0))).isEmpty();
+    assertThat(receive("a", fetch("rows", 0, 0))).hasSize(1);
   }
 
   private Message.Fetch fetch(String digest, int offset, long receipt) {
@@ -235,7 +237,7 @@ class DownloadTest extends LeaderFixture {
 
   private void admit(String process) {
     idle(process);
-    hear(process, new Message.Preparing());
+    receive(process, new Message.Preparing());
   }
 
   private void runUntil(BooleanSupplier condition, int maxSeconds) {
@@ -245,7 +247,7 @@ class DownloadTest extends LeaderFixture {
           .as("the time; the leader's failure is %s", leader.failure())
           .isLessThan(end);
       millis += STEP_MILLIS;
-      times.pass(STEP_MILLIS);
+      times.advance(STEP_MILLIS);
       drone.cleanedUp();
       perform(leader.tick(times.now()));
       perform(drone.tick(times.now()));

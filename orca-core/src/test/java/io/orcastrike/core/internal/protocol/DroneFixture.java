@@ -93,7 +93,7 @@ public abstract class DroneFixture {
   public List<Effect> advance(int seconds) {
     List<Effect> effects = new ArrayList<>();
     for (int i = 0; i < seconds; i++) {
-      times.pass(1_000);
+      times.advance(1_000);
       effects.addAll(answered(1));
       effects.addAll(tick());
     }
@@ -104,7 +104,7 @@ public abstract class DroneFixture {
   List<Effect> advanceAlone(int seconds) {
     List<Effect> effects = new ArrayList<>();
     for (int i = 0; i < seconds; i++) {
-      times.pass(1_000);
+      times.advance(1_000);
       effects.addAll(tick());
     }
     return effects;

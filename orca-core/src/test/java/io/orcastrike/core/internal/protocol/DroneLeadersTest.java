@@ -19,7 +19,7 @@ class DroneLeadersTest extends DroneFixture {
   void ignoresAnotherLeader() {
     long t0 = running();
     leader = "another-leader";
-    times.pass(20_000);
+    times.advance(20_000);
     assertThat(order(Order.ABORT, t0)).isEmpty();
     assertThat(answered(1)).isEmpty();
   }
@@ -69,7 +69,7 @@ class DroneLeadersTest extends DroneFixture {
   @Test
   void allowsAnHourFromSetUpHoweverLongItWasReserved() {
     reserved(Membership.RESERVED);
-    times.pass(3_590_000);
+    times.advance(3_590_000);
 
     assertThat(only(advance(3_600), Effect.Release.class)).isEmpty();
     assertThat(only(advance(1), Effect.Release.class)).hasSize(1);

@@ -56,7 +56,7 @@ class DroneLeaseTest extends DroneFixture {
   @Test
   void measuresLeaseFromResponseSendTime() {
     running();
-    times.pass(20_000);
+    times.advance(20_000);
     long delayed = times.in(-12_000);
     assertThat(until(answeredWith(delayed, times.in(-12_000))))
         .isEqualTo(times.now().nanos() + 18 * SECOND - 20 * DRIFT_PER_SECOND);
@@ -70,7 +70,7 @@ class DroneLeaseTest extends DroneFixture {
     answeredWith(times.now().wall() + ahead, times.now().wall());
     receive(start(times.in(403_000)));
     receive(new Message.LeaderHeartbeat(Order.RUN, "", times.in(403_000), Map.of()));
-    times.pass(10_000);
+    times.advance(10_000);
     assertThat(until(answeredWith(times.in(-4_000) + ahead, times.in(-4_000))))
         .isEqualTo(times.now().nanos() + 26 * SECOND - 10 * DRIFT_PER_SECOND);
   }
@@ -78,7 +78,7 @@ class DroneLeaseTest extends DroneFixture {
   @Test
   void doesNotShortenLeaseOnStaleResponse() {
     running();
-    times.pass(5_000);
+    times.advance(5_000);
     answered(1);
     assertThat(only(answeredWith(times.in(-3_000), times.in(-3_000)), Effect.Lease.class))
         .isEmpty();
@@ -88,11 +88,11 @@ class DroneLeaseTest extends DroneFixture {
   void doesNotRenewLeaseOnBroadcast() {
     long t0 = running();
     for (int i = 0; i < 29; i++) {
-      times.pass(1_000);
+      times.advance(1_000);
       assertThat(go(t0)).isEmpty();
       assertThat(only(tick(), Effect.Abort.class)).isEmpty();
     }
-    times.pass(1_000);
+    times.advance(1_000);
     go(t0);
     assertThat(aborts(tick())).hasSize(1);
   }
@@ -116,7 +116,7 @@ class DroneLeaseTest extends DroneFixture {
             new Codec(),
             times.now());
     long t0 = armed();
-    times.pass(15_000);
+    times.advance(15_000);
     tick();
     assertThat(only(go(t0), Effect.Begin.class)).hasSize(1);
   }
@@ -124,9 +124,9 @@ class DroneLeaseTest extends DroneFixture {
   @Test
   void doesNotStartWithoutLease() {
     long t0 = armed();
-    times.pass(29_900); // its process stood still
+    times.advance(29_900); // its process stood still
     receive(start(times.in(300)));
-    times.pass(200);
+    times.advance(200);
     assertThat(only(go(times.in(100)), Effect.Begin.class)).isEmpty();
     assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
   }
@@ -206,7 +206,7 @@ class DroneLeaseTest extends DroneFixture {
   @Test
   void reportsElapsedTime() {
     running();
-    times.pass(10_000);
+    times.advance(10_000);
     assertThat(sent(tick(), Message.DroneHeartbeat.class).getFirst().elapsedNanos())
         .isEqualTo(7 * SECOND);
   }

@@ -51,14 +51,14 @@ class DroneStateMachineTest extends DroneFixture {
   @Test
   void resendsConfirmationUntilGo() {
     armed();
-    times.pass(250);
+    times.advance(250);
     assertThat(sent(tick(), Message.Confirm.class)).hasSize(1);
   }
 
   @Test
   void startsOnceWhenGoIsRepeated() {
     long t0 = armed();
-    times.pass(1_000);
+    times.advance(1_000);
     List<Effect> effects = new ArrayList<>(go(t0));
     effects.addAll(go(t0));
     effects.addAll(advance(3));
@@ -97,7 +97,7 @@ class DroneStateMachineTest extends DroneFixture {
   @Test
   void startsUpToTwoSecondsLate() {
     long t0 = armed();
-    times.pass(4_900);
+    times.advance(4_900);
     tick();
     Effect.Begin begin = only(go(t0), Effect.Begin.class).getFirst();
     assertThat(begin.t0()).isEqualTo(times.now().nanos() - 1_900_000_000L);
@@ -106,7 +106,7 @@ class DroneStateMachineTest extends DroneFixture {
   @Test
   void doesNotStartMoreThanTwoSecondsLate() {
     long t0 = armed();
-    times.pass(5_100);
+    times.advance(5_100);
     assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
     assertThat(only(advance(3), Effect.Begin.class)).isEmpty();
     assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
@@ -326,7 +326,7 @@ class DroneStateMachineTest extends DroneFixture {
       assertThat(sent(end, Message.DroneHeartbeat.class).getFirst().phase())
           .isEqualTo(Phase.STOPPED);
       assertThat(only(order(Order.RELEASE, t0), Effect.Release.class)).hasSize(1);
-      times.pass(1_000);
+      times.advance(1_000);
       assertThat(tick()).isEmpty();
     }
   }

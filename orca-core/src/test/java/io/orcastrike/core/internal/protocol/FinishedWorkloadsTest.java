@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** How the leader decides that a workload has finished, so that others can follow. */
 class FinishedWorkloadsTest extends LeaderFixture {
   private void finishes(String drone) {
-    hear(drone, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of("first")));
+    receive(drone, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of("first")));
     tick();
   }
 
@@ -22,9 +22,9 @@ class FinishedWorkloadsTest extends LeaderFixture {
     finishes("a");
     assertThat(leader.finished()).isEmpty();
 
-    times.pass(2_000);
+    times.advance(2_000);
     finishes("b");
-    times.pass(1_000);
+    times.advance(1_000);
     finishes("b");
 
     assertThat(leader.finished()).isEqualTo(Map.of("first", 5_000_000_000L));
@@ -34,7 +34,7 @@ class FinishedWorkloadsTest extends LeaderFixture {
   void waitsUntilALostDroneHasSurelyStopped() {
     losses = LossPolicy.carryOn(0.5);
     running();
-    pass(17, "a");
+    advance(17, "a");
 
     finishes("a");
 

@@ -74,7 +74,7 @@ final class HostileRun {
   private final HostileDrone hostile;
   private final List<Honest> honest = new ArrayList<>();
   private final LeaderStateMachine leader;
-  private final LeaderSettings role;
+  private final LeaderSettings settings;
   private @Nullable RunAggregator aggregation;
   private @Nullable WriteHistory history;
   private final List<String> stored = new ArrayList<>();
@@ -121,7 +121,7 @@ final class HostileRun {
     /** As bytes in some runs only: that takes most of the time. */
     private void say(Envelope envelope) {
       if (asBytes) {
-        hear(codec.encode(envelope.from(identity)));
+        receive(codec.encode(envelope.from(identity)));
       } else {
         HostileRun.this.perform(leader.receive(envelope, times.now()));
       }
@@ -180,7 +180,7 @@ final class HostileRun {
     }
     Message.Invitation invitation = Times.invitation(HONEST + 1, HONEST + 1);
     LossPolicy losses = LossPolicy.carryOn(0.5);
-    role =
+    settings =
         LeaderSettingsBuilder.builder()
             .run(RUN)
             .process(LEADER)
@@ -190,15 +190,15 @@ final class HostileRun {
             .timing(Times.SWARM)
             .channels(CHANNELS)
             .build();
-    leader = new LeaderStateMachine(role, times.now());
+    leader = new LeaderStateMachine(settings, times.now());
   }
 
   /** Lets the run come to its end, and returns whether the hostile drone was in its team. */
   boolean run() {
-    perform(leader.prepare(role, times.now()));
+    perform(leader.prepare(settings, times.now()));
     for (long millis = 0; leader.state() != State.OVER; millis += STEP_MILLIS) {
       assertThat(millis / 1_000).as("seconds to the end").isLessThan(MAX_SECONDS);
-      times.pass(STEP_MILLIS);
+      times.advance(STEP_MILLIS);
       perform(leader.tick(times.now()));
       honest.forEach(Honest::tick);
       // Afterwards, when it only keeps the run from its end, more seldom.
@@ -219,12 +219,12 @@ final class HostileRun {
 
   private void beHostile() {
     if (team.isEmpty()) {
-      hear(hostile.status());
+      receive(hostile.status());
     }
     List<String> others = honest.stream().map(drone -> drone.identity.process()).toList();
     byte[] bytes = hostile.next(others, starts, team.isEmpty() ? -1 : (int) (elapsed() / SECOND));
     long before = threads.getCurrentThreadAllocatedBytes();
-    hear(bytes);
+    receive(bytes);
     allocated += threads.getCurrentThreadAllocatedBytes() - before;
   }
 
@@ -240,7 +240,7 @@ final class HostileRun {
     }
   }
 
-  private void hear(byte[] bytes) {
+  private void receive(byte[] bytes) {
     try {
       perform(leader.receive(intake.read(bytes, elapsed()), times.now()));
     } catch (CodecException e) {

@@ -49,8 +49,8 @@ class LargeTeamTest extends LeaderFixture {
     List<Effect> effects = new ArrayList<>(tick());
     drones.forEach(drone -> effects.addAll(join(drone)));
     long t0 = logged(effects, Message.TeamFormed.class).getFirst().t0();
-    drones.forEach(drone -> effects.addAll(hear(drone, new Message.Confirm(t0))));
-    effects.addAll(pass(25, drones.subList(0, size / 2).toArray(String[]::new)));
+    drones.forEach(drone -> effects.addAll(receive(drone, new Message.Confirm(t0))));
+    effects.addAll(advance(25, drones.subList(0, size / 2).toArray(String[]::new)));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
     assertThat(leader.losses()).hasSize(size / 2);
     return effects;

@@ -28,11 +28,11 @@ public abstract class LeaderFixture {
   }
 
   LeaderStateMachine leader(int min, int max, int everyone) {
-    return setUp(role(LEADER, min, max, everyone));
+    return setUp(settings(LEADER, min, max, everyone));
   }
 
   LeaderStateMachine reserving(int min, int max) {
-    return new LeaderStateMachine(role(LEADER, min, max, 0), times.now());
+    return new LeaderStateMachine(settings(LEADER, min, max, 0), times.now());
   }
 
   Message.Membership reserve(String process) {
@@ -40,13 +40,13 @@ public abstract class LeaderFixture {
   }
 
   /** Returns a leader whose test is set up, and whose places are all free. */
-  LeaderStateMachine setUp(LeaderSettings role) {
-    LeaderStateMachine machine = new LeaderStateMachine(role, times.now());
-    machine.prepare(role, times.now());
+  LeaderStateMachine setUp(LeaderSettings settings) {
+    LeaderStateMachine machine = new LeaderStateMachine(settings, times.now());
+    machine.prepare(settings, times.now());
     return machine;
   }
 
-  LeaderSettings role(String process, int min, int max, int everyone) {
+  LeaderSettings settings(String process, int min, int max, int everyone) {
     return LeaderSettingsBuilder.builder()
         .run(RUN)
         .process(process)
@@ -59,7 +59,7 @@ public abstract class LeaderFixture {
         .build();
   }
 
-  List<Effect> hear(String process, Message message) {
+  List<Effect> receive(String process, Message message) {
     Header header = new Header(Header.VERSION, RUN, LEADER, process, ++number, times.now().wall());
     return done(leader.receive(new Envelope(header, message), times.now()));
   }
@@ -84,7 +84,7 @@ public abstract class LeaderFixture {
   }
 
   List<Effect> join(String process) {
-    return hear(
+    return receive(
         process, new Message.Join("name of " + process, "1.2", PlanDigest.of(PLAN), List.of()));
   }
 
@@ -92,7 +92,7 @@ public abstract class LeaderFixture {
   List<Effect> idle(String... processes) {
     List<Effect> effects = new ArrayList<>();
     for (String process : processes) {
-      effects.addAll(hear(process, status(process, DroneInfo.State.IDLE, "")));
+      effects.addAll(receive(process, status(process, DroneInfo.State.IDLE, "")));
     }
     return effects;
   }
@@ -106,13 +106,13 @@ public abstract class LeaderFixture {
   }
 
   /** Lets time pass, second by second, while drones give signs of life. */
-  public List<Effect> pass(int seconds, String... alive) {
+  public List<Effect> advance(int seconds, String... alive) {
     List<Effect> effects = new ArrayList<>();
     for (int i = 0; i < seconds; i++) {
-      times.pass(1_000);
+      times.advance(1_000);
       for (String process : alive) {
         effects.addAll(
-            hear(process, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of())));
+            receive(process, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of())));
       }
       effects.addAll(tick());
     }
@@ -137,10 +137,10 @@ public abstract class LeaderFixture {
     journal.clear();
     long t0 = started(processes);
     for (String process : processes) {
-      hear(process, new Message.Confirm(t0));
+      receive(process, new Message.Confirm(t0));
     }
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
-    pass(3, processes);
+    advance(3, processes);
   }
 
   static Message.Batch batch(long batch, long oldestHeld) {
@@ -159,6 +159,6 @@ public abstract class LeaderFixture {
   }
 
   Message.Acknowledgement answerTo(String process, Message message) {
-    return sent(hear(process, message), Message.Acknowledgement.class).getFirst();
+    return sent(receive(process, message), Message.Acknowledgement.class).getFirst();
   }
 }

@@ -80,7 +80,7 @@ class LeaderInboxTest extends LeaderFixture {
         Duration.ZERO,
         effects -> {
           first.addAll(effects);
-          times.pass(400);
+          times.advance(400);
         },
         () -> {});
 
@@ -93,10 +93,10 @@ class LeaderInboxTest extends LeaderFixture {
     for (long batch = 2; batch <= 3; batch++) {
       transport.publish(CHANNELS.leader(RUN), json(Header.VERSION, FIRST, batch).getBytes(UTF_8));
     }
-    inbox.read(leader, Duration.ZERO, effects -> times.pass(1_000), () -> {});
+    inbox.read(leader, Duration.ZERO, effects -> times.advance(1_000), () -> {});
 
-    assertThat(only(pass(50, FIRST.process()), Effect.Lost.class)).isEmpty();
-    assertThat(only(pass(15, FIRST.process()), Effect.Lost.class)).hasSize(1);
+    assertThat(only(advance(50, FIRST.process()), Effect.Lost.class)).isEmpty();
+    assertThat(only(advance(15, FIRST.process()), Effect.Lost.class)).hasSize(1);
   }
 
   @Test

@@ -19,15 +19,15 @@ class LeaderLossTest extends LeaderFixture {
   @Test
   void marksDroneLostWithoutHeartbeat() {
     running();
-    pass(14, "a");
+    advance(14, "a");
     assertThat(leader.isHeard(1)).isFalse();
     assertThat(leader.isHeard(0)).isTrue();
     assertThat(leader.failure()).isEmpty();
-    List<Effect> effects = pass(2, "a");
+    List<Effect> effects = advance(2, "a");
     assertThat(leader.failure().orElseThrow()).contains("name of b", "lost");
     assertThat(sent(effects, Message.LeaderHeartbeat.class).getLast().order())
         .isEqualTo(Order.ABORT);
-    hear("a", lastBatch(1, 1));
+    receive("a", lastBatch(1, 1));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
     assertThat(leader.isContiguous(1)).isFalse();
   }
@@ -35,17 +35,17 @@ class LeaderLossTest extends LeaderFixture {
   @Test
   void marksDroneLostIfIdleBeforeDataArrived() {
     running();
-    hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
-    pass(1, "a");
+    receive("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
+    advance(1, "a");
     assertThat(leader.failure().orElseThrow()).contains("name of b");
-    hear("a", lastBatch(1, 1));
+    receive("a", lastBatch(1, 1));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
   }
 
   @Test
   void marksDroneLostIfFinalBatchReportsFailure() {
     running();
-    List<Effect> effects = hear("b", failedBatch(1, "its lease had run out"));
+    List<Effect> effects = receive("b", failedBatch(1, "its lease had run out"));
     assertThat(only(effects, Effect.Lost.class))
         .singleElement()
         .matches(lost -> lost.loss().drone() == 1 && lost.reason().equals("its lease had run out"));
@@ -58,21 +58,21 @@ class LeaderLossTest extends LeaderFixture {
   void doesNotMarkAbortedDroneLost() {
     running();
     leader.order(Order.ABORT, "by hand", times.now());
-    assertThat(only(hear("b", failedBatch(1, "interrupted")), Effect.Lost.class)).isEmpty();
+    assertThat(only(receive("b", failedBatch(1, "interrupted")), Effect.Lost.class)).isEmpty();
   }
 
   @Test
   void marksNoDroneLostWhileOwnBeatsAreMissing() {
     running();
     transportWorks = false;
-    pass(57);
+    advance(57);
     assertThat(leader.failure()).isEmpty();
     assertThat(leader.losses()).isEmpty();
     assertThat(leader.isHeard(0)).isTrue();
     transportWorks = true;
-    pass(14);
+    advance(14);
     assertThat(leader.losses()).isEmpty();
-    pass(10, "a", "b");
+    advance(10, "a", "b");
     assertThat(leader.failure()).isEmpty();
   }
 
@@ -80,7 +80,7 @@ class LeaderLossTest extends LeaderFixture {
   void countsDuplicateBeatOnce() {
     running();
     Effect.Send heartbeat =
-        only(pass(1, "a", "b"), Effect.Send.class).stream()
+        only(advance(1, "a", "b"), Effect.Send.class).stream()
             .filter(send -> send.envelope().message() instanceof Message.LeaderHeartbeat)
             .findFirst()
             .orElseThrow();
@@ -95,7 +95,7 @@ class LeaderLossTest extends LeaderFixture {
   void endsRunAfterOneMinuteTransportOutage() {
     running();
     transportWorks = false;
-    pass(61);
+    advance(61);
     assertThat(leader.failure().orElseThrow()).contains("the transport has been down for 60 s");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
   }
@@ -104,7 +104,7 @@ class LeaderLossTest extends LeaderFixture {
   void endsWithoutFinalBatchOfAbortedDrone() {
     running();
     leader.order(Order.ABORT, "by hand", times.now());
-    pass(120, "a", "b");
+    advance(120, "a", "b");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
     assertThat(leader.failure().orElseThrow()).contains("name of a", "name of b");
     assertThat(leader.isContiguous(0)).isFalse();
@@ -114,7 +114,7 @@ class LeaderLossTest extends LeaderFixture {
   void notifiesLostDroneOfRemoval() {
     losses = LossPolicy.carryOn(0.5);
     running();
-    pass(16, "a");
+    advance(16, "a");
     assertThat(answerTo("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of())).view())
         .isEqualTo(Membership.PUT_OUT);
     assertThat(answerTo("a", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of())).view())
@@ -125,26 +125,26 @@ class LeaderLossTest extends LeaderFixture {
   void mergesLateDataFromLostDrone() {
     losses = LossPolicy.carryOn(0.5);
     running();
-    pass(16, "a");
-    assertThat(only(hear("b", batch(1, 1)), Effect.Merge.class)).hasSize(1);
+    advance(16, "a");
+    assertThat(only(receive("b", batch(1, 1)), Effect.Merge.class)).hasSize(1);
   }
 
   @Test
   void journalsLossBeforeAnnouncingItAndContinues() {
     losses = LossPolicy.carryOn(0.5);
     running();
-    List<Effect> effects = pass(16, "a");
+    List<Effect> effects = advance(16, "a");
     Effect.Lost lost = only(effects, Effect.Lost.class).getFirst();
     assertThat(lost.loss().drone()).isEqualTo(1);
     assertThat(logged(effects, Message.Lost.class)).containsExactly(new Message.Lost(lost.loss()));
     assertThat(sent(effects, Message.Lost.class)).contains(new Message.Lost(lost.loss()));
-    assertThat(only(pass(2, "a"), Effect.Send.class))
+    assertThat(only(advance(2, "a"), Effect.Send.class))
         .filteredOn(send -> send.envelope().message() instanceof Message.Lost)
         .extracting(Effect.Send::channel)
         .containsExactly(Times.CHANNELS.drone("b"), Times.CHANNELS.drone("b"));
     assertThat(sent(effects, Message.LeaderHeartbeat.class).getLast().order()).isEqualTo(Order.RUN);
     assertThat(leader.failure()).isEmpty();
-    hear("a", lastBatch(1, 1));
+    receive("a", lastBatch(1, 1));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
   }
 
@@ -152,7 +152,7 @@ class LeaderLossTest extends LeaderFixture {
   void endsWhenLossesExceedToleratedShare() {
     losses = LossPolicy.carryOn(0.4);
     running();
-    pass(16, "a");
+    advance(16, "a");
     assertThat(leader.failure().orElseThrow()).contains("name of b was lost");
   }
 
@@ -160,7 +160,7 @@ class LeaderLossTest extends LeaderFixture {
   void endsWhenAllDronesAreLost() {
     losses = LossPolicy.carryOn(0.99);
     running();
-    pass(16);
+    advance(16);
     assertThat(leader.failure()).isPresent();
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
   }
@@ -169,7 +169,7 @@ class LeaderLossTest extends LeaderFixture {
   void datesLossWhenItIsDeclared() {
     losses = LossPolicy.carryOn(0.5);
     running("a", "b", "c");
-    List<Effect> effects = pass(16, "a", "c");
+    List<Effect> effects = advance(16, "a", "c");
     Loss loss = only(effects, Effect.Lost.class).getFirst().loss();
     assertThat(loss).isEqualTo(new Loss(1, 15 * SECOND));
   }
@@ -179,12 +179,12 @@ class LeaderLossTest extends LeaderFixture {
     running();
     for (int i = 1; i <= 20; i++) {
       long before = ++number;
-      hear("b", batch(i, 1));
+      receive("b", batch(i, 1));
       long after = number;
       number = before - 1;
-      hear("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, i, 0, List.of()));
+      receive("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, i, 0, List.of()));
       number = after;
-      pass(1, "a");
+      advance(1, "a");
     }
     assertThat(leader.losses()).isEmpty();
   }
@@ -194,9 +194,9 @@ class LeaderLossTest extends LeaderFixture {
     running();
     long t0 = times.now().wall();
     times.stepWall(-40_000);
-    Effect.Send answer = only(pass(1, "a", "b"), Effect.Send.class).getFirst();
+    Effect.Send answer = only(advance(1, "a", "b"), Effect.Send.class).getFirst();
     assertThat(answer.envelope().header().sentAt()).isEqualTo(t0 + SECOND);
-    Loss loss = only(pass(16, "a"), Effect.Lost.class).getFirst().loss();
+    Loss loss = only(advance(16, "a"), Effect.Lost.class).getFirst().loss();
     assertThat(loss.instant()).isBetween(15 * SECOND, 17 * SECOND);
   }
 
@@ -204,14 +204,14 @@ class LeaderLossTest extends LeaderFixture {
   void takesElapsedTimeFromDrones() {
     losses = LossPolicy.carryOn(0.5);
     running();
-    hear(
+    receive(
         "a",
         new Message.DroneHeartbeat(
             Phase.RUNNING, 1, 0, 25 * SECOND, List.of())); // it was suspended
     Loss loss = null;
     for (int i = 1; loss == null; i++) {
-      pass(1);
-      hear("a", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, (25 + i) * SECOND, List.of()));
+      advance(1);
+      receive("a", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, (25 + i) * SECOND, List.of()));
       loss = leader.losses().isEmpty() ? null : leader.losses().getFirst();
     }
     assertThat(loss.instant()).isBetween((25 + 15 - 1) * SECOND, (25 + 15 + 1) * SECOND);
@@ -231,7 +231,7 @@ class LeaderLossTest extends LeaderFixture {
   void namesOnlyTheFirstOfManyLostDrones() {
     running("a", "b", "c", "d", "e", "f", "g");
 
-    pass(20);
+    advance(20);
 
     assertThat(leader.failure().orElseThrow())
         .contains("name of e was lost")
@@ -243,7 +243,7 @@ class LeaderLossTest extends LeaderFixture {
   void namesTheTransportIfItIsDownWhenATerminatedRunGivesUp() {
     running("a");
     transportWorks = false;
-    pass(4);
+    advance(4);
 
     leader.giveUp("it was too slow", times.now());
 
@@ -257,14 +257,14 @@ class LeaderLossTest extends LeaderFixture {
 
     evict("b");
 
-    assertThat(only(hear("b", batch(1, 1)), Effect.Merge.class)).isEmpty();
+    assertThat(only(receive("b", batch(1, 1)), Effect.Merge.class)).isEmpty();
     assertThat(leader.isContiguous(1)).isFalse();
   }
 
   @Test
   void releasesTheTeamWhenItsLastRunningDroneIsEvicted() {
     running();
-    hear("a", lastBatch(1, 1));
+    receive("a", lastBatch(1, 1));
 
     evict("b");
 
@@ -277,10 +277,10 @@ class LeaderLossTest extends LeaderFixture {
     long t0 = started("a", "b");
     join("c");
     evict("c");
-    hear("a", new Message.Confirm(t0));
-    hear("b", new Message.Confirm(t0));
+    receive("a", new Message.Confirm(t0));
+    receive("b", new Message.Confirm(t0));
 
-    hear("c", failedBatch(1, "out of memory"));
+    receive("c", failedBatch(1, "out of memory"));
 
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
     assertThat(leader.failure()).isEmpty();
@@ -302,7 +302,7 @@ class LeaderLossTest extends LeaderFixture {
             .atLimit(true)
             .build();
 
-    List<Effect> effects = hear("b", new Message.Batch(1, 1, null, false, last));
+    List<Effect> effects = receive("b", new Message.Batch(1, 1, null, false, last));
 
     assertThat(sent(effects, Message.LeaderHeartbeat.class))
         .extracting(Message.LeaderHeartbeat::order)
@@ -321,10 +321,10 @@ class LeaderLossTest extends LeaderFixture {
   @Test
   void restoresTheStartTheDataAndALossOnceEach() {
     running();
-    hear("a", batch(1, 1));
-    hear("a", batch(1, 1));
-    pass(16, "a");
-    hear("a", lastBatch(2, 2));
+    receive("a", batch(1, 1));
+    receive("a", batch(1, 1));
+    advance(16, "a");
+    receive("a", lastBatch(2, 2));
 
     LeaderStateMachine restored = leader(2, 2);
     List<Effect> effects =
@@ -347,7 +347,7 @@ class LeaderLossTest extends LeaderFixture {
             new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of()));
 
     for (int i = 0; i < 16; i++) {
-      pass(1, "a");
+      advance(1, "a");
       done(leader.receive(repeated, times.now()));
     }
 

@@ -23,12 +23,12 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void announcesEachSecondUntilTheDeadline() {
     List<Effect> effects = new ArrayList<>(tick());
-    effects.addAll(pass(59));
+    effects.addAll(advance(59));
     assertThat(sent(effects, Message.RollCall.class)).hasSize(60);
-    List<Effect> end = pass(1);
+    List<Effect> end = advance(1);
     assertThat(only(end, Effect.Over.class)).hasSize(1);
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
-    assertThat(pass(5)).isEmpty();
+    assertThat(advance(5)).isEmpty();
   }
 
   @Test
@@ -93,7 +93,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void expiresJoinAfterFiveSeconds() {
     join("a");
-    pass(6);
+    advance(6);
     join("b");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
     join("a");
@@ -103,15 +103,15 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void resendsStartUntilAllConfirmThenSendsGo() {
     long t0 = started("a", "b");
-    times.pass(250);
+    times.advance(250);
     assertThat(sent(tick(), Message.Start.class)).hasSize(2);
-    assertThat(only(hear("a", new Message.Confirm(t0)), Effect.Go.class)).isEmpty();
-    times.pass(250);
+    assertThat(only(receive("a", new Message.Confirm(t0)), Effect.Go.class)).isEmpty();
+    times.advance(250);
     assertThat(only(tick(), Effect.Send.class))
         .filteredOn(send -> send.envelope().message() instanceof Message.Start)
         .extracting(Effect.Send::channel)
         .containsExactly(CHANNELS.drone("b"));
-    List<Effect> effects = hear("b", new Message.Confirm(t0));
+    List<Effect> effects = receive("b", new Message.Confirm(t0));
     Effect.Go go = only(effects, Effect.Go.class).getFirst();
     assertThat(go.t0()).isEqualTo(t0);
     assertThat(go.team()).extracting(TeamMember::process).containsExactly("a", "b");
@@ -127,11 +127,11 @@ class LeaderStateMachineTest extends LeaderFixture {
     long t0 = started(drones.toArray(String[]::new));
     assertThat(t0).isEqualTo(times.in(3_250));
     for (List<String> part : List.of(drones.subList(0, 100), drones.subList(100, 150))) {
-      times.pass(250);
+      times.advance(250);
       assertThat(only(tick(), Effect.Send.class))
           .extracting(Effect.Send::channel)
           .isEqualTo(part.stream().map(drone -> CHANNELS.drone(drone)).toList());
-      part.forEach(drone -> hear(drone, new Message.Confirm(t0)));
+      part.forEach(drone -> receive(drone, new Message.Confirm(t0)));
     }
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
   }
@@ -153,15 +153,15 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void resendsGoFrequentlyUntilStartThenInEveryBeat() {
     long t0 = started("a", "b");
-    hear("a", new Message.Confirm(t0));
-    hear("b", new Message.Confirm(t0));
+    receive("a", new Message.Confirm(t0));
+    receive("b", new Message.Confirm(t0));
     int heartbeats = 0;
     for (int i = 0; i < 30; i++) {
-      times.pass(100);
+      times.advance(100);
       heartbeats += sent(tick(), Message.LeaderHeartbeat.class).size();
     }
     assertThat(heartbeats).isBetween(29, 31);
-    assertThat(sent(pass(5, "a", "b"), Message.LeaderHeartbeat.class))
+    assertThat(sent(advance(5, "a", "b"), Message.LeaderHeartbeat.class))
         .hasSizeBetween(4, 5)
         .allMatch(heartbeat -> heartbeat.go() != null && heartbeat.go() == t0);
   }
@@ -169,9 +169,9 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void withholdsGoAfterLateConfirmation() {
     long t0 = started("a", "b");
-    hear("a", new Message.Confirm(t0));
-    times.pass(10_000); // the leader's process stood still
-    assertThat(only(hear("b", new Message.Confirm(t0)), Effect.Go.class)).isEmpty();
+    receive("a", new Message.Confirm(t0));
+    times.advance(10_000); // the leader's process stood still
+    assertThat(only(receive("b", new Message.Confirm(t0)), Effect.Go.class)).isEmpty();
   }
 
   @Test
@@ -179,12 +179,12 @@ class LeaderStateMachineTest extends LeaderFixture {
     leader = leader(2, 2);
     long t0 = started("a", "b");
     join("c");
-    hear("a", new Message.Confirm(t0));
-    hear("c", new Message.Confirm(t0));
-    times.pass(2_000);
+    receive("a", new Message.Confirm(t0));
+    receive("c", new Message.Confirm(t0));
+    times.advance(2_000);
     tick();
     List<Effect> effects = new ArrayList<>(join("c"));
-    effects.addAll(hear("a", new Message.Confirm(t0)));
+    effects.addAll(receive("a", new Message.Confirm(t0)));
     Message.TeamFormed anew = logged(effects, Message.TeamFormed.class).getFirst();
     assertThat(anew.team()).extracting(TeamMember::process).containsExactly("a", "c");
     assertThat(anew.t0()).isGreaterThan(t0);
@@ -195,8 +195,8 @@ class LeaderStateMachineTest extends LeaderFixture {
     long t0 = started("a", "b");
     assertThat(answerTo("c", new Message.Join("c", "1.2", PlanDigest.of(PLAN), List.of())).view())
         .isEqualTo(Membership.WELCOME);
-    hear("a", new Message.Confirm(t0));
-    hear("b", new Message.Confirm(t0));
+    receive("a", new Message.Confirm(t0));
+    receive("b", new Message.Confirm(t0));
     assertThat(answerTo("c", new Message.Join("c", "1.2", PlanDigest.of(PLAN), List.of())).view())
         .isEqualTo(Membership.NOT_NEEDED);
     assertThat(answerTo("a", new Message.Confirm(t0)).view()).isEqualTo(Membership.WELCOME);
@@ -215,14 +215,14 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void reportsJoinedAndRefusingDronesWithReasons() {
     leader = leader(3, 3);
-    hear("a", new Message.Refuse("north", "policy forbids shop", RefusalKind.OTHER));
-    hear(
+    receive("a", new Message.Refuse("north", "policy forbids shop", RefusalKind.OTHER));
+    receive(
         "b",
         new Message.Join(
             "south", "1.2", PlanDigest.of(List.of(PlanLine.of("plan other", "other"))), List.of()));
-    pass(58);
+    advance(58);
     join("c");
-    pass(2);
+    advance(2);
     assertThat(leader.state()).isNotEqualTo(LeaderStateMachine.State.ANNOUNCING);
     assertThat(leader.failure().orElseThrow())
         .contains("1 of 3 drones joined", "name of c", "north refused: policy forbids shop")
@@ -234,8 +234,8 @@ class LeaderStateMachineTest extends LeaderFixture {
   void reportsLateConfirmationsWhenEnoughDronesJoined() {
     leader = leader(1, 1);
     long t0 = started("a");
-    times.pass(60_000);
-    hear("a", new Message.Confirm(t0));
+    times.advance(60_000);
+    receive("a", new Message.Confirm(t0));
     tick();
     assertThat(leader.failure())
         .contains(
@@ -246,7 +246,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void reportsDroneThatNeverConfirmed() {
     started("a", "b");
-    pass(60, "a");
+    advance(60, "a");
     assertThat(leader.failure().orElseThrow())
         .startsWith("enough drones joined, but the start was not confirmed in time")
         .endsWith("; no response from name of b");
@@ -255,14 +255,14 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void startsWhenMachineIsSlowerThanInitialLeadTime() {
     LeaderSettings local =
-        LeaderSettingsBuilder.builder(role(LEADER, 1, 1, 1))
+        LeaderSettingsBuilder.builder(settings(LEADER, 1, 1, 1))
             .timing(ProtocolTiming.IN_PROCESS)
             .build();
     leader = setUp(local);
     for (int i = 0; i < 5 && leader.state() == LeaderStateMachine.State.ANNOUNCING; i++) {
       long t0 = started("a");
-      times.pass(300);
-      hear("a", new Message.Confirm(t0));
+      times.advance(300);
+      receive("a", new Message.Confirm(t0));
       tick();
     }
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
@@ -271,13 +271,13 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void reportsDronesStillPreparingAtTimeout() {
     leader = leader(3, 3, 3);
-    hear("gone", status("gone", State.PREPARING, RUN));
-    pass(57);
+    receive("gone", status("gone", State.PREPARING, RUN));
+    advance(57);
     idle("a");
-    hear("b", status("slow", State.PREPARING, RUN));
-    hear("c", status("late", State.PREPARING, RUN));
+    receive("b", status("slow", State.PREPARING, RUN));
+    receive("c", status("late", State.PREPARING, RUN));
     join("c");
-    pass(3);
+    advance(3);
     assertThat(leader.failure().orElseThrow())
         .startsWith("1 of 3 drones joined")
         .endsWith("; still loading or preparing the test: slow");
@@ -286,18 +286,18 @@ class LeaderStateMachineTest extends LeaderFixture {
 
   @Test
   void keepsWaitingDespiteRefusalsWhileOthersMayJoin() {
-    hear("a", new Message.Refuse("a", "policy", RefusalKind.OTHER));
-    hear("b", new Message.Refuse("b", "policy", RefusalKind.OTHER));
-    hear("c", new Message.Refuse("c", "policy", RefusalKind.OTHER));
+    receive("a", new Message.Refuse("a", "policy", RefusalKind.OTHER));
+    receive("b", new Message.Refuse("b", "policy", RefusalKind.OTHER));
+    receive("c", new Message.Refuse("c", "policy", RefusalKind.OTHER));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
   }
 
   @Test
   void givesUpWhenTooManyDronesRefuse() {
     leader = leader(2, 2, 3);
-    hear("a", new Message.Refuse("a", "policy", RefusalKind.OTHER));
+    receive("a", new Message.Refuse("a", "policy", RefusalKind.OTHER));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
-    hear(
+    receive(
         "b",
         new Message.Join(
             "b", "1.2", PlanDigest.of(List.of(PlanLine.of("plan other", "other"))), List.of()));
@@ -309,25 +309,25 @@ class LeaderStateMachineTest extends LeaderFixture {
   void releasesJoinedDronesWhenGivingUp() {
     leader = leader(2, 2, 2);
     join("a");
-    List<Effect> effects = hear("b", new Message.Refuse("b", "policy", RefusalKind.OTHER));
+    List<Effect> effects = receive("b", new Message.Refuse("b", "policy", RefusalKind.OTHER));
     assertThat(sent(effects, Message.LeaderHeartbeat.class).getFirst().order())
         .isEqualTo(Order.RELEASE);
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
-    assertThat(sent(pass(1), Message.LeaderHeartbeat.class)).hasSizeGreaterThan(0);
-    hear("a", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
+    assertThat(sent(advance(1), Message.LeaderHeartbeat.class)).hasSizeGreaterThan(0);
+    receive("a", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
     assertThat(only(tick(), Effect.Over.class)).hasSize(1);
   }
 
   @Test
   void countsRefusalWithoutReason() {
-    hear("a", new Message.Refuse("a", "", RefusalKind.OTHER));
+    receive("a", new Message.Refuse("a", "", RefusalKind.OTHER));
     join("b");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
   }
 
   @Test
   void reportsPrepareFailure() {
-    hear("a", new Message.Refuse("a", "prepare failed: no target", RefusalKind.PREPARE_FAILED));
+    receive("a", new Message.Refuse("a", "prepare failed: no target", RefusalKind.PREPARE_FAILED));
     assertThat(leader.prepareFailed()).isTrue();
   }
 
@@ -335,32 +335,32 @@ class LeaderStateMachineTest extends LeaderFixture {
   void mergesEachBatchOnceAndInOrder() {
     running();
     assertThat(answerTo("a", batch(2, 1)).nextBatch()).isEqualTo(1);
-    List<Effect> first = hear("a", batch(1, 1));
+    List<Effect> first = receive("a", batch(1, 1));
     assertThat(only(first, Effect.Merge.class)).hasSize(1);
     assertThat(logged(first, Message.Batch.class)).hasSize(1);
     assertThat(sent(first, Message.Acknowledgement.class).getFirst().nextBatch()).isEqualTo(2);
-    assertThat(only(hear("a", batch(1, 1)), Effect.Merge.class)).isEmpty();
-    Effect.Merge second = only(hear("a", batch(2, 2)), Effect.Merge.class).getFirst();
+    assertThat(only(receive("a", batch(1, 1)), Effect.Merge.class)).isEmpty();
+    Effect.Merge second = only(receive("a", batch(2, 2)), Effect.Merge.class).getFirst();
     assertThat(second.drone()).isZero();
     assertThat(second.batch().number()).isEqualTo(2);
-    assertThat(only(hear("b", batch(1, 1)), Effect.Merge.class).getFirst().drone()).isEqualTo(1);
+    assertThat(only(receive("b", batch(1, 1)), Effect.Merge.class).getFirst().drone()).isEqualTo(1);
   }
 
   @Test
   void ignoresBatchesFromOutsideTeam() {
     running();
-    assertThat(only(hear("stranger", batch(1, 1)), Effect.Merge.class)).isEmpty();
+    assertThat(only(receive("stranger", batch(1, 1)), Effect.Merge.class)).isEmpty();
     join("c");
-    assertThat(only(hear("c", batch(1, 1)), Effect.Merge.class)).isEmpty();
+    assertThat(only(receive("c", batch(1, 1)), Effect.Merge.class)).isEmpty();
   }
 
   @Test
   void neverReportsCompleteWithMissingBatch() {
     running();
-    hear("a", batch(1, 1));
-    assertThat(only(hear("a", batch(4, 4)), Effect.Merge.class)).hasSize(1);
-    hear("a", lastBatch(5, 4));
-    hear("b", lastBatch(1, 1));
+    receive("a", batch(1, 1));
+    assertThat(only(receive("a", batch(4, 4)), Effect.Merge.class)).hasSize(1);
+    receive("a", lastBatch(5, 4));
+    receive("b", lastBatch(1, 1));
     assertThat(leader.isContiguous(0)).isFalse();
     assertThat(leader.isContiguous(1)).isTrue();
   }
@@ -369,20 +369,20 @@ class LeaderStateMachineTest extends LeaderFixture {
   void resendsReleaseAfterAllDataUntilConfirmed() {
     running();
     assertThat(leader.isContiguous(0)).isFalse();
-    hear("a", lastBatch(1, 1));
+    receive("a", lastBatch(1, 1));
     assertThat(leader.isContiguous(0)).isTrue();
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
-    List<Effect> effects = hear("b", lastBatch(1, 1));
+    List<Effect> effects = receive("b", lastBatch(1, 1));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
     assertThat(sent(effects, Message.LeaderHeartbeat.class).getLast().order())
         .isEqualTo(Order.RELEASE);
     assertThat(logged(effects, Message.LeaderHeartbeat.class).getLast().order())
         .isEqualTo(Order.RELEASE);
-    hear("a", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
-    times.pass(1_000);
+    receive("a", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
+    times.advance(1_000);
     assertThat(sent(tick(), Message.LeaderHeartbeat.class).getFirst().order())
         .isEqualTo(Order.RELEASE);
-    hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
+    receive("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
     assertThat(only(tick(), Effect.Over.class)).hasSize(1);
     assertThat(leader.failure()).isEmpty();
   }
@@ -390,12 +390,12 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void timesOutWaitingForReleaseConfirmation() {
     running();
-    hear("a", lastBatch(1, 1));
-    hear("b", lastBatch(1, 1));
+    receive("a", lastBatch(1, 1));
+    receive("b", lastBatch(1, 1));
     // Their load has ended, so a silent drone must not delay the answer for a whole lease.
-    pass(4);
+    advance(4);
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
-    pass(1);
+    advance(1);
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
     assertThat(leader.failure()).isEmpty();
   }
@@ -410,19 +410,19 @@ class LeaderStateMachineTest extends LeaderFixture {
     assertThat(sent(leader.order(Order.ABORT, "again", times.now()), Message.LeaderHeartbeat.class))
         .hasSize(1);
     assertThat(leader.order(Order.STOP, "late", times.now())).isEmpty();
-    assertThat(sent(pass(1, "a", "b"), Message.LeaderHeartbeat.class).getFirst().order())
+    assertThat(sent(advance(1, "a", "b"), Message.LeaderHeartbeat.class).getFirst().order())
         .isEqualTo(Order.ABORT);
   }
 
   @Test
   void recoversFromJoinFlood() {
     for (int i = 0; i < 3_000; i++) {
-      hear("flood-" + i, new Message.Refuse("x".repeat(200), "no", RefusalKind.OTHER));
+      receive("flood-" + i, new Message.Refuse("x".repeat(200), "no", RefusalKind.OTHER));
     }
     assertThat(sent(join("a"), Message.Acknowledgement.class).getFirst().nextBatch()).isEqualTo(1);
     join("b");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
-    pass(6);
+    advance(6);
     join("a");
     join("b");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.STARTING);
@@ -430,9 +430,9 @@ class LeaderStateMachineTest extends LeaderFixture {
 
   @Test
   void keepsALimitedNumberOfTheParametersThatDronesAskedFor() {
-    hear("a", new Message.Join("a", "1.2", PlanDigest.of(PLAN), List.of("target")));
+    receive("a", new Message.Join("a", "1.2", PlanDigest.of(PLAN), List.of("target")));
     List<String> many = IntStream.range(0, 5_000).mapToObj(i -> "p" + i).toList();
-    hear("b", new Message.Join("b", "1.2", PlanDigest.of(PLAN), many));
+    receive("b", new Message.Join("b", "1.2", PlanDigest.of(PLAN), many));
     assertThat(leader.askedParameters()).contains("target", "p0").hasSize(Message.Join.MAX_ASKED);
   }
 }

@@ -19,7 +19,7 @@ class QuorumTest extends LeaderFixture {
     leader = reserving(2, 2);
     assertThat(idle("a")).isEmpty();
 
-    List<Effect> effects = hear("b", busy("b", 60));
+    List<Effect> effects = receive("b", busy("b", 60));
 
     assertThat(only(effects, Effect.Send.class))
         .map(Effect.Send::channel)
@@ -31,20 +31,20 @@ class QuorumTest extends LeaderFixture {
   void doesNotInviteItsOwnDronesAgain() {
     idle("a", "b");
 
-    assertThat(hear("a", status("a", State.PREPARING, RUN))).isEmpty();
+    assertThat(receive("a", status("a", State.PREPARING, RUN))).isEmpty();
   }
 
   @Test
   void releasesItsDronesWhenAnotherFallsSilentAndGoesOnAnnouncing() {
     leader = reserving(2, 2);
     idle("a", "b");
-    pass(15);
+    advance(15);
     assertThat(reserve("a")).isEqualTo(Membership.RESERVED);
 
-    pass(1);
+    advance(1);
 
     assertThat(reserve("a")).isEqualTo(Membership.NOT_YET);
-    assertThat(sent(pass(3), Message.RollCall.class)).hasSize(3);
+    assertThat(sent(advance(3), Message.RollCall.class)).hasSize(3);
     assertThat(sent(idle("a", "c"), Message.Offer.class)).hasSize(2);
   }
 
@@ -52,11 +52,11 @@ class QuorumTest extends LeaderFixture {
   void doesNotCountDronesThatRefuseOrDrain() {
     leader = reserving(2, 2);
     idle("a", "b", "c");
-    hear("b", new Message.Refuse("b", "policy", RefusalKind.OTHER));
+    receive("b", new Message.Refuse("b", "policy", RefusalKind.OTHER));
     idle("b");
     assertThat(reserve("a")).isEqualTo(Membership.RESERVED);
 
-    hear("c", StatusBuilder.builder(busy("c", 60)).draining(true).build());
+    receive("c", StatusBuilder.builder(busy("c", 60)).draining(true).build());
 
     assertThat(reserve("a")).isEqualTo(Membership.NOT_YET);
   }
@@ -67,7 +67,7 @@ class QuorumTest extends LeaderFixture {
     join("a");
 
     List<Effect> effects =
-        hear("a", new Message.Refuse("a", "prepare failed", RefusalKind.PREPARE_FAILED));
+        receive("a", new Message.Refuse("a", "prepare failed", RefusalKind.PREPARE_FAILED));
 
     assertThat(only(effects, Effect.Refused.class)).hasSize(1);
     assertThat(sent(join("b"), Message.Start.class)).isEmpty();
@@ -75,9 +75,9 @@ class QuorumTest extends LeaderFixture {
 
   @Test
   void namesDronesThatAreAboutToExit() {
-    pass(59);
-    hear("a", StatusBuilder.builder(busy("a", 60)).draining(true).build());
-    pass(1);
+    advance(59);
+    receive("a", StatusBuilder.builder(busy("a", 60)).draining(true).build());
+    advance(1);
 
     assertThat(leader.failure()).contains("0 of 2 drones joined; about to exit: a");
   }
@@ -85,16 +85,16 @@ class QuorumTest extends LeaderFixture {
   @Test
   void doesNotBlameBusyDronesIfEnoughAreIdle() {
     idle("a", "b");
-    hear("c", busy("c", 60));
+    receive("c", busy("c", 60));
 
-    assertThat(only(pass(10), Effect.Waiting.class)).isEmpty();
+    assertThat(only(advance(10), Effect.Waiting.class)).isEmpty();
   }
 
   @Test
   void doesNotChooseDroneThatHasLeftForAnotherRun() {
     idle("a", "b");
     join("a");
-    hear("a", busy("a", 60));
+    receive("a", busy("a", 60));
 
     assertThat(sent(join("b"), Message.Start.class)).isEmpty();
   }
@@ -104,9 +104,9 @@ class QuorumTest extends LeaderFixture {
     List<Effect> effects = new ArrayList<>();
     for (int second = 0; second < 60; second++) {
       for (String drone : List.of("a", "b", "c")) {
-        hear(drone, busy(drone, 260 - second));
+        receive(drone, busy(drone, 260 - second));
       }
-      effects.addAll(pass(1));
+      effects.addAll(advance(1));
     }
 
     assertThat(only(effects, Effect.Waiting.class))
@@ -122,9 +122,9 @@ class QuorumTest extends LeaderFixture {
 
   @Test
   void saysThatTheSwarmIsTooSmall() {
-    pass(59);
+    advance(59);
     idle("a");
-    pass(1);
+    advance(1);
 
     assertThat(leader.failure())
         .contains("0 of 2 drones joined; the swarm has only 1 drone for this run (a)");
@@ -133,12 +133,12 @@ class QuorumTest extends LeaderFixture {
   @Test
   void endsRunThatPreparesForMoreThanTwoMinutes() {
     LeaderSettings local =
-        LeaderSettingsBuilder.builder(role(Times.LEADER, 1, 1, 0))
+        LeaderSettingsBuilder.builder(settings(Times.LEADER, 1, 1, 0))
             .timing(ProtocolTiming.IN_PROCESS)
             .build();
     leader = setUp(local);
     idle("a");
-    hear("a", new Message.Preparing());
+    receive("a", new Message.Preparing());
     Message.Status stuck =
         StatusBuilder.builder(status("a", State.PREPARING, RUN))
             .location("Shop.prepare\u001b")
@@ -146,8 +146,8 @@ class QuorumTest extends LeaderFixture {
             .build();
     for (int second = 0; second < 120; second++) {
       assertThat(leader.failure()).as("whatever the drone claims").isEmpty();
-      hear("a", stuck);
-      pass(1);
+      receive("a", stuck);
+      advance(1);
     }
 
     assertThat(leader.failure().orElseThrow())
@@ -159,17 +159,17 @@ class QuorumTest extends LeaderFixture {
 
   @Test
   void rollCallSaysWhatTheRunNeedsWithoutPasswords() {
-    LeaderSettings role =
-        LeaderSettingsBuilder.builder(role(Times.LEADER, 2, 3, 0))
+    LeaderSettings settings =
+        LeaderSettingsBuilder.builder(settings(Times.LEADER, 2, 3, 0))
             .invitation(
                 InvitationBuilder.builder(Times.invitation(2, 3))
                     .test("https://ann:hunter2@repo/shop.jar")
                     .build())
             .owner(Optional.of("shop\n"))
             .build();
-    leader = setUp(role);
+    leader = setUp(settings);
 
-    RunSummary run = Times.sent(pass(7), Message.RollCall.class).getLast().run();
+    RunSummary run = Times.sent(advance(7), Message.RollCall.class).getLast().run();
 
     assertThat(run)
         .extracting(RunSummary::id, RunSummary::owner, RunSummary::quorum, RunSummary::waitedNanos)

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** How a leader holds its drones, from before {@code setUp} until after {@code tearDown}. */
 class ReservationTest extends LeaderFixture {
-  private final LeaderSettings role =
-      LeaderSettingsBuilder.builder(role(Times.LEADER, 2, 2, 0))
+  private final LeaderSettings settings =
+      LeaderSettingsBuilder.builder(settings(Times.LEADER, 2, 2, 0))
           .timing(
               ProtocolTimingBuilder.builder(Times.SWARM)
                   .quorumWithin(Duration.ofMinutes(5))
@@ -24,7 +24,7 @@ class ReservationTest extends LeaderFixture {
 
   @BeforeEach
   void reserveOneOfTwoDrones() {
-    leader = new LeaderStateMachine(role, times.now());
+    leader = new LeaderStateMachine(settings, times.now());
     tearsDownAtOnce = false;
     idle("a", "b");
     reserve("a");
@@ -49,8 +49,8 @@ class ReservationTest extends LeaderFixture {
     hold(600, "a", "b");
 
     assertThat(answerTo("a", new Message.Reserve(true)).view()).isEqualTo(Membership.WELCOME);
-    assertThat(sent(leader.prepare(role, times.now()), Message.Invitation.class)).hasSize(2);
-    pass(1);
+    assertThat(sent(leader.prepare(settings, times.now()), Message.Invitation.class)).hasSize(2);
+    advance(1);
     assertThat(leader.failure()).isEmpty();
   }
 
@@ -67,7 +67,7 @@ class ReservationTest extends LeaderFixture {
   @Test
   void warnsOfADroneThatServedAnotherRunAndCameBack() {
     reserve("b");
-    hear("b", status("b", DroneInfo.State.RUNNING, "another"));
+    receive("b", status("b", DroneInfo.State.RUNNING, "another"));
     idle("b");
 
     assertThat(reserve("b")).isEqualTo(Membership.WELCOME);
@@ -93,8 +93,8 @@ class ReservationTest extends LeaderFixture {
   @Test
   void namesTheDronesThatDiedDuringSetUp() {
     reserve("b");
-    leader.prepare(role, times.now());
-    pass(80);
+    leader.prepare(settings, times.now());
+    advance(80);
 
     assertThat(leader.failure().orElseThrow())
         .contains("lost after setUp began: a, b")
@@ -113,7 +113,7 @@ class ReservationTest extends LeaderFixture {
   void waitsOneMinuteForAReplacement() {
     reserve("b");
     hold(20, "a");
-    leader.prepare(role, times.now());
+    leader.prepare(settings, times.now());
     hold(60, "a");
     assertThat(leader.failure()).isEmpty();
 
@@ -148,15 +148,15 @@ class ReservationTest extends LeaderFixture {
 
   private void refuseAfterSetUp(String... drones) {
     reserve("b");
-    leader.prepare(role, times.now());
+    leader.prepare(settings, times.now());
     for (String drone : drones) {
-      hear(drone, new Message.Refuse(drone, "too fast", RefusalKind.OVER_LIMITS));
+      receive(drone, new Message.Refuse(drone, "too fast", RefusalKind.OVER_LIMITS));
     }
   }
 
   private void holdWhileOthersAre(DroneInfo.State state, String... held) {
     for (int second = 0; second < 200; second++) {
-      List.of("c", "d").forEach(drone -> hear(drone, status(drone, state, "another")));
+      List.of("c", "d").forEach(drone -> receive(drone, status(drone, state, "another")));
       hold(1, held);
     }
   }
@@ -165,7 +165,7 @@ class ReservationTest extends LeaderFixture {
   void keepsTheDronesOfARunThatIsCancelledInSetUpUntilItIsTornDown() {
     reserve("b");
     leader.order(Message.Order.ABORT, "cancelled", times.now());
-    pass(100);
+    advance(100);
 
     assertThat(reserve("a")).isEqualTo(Membership.WELCOME);
     assertThat(only(leader.release(times.now()), Effect.Send.class))
@@ -176,11 +176,11 @@ class ReservationTest extends LeaderFixture {
   @Test
   void losesNoDroneAfterTheLoad() {
     running();
-    hear("a", lastBatch(1, 1));
-    hear("b", lastBatch(1, 1));
+    receive("a", lastBatch(1, 1));
+    receive("b", lastBatch(1, 1));
 
-    hear("a", new Message.DroneHeartbeat(Message.Phase.RELEASED, 0, 0, 0, List.of()));
-    pass(600);
+    receive("a", new Message.DroneHeartbeat(Message.Phase.RELEASED, 0, 0, 0, List.of()));
+    advance(600);
 
     assertThat(leader.state()).isEqualTo(State.HOLDING);
     assertThat(leader.losses()).isEmpty();
@@ -189,7 +189,7 @@ class ReservationTest extends LeaderFixture {
   private void hold(int seconds, String... drones) {
     for (int i = 0; i < seconds; i++) {
       List.of(drones).forEach(this::reserve);
-      pass(1);
+      advance(1);
     }
   }
 }

@@ -25,7 +25,7 @@ class SharedDroneTest extends DroneFixture {
 
   @Test
   void answersRollCallWithoutPreparingAnything() {
-    times.pass(7_000);
+    times.advance(7_000);
 
     assertThat(status())
         .isEqualTo(
@@ -80,9 +80,9 @@ class SharedDroneTest extends DroneFixture {
     assertThat(query().holder().id()).isEqualTo(RUN);
     assertThat(query().waiting()).map(RunSummary::id).containsExactly(OLDER, NEWER);
 
-    times.pass(2_000);
+    times.advance(2_000);
     callRoll();
-    times.pass(1_000);
+    times.advance(1_000);
     assertThat(query().waiting()).map(RunSummary::id).containsExactly(OLDER);
   }
 
@@ -144,10 +144,10 @@ class SharedDroneTest extends DroneFixture {
   void hearsAllWaitingRunsBeforeChoosingAfterARestart() {
     drone.awaitInvitations(times.now());
     assertThat(invited()).isEmpty();
-    times.pass(1_000);
+    times.advance(1_000);
     run = OLDER;
     assertThat(invited()).isEmpty();
-    times.pass(500);
+    times.advance(500);
 
     assertThat(only(tickAndAdmit(), Effect.Prepare.class))
         .map(Effect.Prepare::run)
@@ -192,7 +192,7 @@ class SharedDroneTest extends DroneFixture {
   @Test
   void ignoresReplayedInvitation() {
     Message.Invitation recorded = invitation(status().nonce());
-    times.pass(5_001);
+    times.advance(5_001);
 
     receive(recorded);
     assertThat(tick()).isEmpty();
@@ -347,7 +347,7 @@ class SharedDroneTest extends DroneFixture {
       List<Effect> effects = new ArrayList<>();
       while (only(effects, Effect.Release.class).isEmpty()) {
         assertThat(times.now().nanos()).as("seed %s", seed).isLessThan(limit);
-        times.pass(random.nextInt(4_000));
+        times.advance(random.nextInt(4_000));
         effects.clear();
         long leaderTime = times.in(random.nextInt(-3_000, 3_000));
         Message welcome = new Message.Acknowledgement(Membership.WELCOME, "", 1, times.in(0), 99);

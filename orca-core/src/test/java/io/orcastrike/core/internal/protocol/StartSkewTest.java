@@ -10,9 +10,9 @@ class StartSkewTest extends DroneFixture {
   /** The leader answers a message after a round trip whose first half took so much of it. */
   private void answer(long firstMillis, long secondMillis) {
     long sentAt = times.now().wall();
-    times.pass(firstMillis);
+    times.advance(firstMillis);
     long answeredAt = times.now().wall();
-    times.pass(secondMillis);
+    times.advance(secondMillis);
     receive(
         ++number, answeredAt, new Message.Acknowledgement(Membership.WELCOME, "", 1, sentAt, 1));
   }
@@ -28,7 +28,7 @@ class StartSkewTest extends DroneFixture {
     long t0 = times.in(3_000);
     receive(start(t0));
     go(t0);
-    times.pass(3_000);
+    times.advance(3_000);
   }
 
   private void join() {
@@ -64,7 +64,7 @@ class StartSkewTest extends DroneFixture {
     answer(20, 20);
     begin();
     for (int i = 0; i < 20; i++) {
-      times.pass(1_000);
+      times.advance(1_000);
       answered(1);
     }
     times.stepWall(-7);

@@ -43,7 +43,7 @@ public final class Times {
     return now().wall() + millis * 1_000_000L;
   }
 
-  void pass(long millis) {
+  void advance(long millis) {
     nanos += millis * 1_000_000L;
   }
 
