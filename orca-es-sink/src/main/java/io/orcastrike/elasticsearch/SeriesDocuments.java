@@ -45,21 +45,22 @@ final class SeriesDocuments {
   private void addParts(
       List<Document> all, boolean warmUp, String scenario, String parent, Stats within) {
     for (Stats node : within.children()) {
-      DocumentKey place = new DocumentKey(warmUp, scenario, parent, node.name());
+      DocumentKey documentKey = new DocumentKey(warmUp, scenario, parent, node.name());
       for (IterationOutcome outcome : IterationOutcome.values()) {
-        outcome(place, node, outcome).ifPresent(all::add);
+        outcome(documentKey, node, outcome).ifPresent(all::add);
       }
       if (node.kind() == Stats.Kind.REQUEST) {
-        node.statuses().forEach((status, count) -> all.add(status(place, status, count)));
+        node.statuses().forEach((status, count) -> all.add(status(documentKey, status, count)));
         if (node.sentBytes() > 0 || node.receivedBytes() > 0) {
-          all.add(bytes(place, node));
+          all.add(bytes(documentKey, node));
         }
       }
       addParts(all, warmUp, scenario, node.name(), node);
     }
   }
 
-  private Optional<Document> outcome(DocumentKey place, Stats node, IterationOutcome outcome) {
+  private Optional<Document> outcome(
+      DocumentKey documentKey, Stats node, IterationOutcome outcome) {
     record Ended(long count, Distribution times, String eventOutcome) {}
     Ended ended =
         switch (outcome) {
@@ -86,42 +87,42 @@ final class SeriesDocuments {
     if (dataset == Dataset.SERIES) {
       body.put("_doc_count", ended.count);
     }
-    return Optional.of(end(body, place, kind, outcome.name()));
+    return Optional.of(end(body, documentKey, kind, outcome.name()));
   }
 
-  private Document status(DocumentKey place, String status, long count) {
+  private Document status(DocumentKey documentKey, String status, long count) {
     DocumentBuilder body =
         common.copy().put(Fields.RESPONSES_STATUS, status).put(Fields.RESPONSES_COUNT, count);
-    return end(body, place, "status", status);
+    return end(body, documentKey, "status", status);
   }
 
-  private Document bytes(DocumentKey place, Stats request) {
+  private Document bytes(DocumentKey documentKey, Stats request) {
     DocumentBuilder body =
         common
             .copy()
             .put(Fields.BYTES_SENT, request.sentBytes())
             .put(Fields.BYTES_RECEIVED, request.receivedBytes());
-    return end(body, place, "bytes", "");
+    return end(body, documentKey, "bytes", "");
   }
 
-  private Document end(DocumentBuilder body, DocumentKey place, String kind, String detail) {
-    body.put(Fields.SCENARIO, place.scenario)
+  private Document end(DocumentBuilder body, DocumentKey documentKey, String kind, String detail) {
+    body.put(Fields.SCENARIO, documentKey.scenario)
         .put(Fields.SERIES_KIND, kind)
-        .put(Fields.WARM_UP, place.warmUp);
-    if (!place.parent.isEmpty()) {
-      body.put(Fields.PARENT, place.parent);
+        .put(Fields.WARM_UP, documentKey.warmUp);
+    if (!documentKey.parent.isEmpty()) {
+      body.put(Fields.PARENT, documentKey.parent);
     }
-    if (!place.step.isEmpty()) {
-      body.put(Fields.STEP, place.step);
+    if (!documentKey.step.isEmpty()) {
+      body.put(Fields.STEP, documentKey.step);
     }
     return run.end(
         dataset,
         body,
         identity,
-        place.warmUp,
-        place.scenario,
-        place.parent,
-        place.step,
+        documentKey.warmUp,
+        documentKey.scenario,
+        documentKey.parent,
+        documentKey.step,
         kind,
         detail);
   }

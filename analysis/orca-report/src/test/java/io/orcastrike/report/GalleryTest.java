@@ -704,6 +704,43 @@ class GalleryTest {
         .endsWith("scenario \"buy\" failed 300 of 300 times, but no request failed");
   }
 
+  @Test
+  void doesNotCallTheFailuresOfTwoGroupsFailedRequests() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it ->
+                it.step(
+                    it.number() % 2 == 0 ? "checkout" : "search",
+                    () -> {
+                      buy(it);
+                      throw thrownAt(31);
+                    }))
+        .threshold(FEW_ERRORS);
+
+    assertThat(RunAnswer.of(report().build()).headline())
+        .endsWith("failed 150 of 150 times, but no request failed");
+  }
+
+  @Test
+  void namesACheckThatFailsAsOftenAsAnUnrelatedError() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              it.check("has a title", false);
+              it.step(
+                  "pay",
+                  () -> {
+                    throw thrownAt(31);
+                  });
+            });
+
+    assertThat(RunAnswer.of(report().build()).headline())
+        .contains(
+            "\"pay\" failed 300 of 300 times", "check \"has a title\" failed 300 of 300 times");
+  }
+
   private static Exception thrownAt(int line) {
     Exception failure = new IllegalStateException("the receipt has no order number");
     failure.setStackTrace(

@@ -30,10 +30,10 @@ record PlanOrder(List<Position> positions, Comparator<SeriesKey> withinScenario)
   }
 
   private Comparator<SeriesKey> keys() {
-    return Comparator.comparingInt(this::placeOf).thenComparing(withinScenario);
+    return Comparator.comparingInt(this::positionOf).thenComparing(withinScenario);
   }
 
-  private int placeOf(SeriesKey key) {
+  private int positionOf(SeriesKey key) {
     return positions.indexOf(new Position(key.workload(), key.scenario()));
   }
 

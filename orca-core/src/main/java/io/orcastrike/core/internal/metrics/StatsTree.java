@@ -48,7 +48,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
   }
 
   /** The figures of one series. */
-  private record Leaf(String workload, NodeKey place, Stats figures) {}
+  private record Leaf(String workload, NodeKey nodeKey, Stats figures) {}
 
   /** Creates a tree without points. */
   public StatsTree(List<SeriesStats> series) {
@@ -120,7 +120,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
   private static Stats scenario(String name, List<Leaf> leaves) {
     Map<NodeKey, List<Stats>> places = new LinkedHashMap<>();
     leaves.forEach(
-        leaf -> places.computeIfAbsent(leaf.place, first -> new ArrayList<>()).add(leaf.figures));
+        leaf -> places.computeIfAbsent(leaf.nodeKey, first -> new ArrayList<>()).add(leaf.figures));
     Map<String, List<Leaf>> workloads =
         leaves.stream().collect(Collectors.groupingBy(Leaf::workload));
     Map<String, Stats> shared = new HashMap<>();
@@ -152,7 +152,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
     };
   }
 
-  /** Puts each place of a scenario below its parent. */
+  /** Puts each node of a scenario below its parent. */
   private static final class Nesting {
     /** Deeper groups begin anew at the top, since the readers of a tree are recursive. */
     private static final int MAX_DEPTH = 100;
@@ -160,7 +160,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
     private final Map<NodeKey, List<Stats>> left;
     private final Map<String, List<NodeKey>> byParent;
 
-    /** Takes the figures of each place. The map is emptied. */
+    /** Takes the figures of each node. The map is emptied. */
     Nesting(Map<NodeKey, List<Stats>> places) {
       left = places;
       byParent = places.keySet().stream().collect(Collectors.groupingBy(NodeKey::parent));
@@ -168,7 +168,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
 
     /** Returns the parts of the scenario. A step whose parent has not ended gets an empty one. */
     List<Stats> parts() {
-      List<Stats> parts = take("", place -> true, 0);
+      List<Stats> parts = take("", nodeKey -> true, 0);
       while (!left.isEmpty()) {
         for (NodeKey orphan : outermost()) {
           if (left.containsKey(orphan)) {
@@ -187,8 +187,9 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
       List<NodeKey> outermost =
           left.keySet().stream()
               .filter(
-                  place ->
-                      byName.getOrDefault(place.parent, List.of()).stream().noneMatch(place::isIn))
+                  nodeKey ->
+                      byName.getOrDefault(nodeKey.parent, List.of()).stream()
+                          .noneMatch(nodeKey::isIn))
               .toList();
       return outermost.isEmpty() ? List.of(left.keySet().iterator().next()) : outermost;
     }
@@ -196,23 +197,23 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
     /** A series names only its parent, so a group that is used in two places has its steps once. */
     private List<Stats> take(String parent, Predicate<NodeKey> selected, int depth) {
       Map<NodeKey, List<Stats>> taken = new LinkedHashMap<>();
-      for (NodeKey place : byParent.getOrDefault(parent, List.of())) {
-        if (left.containsKey(place) && selected.test(place)) {
-          taken.put(place, left.remove(place));
+      for (NodeKey nodeKey : byParent.getOrDefault(parent, List.of())) {
+        if (left.containsKey(nodeKey) && selected.test(nodeKey)) {
+          taken.put(nodeKey, left.remove(nodeKey));
         }
       }
       List<Stats> nodes = new ArrayList<>();
-      taken.forEach((place, leaves) -> nodes.add(node(place, leaves, depth)));
+      taken.forEach((nodeKey, leaves) -> nodes.add(node(nodeKey, leaves, depth)));
       return nodes;
     }
 
-    private Stats node(NodeKey place, List<Stats> leaves, int depth) {
-      Predicate<NodeKey> isChild = other -> depth < MAX_DEPTH && other.isIn(place);
+    private Stats node(NodeKey nodeKey, List<Stats> leaves, int depth) {
+      Predicate<NodeKey> isChild = other -> depth < MAX_DEPTH && other.isIn(nodeKey);
       // Steps first, so that a request gets its phases before a group of the same name does.
       List<Stats> children =
-          take(place.name, isChild.and(other -> other.kind != Kind.PHASE), depth + 1);
-      children.addAll(take(place.name, isChild, depth + 1));
-      return StatsData.sum(place.kind, place.name, leaves).children(children).build();
+          take(nodeKey.name, isChild.and(other -> other.kind != Kind.PHASE), depth + 1);
+      children.addAll(take(nodeKey.name, isChild, depth + 1));
+      return StatsData.sum(nodeKey.kind, nodeKey.name, leaves).children(children).build();
     }
   }
 }

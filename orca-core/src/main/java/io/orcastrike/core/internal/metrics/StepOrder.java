@@ -30,16 +30,16 @@ public final class StepOrder {
    *
    * @param previous null if it is the first of its iteration
    */
-  public synchronized void add(NestedStep place, @Nullable NestedStep previous) {
-    if (admits(place)) {
-      places.add(previous == null ? 0 : places.indexOf(previous) + 1, place);
+  public synchronized void add(NestedStep nested, @Nullable NestedStep previous) {
+    if (admits(nested)) {
+      places.add(previous == null ? 0 : places.indexOf(previous) + 1, nested);
     }
   }
 
   /** Adds a step at the end, unless it is known. */
-  public synchronized void addLast(NestedStep place) {
-    if (admits(place)) {
-      places.add(place);
+  public synchronized void addLast(NestedStep nested) {
+    if (admits(nested)) {
+      places.add(nested);
     }
   }
 
@@ -50,8 +50,8 @@ public final class StepOrder {
     }
   }
 
-  private boolean admits(NestedStep place) {
-    boolean isNew = known.size() < MAX_PLACES && known.add(place);
+  private boolean admits(NestedStep nested) {
+    boolean isNew = known.size() < MAX_PLACES && known.add(nested);
     hasChanged |= isNew;
     return isNew;
   }
@@ -66,7 +66,7 @@ public final class StepOrder {
   /** Returns the position of each step. */
   synchronized Map<NestedStep, Integer> positions() {
     Map<NestedStep, Integer> positions = new HashMap<>();
-    places.forEach(place -> positions.put(place, positions.size()));
+    places.forEach(nested -> positions.put(nested, positions.size()));
     return positions;
   }
 }

@@ -35,6 +35,16 @@ import java.util.stream.Stream;
  * then waits long only for drones that are sure to become free, so that two runs never wait for
  * each other.
  *
+ * <pre>
+ * from                on                                           to
+ * unknown             Status                                       candidate
+ * candidate           Reserve, granted or denied                   has a place, or dismissed
+ * candidate           Preparing, while a place is free             has a place
+ * has a place         it asks to leave before the commitment       dismissed
+ * any but unknown     a Status that no longer names this run       candidate
+ * any                 silence for too many roll calls              unknown
+ * </pre>
+ *
  * <p>Used by one thread at a time.
  */
 final class Candidates {

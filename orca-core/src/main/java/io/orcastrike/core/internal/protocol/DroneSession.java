@@ -19,18 +19,20 @@ import java.util.Set;
  * Invited          Acknowledgement: WELCOME                      Preparing
  * Preparing        the test is prepared                          Joined
  * Joined, Armed    Start, with a T0 that is still ahead          Armed
- * Armed            LeaderHeartbeat: go for that T0               Running
+ * Armed            LeaderHeartbeat: go for T0, within the lease  Running
  * Armed            no go in time, a late Start, a clock step     Joined
+ * Running          Lost, PUT_OUT, the lease ends, a clock step   Running, and aborts the load
  * Running          the load has ended                            Stopped
  *
  * before Armed     Acknowledgement: NOT_YET; the drone gives up  Over
  * before Running   Lost; PUT_OUT, NOT_NEEDED or REFUSED          Over
- * all but Running  the leader is silent                          Over
+ * all but Running  no Acknowledgement for too long               Over
  * all              LeaderHeartbeat: RELEASE; the deadline        Over
  * </pre>
  *
  * <p>A session begins in {@code Reserved}, which an invitation without an offer leaves at once.
- * {@link #tick} shows what each state sends. Every state has a deadline that no leader can move.
+ * {@link #tick} shows what each state sends. Every state has a deadline. Only the first welcome and
+ * the go set a new one, so no leader can keep a drone forever.
  *
  * <p>Used by one thread at a time.
  */
@@ -543,7 +545,7 @@ final class DroneSession {
     };
   }
 
-  /** Tells whether the leader has given the drone a place, and so the preparation has begun. */
+  /** Tells whether the leader has let the drone begin its preparation. */
   boolean isAdmitted() {
     return !(lastActive() instanceof Reserved || lastActive() instanceof Invited);
   }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The leader's side of the protocol, driven by messages and clock ticks. This class makes every
  * transition of the run. {@link TeamFormation} does the work before the load, and {@link
- * RunningTeam} from then on. {@link RegisteredDrone} has the states of each drone.
+ * RunningTeam} from then on. {@link Candidates} has the states of a drone until it joins or
+ * refuses, and {@link RegisteredDrone} from then on.
  *
  * <p>Used by one thread at a time.
  */
@@ -134,13 +135,13 @@ public final class LeaderStateMachine {
       // From a drone, in the order of a run
       case Message.Status status -> handleStatus(from, status, now);
       case Message.Reserve reserve -> handleReserve(from, reserve, now);
-      case Message.Preparing unused -> acknowledge(envelope, now);
+      case Message.Preparing unused -> applyAndAnswer(envelope, now);
       case Message.Fetch fetch -> handleFetch(from, fetch, now);
-      case Message.Join unused -> acknowledge(envelope, now);
-      case Message.Refuse unused -> acknowledge(envelope, now);
-      case Message.Confirm unused -> acknowledge(envelope, now);
-      case Message.DroneHeartbeat unused -> acknowledge(envelope, now);
-      case Message.Batch unused -> acknowledge(envelope, now);
+      case Message.Join unused -> applyAndAnswer(envelope, now);
+      case Message.Refuse unused -> applyAndAnswer(envelope, now);
+      case Message.Confirm unused -> applyAndAnswer(envelope, now);
+      case Message.DroneHeartbeat unused -> applyAndAnswer(envelope, now);
+      case Message.Batch unused -> applyAndAnswer(envelope, now);
       // From this leader
       case Message.LeaderHeartbeat unused -> handleEcho(from, now);
       // Not meant for the leader of a run
@@ -182,7 +183,7 @@ public final class LeaderStateMachine {
     if (state == State.ANNOUNCING) {
       formation
           .serve(from, fetch, now)
-          .ifPresent(refusal -> acknowledge(new Envelope(from, refusal), now));
+          .ifPresent(refusal -> applyAndAnswer(new Envelope(from, refusal), now));
     }
   }
 
@@ -193,7 +194,7 @@ public final class LeaderStateMachine {
   }
 
   /** Applies a message to its drone, answers with the drone's membership, and advances the run. */
-  private void acknowledge(Envelope envelope, ClockReading now) {
+  private void applyAndAnswer(Envelope envelope, ClockReading now) {
     RegisteredDrone drone = registry.handle(envelope, callsRoll(), now);
     if (drone == null) { // it has neither joined nor refused
       effects.answer(envelope.header(), null, admit(envelope, null), now);
@@ -257,12 +258,13 @@ public final class LeaderStateMachine {
       return; // late data of a lost drone must not change what is being verified
     }
     Optional<Effect.Merge> merge = formation.team().take(drone, batch);
-    if (merge.isPresent()) {
-      effects.add(new Effect.Log(envelope));
-      effects.add(merge.get());
+    if (merge.isEmpty()) {
+      return; // it is repeated, out of order, or not from a member
     }
+    effects.add(new Effect.Log(envelope));
+    effects.add(merge.get());
     Message.FinalReport last = batch.last();
-    if (state == State.RUNNING && last != null && formation.isMember(drone)) {
+    if (state == State.RUNNING && last != null) {
       running.checkReport(drone, last, now);
     }
   }
@@ -370,7 +372,7 @@ public final class LeaderStateMachine {
   // The caller's commands
 
   /**
-   * Lets the drones prepare the test.
+   * Lets the drones prepare the test. Call it only in {@link State#SETTING_UP}.
    *
    * @param setUp the run's settings, with the values and rows that {@code setUp} made
    */
@@ -399,7 +401,10 @@ public final class LeaderStateMachine {
     return effects.taken();
   }
 
-  /** Stops waiting for a team that was ordered to end. Unfinished drones are lost. */
+  /**
+   * Stops waiting for a team that was ordered to end. Unfinished drones are lost, and a release in
+   * progress is cut short.
+   */
   public List<Effect> giveUp(String why, ClockReading read) {
     ClockReading now = steady(read);
     if (state == State.RUNNING) {
@@ -409,7 +414,7 @@ public final class LeaderStateMachine {
     return effects.taken();
   }
 
-  /** Releases the team. The order is repeated until all confirm or time runs out. */
+  /** Releases the drones. The order is repeated until all members confirm or time runs out. */
   public List<Effect> release(ClockReading read) {
     ClockReading now = steady(read);
     if (isForming()) {

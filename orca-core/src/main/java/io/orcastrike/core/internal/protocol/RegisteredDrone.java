@@ -5,13 +5,19 @@ import org.jspecify.annotations.Nullable;
 
 /** What the leader knows of a drone that has joined or refused its run. */
 final class RegisteredDrone {
-  /** A drone begins as JOINED or REFUSED. It may leave the run in any state. */
+  /**
+   * A drone begins as JOINED or REFUSED. If it refuses before a team is chosen, a REFUSED entry
+   * replaces it. It may leave the run in any state.
+   */
   private enum State {
     /** It is ready for a team, or a member of one. Leads to FINISHED, EXPELLED or LOST. */
     JOINED,
     /** It will not take part, or its plan differs. Leads to EXPELLED. */
     REFUSED,
-    /** Its last batch has arrived. Leads to LOST if that reports a failure. */
+    /**
+     * Its last batch has arrived. Leads to LOST if that reports a failure of its own, before any
+     * order to end.
+     */
     FINISHED,
     /** It broke the protocol, or refused as a member. Leads to LOST if its team is running. */
     EXPELLED,

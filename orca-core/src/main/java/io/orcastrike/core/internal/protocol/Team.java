@@ -38,7 +38,7 @@ final class Team {
     return peers.contains(peer);
   }
 
-  int placeOf(@Nullable RegisteredDrone peer) {
+  int placeOf(RegisteredDrone peer) {
     return peers.indexOf(peer);
   }
 
@@ -88,7 +88,7 @@ final class Team {
 
   /** Accepts each member's batches once each, in order. */
   Optional<Effect.Merge> take(@Nullable RegisteredDrone peer, Message.Batch batch) {
-    int place = placeOf(peer);
+    int place = peer == null ? -1 : placeOf(peer);
     return place >= 0 && at(place).take(batch)
         ? Optional.of(new Effect.Merge(place, batch))
         : Optional.empty();

@@ -114,7 +114,7 @@ public final class StepRecorder {
     volatile boolean hasFailed;
   }
 
-  /** What is known of a step from its beginning. */
+  /** What kind of step it is, which is fixed when it begins. */
   private enum StepRole {
     /** A step of the test, which becomes a group if another step begins inside it. */
     STEP,

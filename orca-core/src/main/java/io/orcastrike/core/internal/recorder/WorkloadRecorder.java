@@ -47,13 +47,13 @@ public final class WorkloadRecorder {
     private final Map<DropReason, SecondCounter> dropped = new EnumMap<>(DropReason.class);
 
     Counts() {
-      for (DropReason cause : DropReason.values()) {
-        dropped.put(cause, new SecondCounter());
+      for (DropReason reason : DropReason.values()) {
+        dropped.put(reason, new SecondCounter());
       }
     }
 
-    SecondCounter dropped(DropReason cause) {
-      return Objects.requireNonNull(dropped.get(cause));
+    SecondCounter dropped(DropReason reason) {
+      return Objects.requireNonNull(dropped.get(reason));
     }
   }
 
@@ -74,8 +74,8 @@ public final class WorkloadRecorder {
   }
 
   /** Counts iterations that were due and not begun. */
-  public void dropped(boolean warm, DropReason cause, long nowNanos, long amount) {
-    counts(warm).dropped(cause).add(MetricsRecorder.second(t0, nowNanos), amount);
+  public void dropped(boolean warm, DropReason reason, long nowNanos, long amount) {
+    counts(warm).dropped(reason).add(MetricsRecorder.second(t0, nowNanos), amount);
   }
 
   /** Counts a pause of the measured load, with its delay in nanoseconds. */

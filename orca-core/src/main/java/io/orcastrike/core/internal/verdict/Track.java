@@ -43,13 +43,13 @@ final class Track {
     }
 
     /** Returns for how much of this second some workloads had measured load. */
-    double loadSeconds(List<Schedule> some) {
-      return periods.seconds(some, second, end());
+    double loadSeconds(List<Schedule> selected) {
+      return periods.seconds(selected, second, end());
     }
 
     /** Tells whether some workloads have had measured load ever since an earlier second. */
-    boolean hadLoadSince(int from, List<Schedule> some) {
-      return periods.seconds(some, from, end()) == end() - from;
+    boolean hadLoadSince(int from, List<Schedule> selected) {
+      return periods.seconds(selected, from, end()) == end() - from;
     }
   }
 

@@ -68,7 +68,8 @@ public record Breach(RunReport report, ThresholdResult result) {
   /** Adds up the failures of several requests, and says how most of them failed. */
   private String failedRequests(Fault.StepFailed first) {
     Stats all = ThresholdResults.requests(worst(), report.measured());
-    boolean isOne = worst().faults().size() == 1;
+    // The failures of groups are no failed requests, so they are not added up.
+    boolean isOne = worst().faults().size() == 1 || new Failures(report).blameNeither(this);
     String counts =
         isOne
             ? FaultWording.ALONE.sentence(first).brief()

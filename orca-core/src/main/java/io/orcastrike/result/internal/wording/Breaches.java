@@ -19,7 +19,7 @@ import java.util.Set;
 public final class Breaches {
   private final List<Breach> all;
   private final List<Fault> faults;
-  private final boolean mostlyTimedOut;
+  private final Failures failures;
 
   public Breaches(RunReport report) {
     all =
@@ -28,7 +28,7 @@ public final class Breaches {
             .map(each -> new Breach(report, each))
             .toList();
     faults = all.stream().flatMap(each -> each.result().faults().stream()).distinct().toList();
-    mostlyTimedOut = new Failures(report).mostlyTimedOut();
+    failures = new Failures(report);
   }
 
   public List<Breach> all() {
@@ -129,10 +129,12 @@ public final class Breaches {
             fault ->
                 switch (fault) {
                   case Fault.CheckFailed it ->
-                      it.scenario().equals(place.scenario()) && it.failed() == alike;
+                      it.scenario().equals(place.scenario())
+                          && it.failed() == alike
+                          && failures.failedRequirement(place);
                   case Fault.ConnectionsLost it ->
                       it.scenario().equals(place.scenario()) && it.lost() == alike;
-                  case Fault.Hang it -> mostlyTimedOut && it.place().equals(place);
+                  case Fault.Hang it -> failures.mostlyTimedOut() && it.place().equals(place);
                   default -> false;
                 })
         .toList();

@@ -145,7 +145,7 @@ public final class CauseWording {
     if (!pool.isEmpty()) {
       return List.of(Line.sentence(pool.getFirst().text()));
     }
-    List<Finding> findings = Remedies.findings(report);
+    List<Finding> findings = Remedies.causes(report);
     List<Line> lines = new ArrayList<>();
     findings.stream()
         .takeWhile(Remedies::isContention)

@@ -40,7 +40,7 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     Breach first = breaches.all().getFirst();
     Situation situation = situation(first);
     // A figure beside a period would be taken for that of the period.
-    String overall = first.failedInPart() ? "overall, " : "";
+    String overall = first.failedInPart() && !(situation instanceof Abandoned) ? "overall, " : "";
     String rest =
         second(first)
             .map(

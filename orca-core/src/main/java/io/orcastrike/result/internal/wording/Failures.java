@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal.wording;
 
+import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.UserLeftException;
@@ -76,6 +77,16 @@ public record Failures(RunReport report) {
             || (fault instanceof Fault.StepFailed it && isGroup(it.place().step())))
         && report.measured().requests().stream().allMatch(each -> each.failed() == 0)
         && report.connections().stream().allMatch(each -> each.lost() == 0);
+  }
+
+  /** Tells whether a required check failed at a place. Clients have subclasses of the exception. */
+  boolean failedRequirement(Fault.Place place) {
+    return report.errors().stream()
+        .map(ErrorGroup::key)
+        .anyMatch(
+            key ->
+                isIn(key, place)
+                    && key.type().endsWith(RequirementException.class.getSimpleName()));
   }
 
   boolean isGroup(String step) {

@@ -79,7 +79,7 @@ public final class NextStepChooser {
     Kind kind = worst.result().kind();
     boolean isOfErrors = kind == Kind.ERROR_RATE || kind == Kind.FAILED_TIME;
     boolean timedOut = isOfErrors && failures.mostlyTimedOut();
-    boolean isSlow =
+    boolean isOfSlowness =
         symptoms.isSlow()
             && (timedOut
                 ? !failures.neverSucceeded()
@@ -116,22 +116,22 @@ public final class NextStepChooser {
     }
 
     // Slowness. If the service had coped with the same load before, something else has changed.
-    if (isSlow && coldStart.isPresent()) {
+    if (isOfSlowness && coldStart.isPresent()) {
       return NextSteps.warmUp(coldStart.get());
     }
-    if (isSlow && beganSuddenly && (busy.isPresent() || !report.probes().isEmpty())) {
+    if (isOfSlowness && beganSuddenly && (busy.isPresent() || !report.probes().isEmpty())) {
       return steps.readLog(since(worst));
     }
-    if (isSlow && busy.isPresent()) {
+    if (isOfSlowness && busy.isPresent()) {
       return busy.get();
     }
-    if (isSlow && worst.period().flatMap(Period::stall).isPresent()) {
+    if (isOfSlowness && worst.period().flatMap(Period::stall).isPresent()) {
       return steps.readLog(since(worst));
     }
-    if (isSlow && report.probes().isEmpty()) {
+    if (isOfSlowness && report.probes().isEmpty()) {
       return steps.probe();
     }
-    if (isSlow) {
+    if (isOfSlowness) {
       return report.probes().stream().anyMatch(ProbeResult::hasData)
           ? steps.searchLower()
           : say("correct the probe, which recorded nothing, and run the test again");
@@ -167,8 +167,9 @@ public final class NextStepChooser {
     if (isOfErrors && !timedOut && repeat.isPresent()) {
       return repeat.get();
     }
+    boolean mayBeTestsFault = failures.blameNeither(worst) && failures.wereBetweenRequests();
     boolean isInLog =
-        (worst.topic() == Topic.ERRORS && !failures.blameNeither(worst))
+        (worst.topic() == Topic.ERRORS && !mayBeTestsFault)
             || kind == Kind.LEDGER
             || kind == Kind.CHECK_RATE;
     return isInLog ? steps.readLog(since(worst)) : adviceOfReasons();
@@ -180,7 +181,7 @@ public final class NextStepChooser {
 
   private Optional<List<Line>> againstMeasuredCause() {
     return NextSteps.firstAdvice(symptoms.warnings(symptoms::isCause))
-        .or(() -> symptoms.isSlow() ? Remedies.of(Remedies.findings(report)) : Optional.empty())
+        .or(() -> symptoms.isSlow() ? Remedies.of(Remedies.causes(report)) : Optional.empty())
         .or(() -> Optional.ofNullable(symptoms.isLimitedByClient() ? CHANGE_CLIENT : null));
   }
 

@@ -78,12 +78,14 @@ public record NextSteps(RunInfo info) {
 
   /** A baseline has no runs with the other load, and one that is read-only would reject it. */
   private List<Line> scaled(String advice, double scale) {
+    if (info.isTrial()) { // a search takes no scale
+      return say(advice);
+    }
     String value = Formats.exact(scale);
     return step(
         advice,
         sameCommand(launch().runWithoutBaseline(), option("scale", value))
-            .or(() -> java("scale = " + value, ".scale(" + value + ")"))
-            .filter(any -> !info.isTrial())); // a search takes no scale
+            .or(() -> java("scale = " + value, ".scale(" + value + ")")));
   }
 
   /** Returns the step that lets a probe watch the service's JVM. */

@@ -32,10 +32,10 @@ public final class Remedies {
   }
 
   /**
-   * Returns the findings. That the machine was shared is for Trust to say, unless it outranks a
-   * cause.
+   * Returns the findings that explain the run. That the machine was shared is for Trust to say,
+   * unless it outranks a cause.
    */
-  public static List<Finding> findings(RunReport report) {
+  public static List<Finding> causes(RunReport report) {
     return report.findings().reversed().stream()
         .dropWhile(Remedies::isContention)
         .toList()

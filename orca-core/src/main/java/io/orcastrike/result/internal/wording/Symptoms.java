@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What went wrong in a run. It is built once for an answer, whose parts all read it.
+ * What went wrong in a run. The first line, the cause and the next step of an answer all read it.
  *
  * @param fellBehind whether it is a trial that kept its limits, but not the pace of its load
  */
@@ -83,7 +83,7 @@ public record Symptoms(
     if (fellBehind || breaches.anyFailed(Topic.SPEED)) {
       return true;
     }
-    if (!Remedies.findings(report).isEmpty() && isCommonestError(failures::cameLate)) {
+    if (!Remedies.causes(report).isEmpty() && isCommonestError(failures::cameLate)) {
       return true;
     }
     if (hasErrors()) {

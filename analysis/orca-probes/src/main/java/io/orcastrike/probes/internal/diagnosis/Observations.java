@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
+
 import io.orcastrike.api.Cost;
 import io.orcastrike.api.Selector;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder;
@@ -46,7 +48,7 @@ public class Observations implements Analysis {
         diagnosis.locations(),
         diagnosis.profiles(),
         Statements.of(watched, run),
-        CandidateFinding.concat(diagnosis.disturbances(), diagnosis.warnings()));
+        concat(diagnosis.disturbances(), diagnosis.warnings()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparingDouble;
 
@@ -125,7 +126,7 @@ final class OtherRequests {
             .sorted(Comparator.reverseOrder())
             .toList();
     Threads taken = new Threads();
-    for (double requests : CandidateFinding.concat(steps, List.of(inOthers))) {
+    for (double requests : concat(steps, List.of(inOthers))) {
       handlers.stream()
           .filter(each -> fits(each, requests, failed) && each.only(taken::contains).count() == 0)
           .min(comparingDouble(each -> distance(each, requests)))

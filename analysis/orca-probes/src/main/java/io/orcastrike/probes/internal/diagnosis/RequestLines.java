@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
 
@@ -302,9 +303,11 @@ final class RequestLines {
 
   /** Returns the candidate for the threads at a bottleneck, and the requests that wait for them. */
   Optional<CandidateFinding> bottleneckCandidate(double waiting) {
-    return bottleneck.map(
-        any ->
-            candidate(atBottleneck.usual(holdups()), atBottleneck.count() + waiting, bottleneck));
+    if (bottleneck.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        candidate(atBottleneck.usual(holdups()), atBottleneck.count() + waiting, bottleneck));
   }
 
   CandidateFinding follow(BusyPool pool, double requests) {
@@ -347,7 +350,7 @@ final class RequestLines {
         endsHere
             ? new Link.AtLine(threads, chain.site().orElseThrow(), bottleneck)
             : waitChains.waiting(lead, bottleneck);
-    List<Link> links = CandidateFinding.concat(List.of(first), chain.links());
+    List<Link> links = concat(List.of(first), chain.links());
     // More threads do not help if the processors are the limit.
     Kind kind =
         bottleneck.isPresent() && endsHere && chain.kind() != Kind.CPU

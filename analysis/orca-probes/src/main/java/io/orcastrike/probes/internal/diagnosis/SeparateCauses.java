@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
+
 import io.orcastrike.api.Selector;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.probes.internal.profile.ThreadDump;
@@ -67,7 +69,7 @@ record SeparateCauses(
     return Optional.of(
         new Diagnosis(
             findings(labeled(listener.get(), late), ofOthers.findings(), slow),
-            sum(CandidateFinding.concat(ofWaits.locations(), ofOthers.locations())),
+            sum(concat(ofWaits.locations(), ofOthers.locations())),
             together.profiles(),
             ofOthers.warnings().stream().map(each -> labeled(each, slow)).toList(),
             together.disturbances()));

@@ -26,7 +26,7 @@ public record Regression(RunReport after, Comparison comparison) {
   /** Returns the methods and statements that grew, and then what the later run found. */
   List<Line> cause() {
     List<Line> grown = grown(comparison).stream().map(Line::sentence).toList();
-    boolean saysMore = !Remedies.findings(after).isEmpty() || isWorse(Change.Kind.ERRORS);
+    boolean saysMore = !Remedies.causes(after).isEmpty() || isWorse(Change.Kind.ERRORS);
     return grown.isEmpty() || saysMore
         ? Stream.concat(grown.stream(), found().stream()).toList()
         : grown;
@@ -85,7 +85,7 @@ public record Regression(RunReport after, Comparison comparison) {
     if (!grown(comparison).isEmpty()) {
       return Optional.of(NextSteps.say("look at what changed in the code that the cause names"));
     }
-    return isSlower() ? Remedies.of(Remedies.findings(after)) : Optional.empty();
+    return isSlower() ? Remedies.of(Remedies.causes(after)) : Optional.empty();
   }
 
   /** Returns the step that finds the cause. */
