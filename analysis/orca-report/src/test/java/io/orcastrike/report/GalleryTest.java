@@ -719,7 +719,7 @@ class GalleryTest {
         .threshold(FEW_ERRORS);
 
     assertThat(RunAnswer.of(report().build()).headline())
-        .endsWith("failed 150 of 150 times, but no request failed");
+        .endsWith("failed 150 of 150 times in scenario \"buy\", but no request failed");
   }
 
   @Test

@@ -67,9 +67,14 @@ public record Breach(RunReport report, ThresholdResult result) {
 
   /** Adds up the failures of several requests, and says how most of them failed. */
   private String failedRequests(Fault.StepFailed first) {
+    if (new Failures(report).blameNeither(this)) { // a group, which the table lists by its scenario
+      return "%s in scenario %s"
+          .formatted(
+              FaultWording.ALONE.sentence(first).brief(),
+              FaultWording.quote(first.place().scenario()));
+    }
     Stats all = ThresholdResults.requests(worst(), report.measured());
-    // The failures of groups are no failed requests, so they are not added up.
-    boolean isOne = worst().faults().size() == 1 || new Failures(report).blameNeither(this);
+    boolean isOne = worst().faults().size() == 1;
     String counts =
         isOne
             ? FaultWording.ALONE.sentence(first).brief()

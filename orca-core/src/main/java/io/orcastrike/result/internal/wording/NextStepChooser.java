@@ -138,6 +138,9 @@ public final class NextStepChooser {
     }
 
     // Wrong data. One iteration could pass a check by chance, unless it never passed.
+    if (kind == Kind.LEDGER) {
+      return say("look for those ids in the service's log");
+    }
     if (kind == Kind.CHECK_RATE && worst.result().observed().orElse(0) == 0) {
       return steps.once("see whether the check fails without load too");
     }
@@ -169,9 +172,7 @@ public final class NextStepChooser {
     }
     boolean mayBeTestsFault = failures.blameNeither(worst) && failures.wereBetweenRequests();
     boolean isInLog =
-        (worst.topic() == Topic.ERRORS && !mayBeTestsFault)
-            || kind == Kind.LEDGER
-            || kind == Kind.CHECK_RATE;
+        (worst.topic() == Topic.ERRORS && !mayBeTestsFault) || kind == Kind.CHECK_RATE;
     return isInLog ? steps.readLog(since(worst)) : adviceOfReasons();
   }
 
