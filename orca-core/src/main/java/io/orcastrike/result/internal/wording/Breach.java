@@ -68,10 +68,9 @@ public record Breach(RunReport report, ThresholdResult result) {
   /** Adds up the failures of several requests, and says how most of them failed. */
   private String failedRequests(Fault.StepFailed first) {
     if (new Failures(report).blameNeither(this)) { // a group, which the table lists by its scenario
-      return "%s in scenario %s"
-          .formatted(
-              FaultWording.ALONE.sentence(first).brief(),
-              FaultWording.quote(first.place().scenario()));
+      String scenario = first.place().scenario();
+      return FaultWording.ALONE.sentence(first).brief()
+          + (scenario.isEmpty() ? "" : " in scenario " + FaultWording.quote(scenario));
     }
     Stats all = ThresholdResults.requests(worst(), report.measured());
     boolean isOne = worst().faults().size() == 1;
