@@ -4,9 +4,11 @@ import static io.orcastrike.result.internal.wording.FaultWording.quote;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Load;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.wording.Breach.Topic;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -31,6 +33,9 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
 
   /** There were errors that the test could have caused as well as the service. */
   private record BlameUnclear() implements Situation {}
+
+  /** From some time on, every request failed. */
+  private record Outage(Load load, Duration since) implements Situation {}
 
   private record SlowOnBusyMachine() implements Situation {}
 
@@ -81,6 +86,11 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     if (failures.blameNeither(first)) {
       return new BlameUnclear();
     }
+    Optional<Outage> outage =
+        first.period().flatMap(it -> it.outage(report).map(since -> new Outage(it.load(), since)));
+    if (first.topic() == Topic.ERRORS && outage.isPresent()) {
+      return outage.get();
+    }
     if (first.topic() == Topic.SPEED && !report.faults(Fault.SharedMachineBusy.class).isEmpty()) {
       return new SlowOnBusyMachine();
     }
@@ -110,6 +120,9 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
                   Formats.time(stall.length()),
                   Period.clock(stall.since()));
       case BlameUnclear() -> "the run of %s had failures %s".formatted(plan, when);
+      case Outage(Load load, Duration since) ->
+          "%s had errors%s, and no request succeeded after %s"
+              .formatted(plan, load.equals(Load.NONE) ? "" : " at " + load, Period.clock(since));
       case SlowOnBusyMachine() -> "%s, on a busy machine, was too slow %s".formatted(plan, when);
       case LimitBroken(Topic topic) -> "%s %s %s".formatted(plan, verb(topic), when);
     };

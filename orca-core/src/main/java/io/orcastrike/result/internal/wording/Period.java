@@ -4,6 +4,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Interval;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -134,6 +135,29 @@ public record Period(
 
   boolean isWholeRun() {
     return from.isEmpty() && until.isEmpty() && bursts.isEmpty();
+  }
+
+  /**
+   * Returns the second after which every request failed, if that is what this period was. The load
+   * must have gone on after it, since the last requests to end are timeouts in any case.
+   */
+  Optional<Duration> outage(RunReport report) {
+    if (from.isEmpty() || until.isPresent()) {
+      return Optional.empty();
+    }
+    long failed = 0;
+    for (Interval each : report.timeline().reversed()) {
+      if (each.succeededRequests() > 0 || !each.requestTimesMicros().isEmpty()) {
+        Duration since = Duration.ofSeconds(Math.max(from.get().toSeconds(), each.toSecond() - 1));
+        return failed > 0
+                && each.fromSecond() <= from.get().plus(SLACK).toSeconds()
+                && since.plus(SLACK).compareTo(loadEnd(report)) < 0
+            ? Optional.of(since)
+            : Optional.empty();
+      }
+      failed += each.failedRequests();
+    }
+    return Optional.empty();
   }
 
   /** Returns it for a table, such as {@code from 00:14 to the end}. */
