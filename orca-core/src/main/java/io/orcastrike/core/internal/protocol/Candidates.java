@@ -36,13 +36,14 @@ import java.util.stream.Stream;
  * each other.
  *
  * <pre>
- * from                on                                           to
- * unknown             Status                                       candidate
- * candidate           Reserve, granted or denied                   has a place, or dismissed
- * candidate           Preparing, while a place is free             has a place
- * has a place         it asks to leave before the commitment       dismissed
- * any but unknown     a Status that no longer names this run       candidate
- * any                 silence for too many roll calls              unknown
+ * from             on                                                  to
+ * unknown          Status, unless it has refused                       candidate
+ * candidate        Reserve, granted or denied                          has a place, or dismissed
+ * no place         Preparing, while a place is free; Join              has a place
+ * has a place      before the commitment: it asks to leave, or         dismissed
+ *                  the swarm has become too small
+ * any but unknown  a Status that no longer names this run              candidate
+ * any              Refuse; silence for too many roll calls             unknown
  * </pre>
  *
  * <p>Used by one thread at a time.

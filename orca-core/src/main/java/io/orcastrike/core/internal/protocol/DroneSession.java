@@ -22,6 +22,7 @@ import java.util.Set;
  * Armed            LeaderHeartbeat: go for T0, within the lease  Running
  * Armed            no go in time, a late Start, a clock step     Joined
  * Running          Lost, PUT_OUT, the lease ends, a clock step   Running, and aborts the load
+ * Running          no batch acknowledged for too long            Running, and aborts the load
  * Running          the load has ended                            Stopped
  *
  * before Armed     Acknowledgement: NOT_YET; the drone gives up  Over

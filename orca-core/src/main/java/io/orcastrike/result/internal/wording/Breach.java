@@ -68,9 +68,10 @@ public record Breach(RunReport report, ThresholdResult result) {
   /** Adds up the failures of several requests, and says how most of them failed. */
   private String failedRequests(Fault.StepFailed first) {
     if (new Failures(report).blameNeither(this)) { // a group, which the table lists by its scenario
-      String scenario = first.place().scenario();
+      Fault.Place place = first.place();
+      boolean needsScenario = !place.scenario().isEmpty() && !place.isStepShared();
       return FaultWording.ALONE.sentence(first).brief()
-          + (scenario.isEmpty() ? "" : " in scenario " + FaultWording.quote(scenario));
+          + (needsScenario ? " in scenario " + FaultWording.quote(place.scenario()) : "");
     }
     Stats all = ThresholdResults.requests(worst(), report.measured());
     boolean isOne = worst().faults().size() == 1;
