@@ -292,7 +292,7 @@ class RunTest {
     assertThat(console.run("run", "Failing.java")).isEqualTo(99);
     assertThat(console.out())
         .startsWith("FAILED")
-        .contains("6 of 6 iterations of \"greet\" failed", "IOException: no ");
+        .contains("scenario \"greet\" failed 6 of 6 times", "IOException: no ");
   }
 
   @Test
