@@ -75,7 +75,7 @@ public final class TestFromRecording {
   }
 
   /**
-   * Generates a test from one or more curl commands, quoted for bash or cmd.exe. Like curl, it
+   * Generates a test from one or more curl commands, quoted for bash. Like curl, it
    * reads any file that a command names, also outside the directory, and may copy it into the test.
    *
    * @param type the simple name of the test's class

@@ -44,18 +44,18 @@ class CurlTest {
         "curl \"http://a/?b=1&c=\"%\"C3\"%\"A4\" --data-binary \"{\"\"t\"\":\"\"x\\n\"\"}\"",
         "curl.exe \"http://a/?b=1&c=%C3%A4\" ^\n -d \"{\\\"t\\\":\\\"x\\n\\\"}\""
       })
-  void readsQuotingForCmd(String command) {
-    assertThat(read(command))
-        .singleElement()
-        .extracting(Exchange::address, Exchange::body)
-        .containsExactly("http://a/?b=1&c=%C3%A4", "{\"t\":\"x\\n\"}");
+  void rejectsQuotingForCmd(String command) {
+    assertThatThrownBy(() -> read(command))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("Copy as cURL (bash)");
   }
 
   @Test
-  void readsSeveralCommandsAndLineBreaksForCmd() {
-    assertThat(read("curl ^\"http://a/^\" -d ^\"x^\n\ny^\" &\r\ncurl ^\"http://a/^\""))
+  void readsCaretsAndCurlExeInQuotingForBash() {
+    assertThat(read("curl.exe 'http://a/'")).hasSize(1);
+    assertThat(read("curl http://a/ -d '{\"t\":\"x ^\"}'"))
         .extracting(Exchange::body)
-        .containsExactly("x\ny", "");
+        .containsExactly("{\"t\":\"x ^\"}");
   }
 
   @Test
@@ -82,7 +82,7 @@ class CurlTest {
           curl http://a/ -H -> needs a value: -H
           curl http://a/ -H "X: $TOKEN" -> variable: $TOKEN
           curl ${HOST}/a -> variable: ${HOST}
-          curl.exe "http://%HOST%/" -> variable: %HOST%
+          curl.exe "http://%HOST%/" -> Copy as cURL (bash)
           curl http://a/ -d "$(date)" -> syntax: $(
           curl http://a/?a=1&b=2 -> syntax: &
           curl http://a/ -d @- <<END -> syntax: <<

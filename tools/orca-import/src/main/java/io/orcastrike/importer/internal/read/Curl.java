@@ -32,6 +32,14 @@ public final class Curl {
           "(?s)(?:(?<scheme>\\w+)://)?(?:(?<login>[^/?#]*)@)?(?<host>[^/?#]*)"
               + "(?<path>[^?#]*)(?<query>[^#]*).*");
 
+  /** Signs of a command for cmd.exe. By the rules of bash, it would be a different request. */
+  private static final Pattern FOR_CMD =
+      Pattern.compile(
+          "(?m)^curl\\.exe | \\^\r?$| \\^\"|\\^\\\\\\^\"|\\^%\\^|\"%\"\\p{XDigit}|[{\\[]\"\"\\w");
+
+  private static final Pattern FOR_BASH =
+      Pattern.compile("(?:curl(?:\\.exe)?|\\s-[\\w-]+) +\\$?'| \\\\\r?\n");
+
   private final CurlOptions options;
   private final CurlBody bodies;
 
@@ -41,7 +49,7 @@ public final class Curl {
   }
 
   /**
-   * Returns the requests of one or more commands, quoted for bash or cmd.exe.
+   * Returns the requests of one or more commands, quoted for bash.
    *
    * @param directory the base of relative file names
    * @throws IllegalArgumentException naming what cannot be reproduced
@@ -51,9 +59,12 @@ public final class Curl {
       throw new IllegalArgumentException("unpaired surrogate in the curl command");
     }
     String bytes = new String(script.replaceFirst("^\uFEFF", "").getBytes(UTF_8), ISO_8859_1);
+    if (FOR_CMD.matcher(bytes).find() && !FOR_BASH.matcher(bytes).find()) {
+      throw new IllegalArgumentException(
+          "curl commands for cmd.exe are not supported; use \"Copy as cURL (bash)\"");
+    }
     List<Exchange> requests = new ArrayList<>();
-    for (List<String> words :
-        WindowsCmd.isUsedBy(bytes) ? WindowsCmd.commands(bytes) : Bash.commands(bytes)) {
+    for (List<String> words : Bash.commands(bytes)) {
       if (words.getFirst().matches("(.*[/\\\\])?curl(\\.exe)?")) {
         for (CurlOptions options : CurlOptions.parse(words.subList(1, words.size()))) {
           requests.addAll(new Curl(options, directory).requests());
