@@ -51,8 +51,6 @@ module io.orcastrike.core {
       io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.core.internal.text to
       io.orcastrike.elasticsearch, io.orcastrike.junit, io.orcastrike.probes, io.orcastrike.report;
-  exports io.orcastrike.core.internal.time to
-      io.orcastrike.testkit;
   exports io.orcastrike.result.internal to
       io.orcastrike.probes, io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.result.internal.wording to

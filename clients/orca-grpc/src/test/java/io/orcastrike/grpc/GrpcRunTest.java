@@ -35,7 +35,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.OrcaAssertions;
-import io.orcastrike.testkit.TestSwarm;
+import io.orcastrike.fixtures.TestSwarm;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

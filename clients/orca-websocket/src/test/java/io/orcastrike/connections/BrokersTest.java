@@ -20,7 +20,7 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.OrcaAssertions;
-import io.orcastrike.testkit.TestSwarm;
+import io.orcastrike.fixtures.TestSwarm;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;

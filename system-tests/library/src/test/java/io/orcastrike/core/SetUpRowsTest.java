@@ -19,7 +19,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Transport;
 import io.orcastrike.testkit.FakeIteration;
-import io.orcastrike.testkit.TestSwarm;
+import io.orcastrike.fixtures.TestSwarm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -37,7 +37,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.Transport;
-import io.orcastrike.testkit.FaultyTransport;
+import io.orcastrike.fixtures.FaultyTransport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.http.Http;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.OrcaAssertions;
-import io.orcastrike.testkit.TestSwarm;
+import io.orcastrike.fixtures.TestSwarm;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,11 +1,13 @@
-package io.orcastrike.testkit;
+package io.orcastrike.core;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.fixtures.FaultyTransport;
 import io.orcastrike.spi.Transport;
+import io.orcastrike.testkit.TransportContract;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
