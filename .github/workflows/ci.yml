@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [demo, verify, machine, publish]
+        stage: [lint, demo, verify, machine, publish]
         java: [21, 25] # on 21, demo and machine do all that the stage jdk-21 does
     # .ci/run installs Debian packages as root, and some tests create network namespaces.
     container:
