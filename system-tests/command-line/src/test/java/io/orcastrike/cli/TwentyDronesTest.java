@@ -17,7 +17,9 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.fixtures.Await;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.RunningServer;
@@ -53,6 +55,7 @@ class TwentyDronesTest {
 
   private final RedisServer redis = RedisServer.start();
   private final List<RedisTransport> transports = new ArrayList<>();
+  private final Clock clock = new FreezeProofClock();
   private final List<SwarmDrone> drones = new ArrayList<>();
   private final AtomicInteger iterations = new AtomicInteger();
   private final ClassPathLoader loader = new ClassPathLoader(Pages::new);
@@ -99,7 +102,7 @@ class TwentyDronesTest {
   @ValueSource(booleans = {false, true})
   void countsEachNameAsNginxDoes(boolean restartsRedis, @TempDir Path folder) throws Exception {
     for (int i = 0; i < DRONES; i++) {
-      drones.add(Orca.drone(loader, connect()).start());
+      drones.add(Orca.drone(loader, connect()).clock(clock).start());
     }
     RunReport report;
     try (RunningServer nginx =
@@ -110,7 +113,7 @@ class TwentyDronesTest {
               .drones(DRONES)
               .parameters(Map.of("server", nginx.url()))
               .maxLag(Duration.ofHours(1))
-              .start();
+              .clock(clock).start();
       if (restartsRedis) {
         Await.until(() -> iterations.get() >= 3 * RATE);
         redis.kill();
@@ -123,6 +126,7 @@ class TwentyDronesTest {
 
     assertThat(report).isComplete().isBalanced().hasNoErrors();
     assertThat(report.drones()).hasSize(DRONES).allMatch(drone -> drone.requests() > 0);
+    assertThat(report).succeededIterations().isEqualTo(RATE * SECONDS);
     assertThat(log).hasSize(RATE * SECONDS * REQUESTS_PER_ITERATION);
     assertThat(report.measured().requests().stream().collect(toMap(Stats::name, Stats::succeeded)))
         .hasSize(NAMES)

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.core.transport.SigningKeys;
 import io.orcastrike.core.transport.SigningTransport;
@@ -41,6 +43,7 @@ class HostileSwarmTest {
   private final KeyPair key = SigningKeys.generate();
   private final InProcessTransport bus = new InProcessTransport();
   private final Set<String> channels = ConcurrentHashMap.newKeySet();
+  private final Clock clock = new FreezeProofClock();
   private final List<SwarmDrone> drones = new ArrayList<>();
   private final ClassPathLoader loader =
       new ClassPathLoader(
@@ -80,7 +83,7 @@ class HostileSwarmTest {
 
   private void drone(String name, UnaryOperator<String> change) throws IOException {
     Transport heard = new VerifyingTransport(changing(change), List.of(key.getPublic()));
-    drones.add(Orca.drone(loader, on(heard)).name(name).start());
+    drones.add(Orca.drone(loader, on(heard)).name(name).clock(clock).start());
   }
 
   private RunReport lead(int quorum) throws Exception {
@@ -90,7 +93,7 @@ class HostileSwarmTest {
         .drones(quorum)
         .onLoss(CARRY_ON)
         .maxLag(Duration.ofHours(1))
-        .start()
+        .clock(clock).start()
         .await();
   }
 
@@ -128,7 +131,7 @@ class HostileSwarmTest {
         .matches(loss -> loss.reason().contains(rule), rule);
     DroneResult honest = report.drones().getFirst();
     assertThat(honest.state()).isEqualTo(DroneResult.State.COMPLETE);
-    assertThat(honest.iterationTotals().succeeded()).isEqualTo(10);
+    assertThat(honest.iterationTotals().succeeded()).as("%s", honest.iterationTotals()).isEqualTo(10);
   }
 
   @Test
