@@ -4,16 +4,24 @@ import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.ParameterNames;
+import io.orcastrike.core.internal.bundle.IgnoredSettings;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.compare.CompareSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -44,7 +52,8 @@ record ExtensionSettings(
           "orca.smoke.scale",
           "orca.smoke.duration",
           "orca.smoke.failures",
-          "orca.max-lag");
+          "orca.maxLag",
+          "orca.out");
 
   /** Named as in the Maven plugin, or by the command line's variables. */
   private static final List<String> BASELINE_KEYS =
@@ -93,10 +102,10 @@ record ExtensionSettings(
         read.number("orca.smoke.scale", 0.1),
         read.duration("orca.smoke.duration", Duration.ofSeconds(10)),
         read.number("orca.smoke.failures", 0),
-        texts.containsKey("orca.max-lag")
-            ? Optional.of(read.duration("orca.max-lag", Duration.ZERO))
+        texts.containsKey("orca.maxLag")
+            ? Optional.of(read.duration("orca.maxLag", Duration.ZERO))
             : Optional.empty(),
-        Path.of(given.apply("orca.reports").filter(text -> !text.isEmpty()).orElse("target/orca")),
+        Path.of(texts.getOrDefault("orca.out", "target/orca")),
         given(environment),
         baseline(read, texts));
   }
@@ -130,19 +139,53 @@ record ExtensionSettings(
     }
   }
 
-  /**
-   * Reads parameters from the environment and system properties, since JUnit cannot list its own.
-   */
+  /** Reads the parameters. System properties override variables, which override JUnit's file. */
   private static Map<String, String> given(TestEnvironment environment) {
-    Map<String, String> properties = new HashMap<>();
-    for (String key : System.getProperties().stringPropertyNames()) {
+    Map<String, String> parameters = parametersIn(platformFile());
+    ParameterNames.override(parameters, environment.parameters());
+    ParameterNames.override(parameters, parametersIn(System.getProperties()));
+    return parameters;
+  }
+
+  private static Map<String, String> parametersIn(Properties properties) {
+    Map<String, String> parameters = new HashMap<>();
+    for (String key : properties.stringPropertyNames()) {
       if (key.startsWith(PARAMETER)) {
-        properties.put(key.substring(PARAMETER.length()), System.getProperty(key, ""));
+        parameters.put(key.substring(PARAMETER.length()), properties.getProperty(key, ""));
       }
     }
-    Map<String, String> parameters = new HashMap<>(environment.parameters());
-    ParameterNames.override(parameters, properties);
     return parameters;
+  }
+
+  /** Reads JUnit's file, since an extension cannot list the configuration parameters. */
+  private static Properties platformFile() {
+    Properties properties = new Properties();
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    try (InputStream file = loader.getResourceAsStream("junit-platform.properties")) {
+      if (file != null) {
+        properties.load(file);
+      }
+      return properties;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read junit-platform.properties", e);
+    }
+  }
+
+  /** Returns a warning for each setting in JUnit's file or a system property that has no effect. */
+  List<String> warnings() {
+    Properties all = platformFile();
+    all.putAll(System.getProperties());
+    Set<String> names = new HashSet<>(all.stringPropertyNames());
+    names.removeIf(
+        name -> KEYS.contains(name) || BASELINE_KEYS.contains(name) || name.startsWith(PARAMETER));
+    if (smoke) { // mvn deploy orca:lead makes a smoke run on its way to the swarm
+      names.removeAll(Set.of("orca.on", "orca.quorum"));
+    }
+    List<String> warnings = new ArrayList<>(IgnoredSettings.warnings("a JUnit test", names));
+    if ("".equals(all.getProperty("orca.baselineAccept"))) {
+      warnings.add(IgnoredSettings.emptySwitch("orca.baselineAccept"));
+    }
+    return warnings;
   }
 
   /** Returns the settings for a test that is always a smoke run, and so has no baseline. */

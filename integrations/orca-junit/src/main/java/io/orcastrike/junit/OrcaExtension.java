@@ -31,14 +31,16 @@ import org.junit.platform.commons.support.ReflectionSupport;
  *   <li>{@code orca.smoke.scale}: the load factor of a smoke run; 0.1
  *   <li>{@code orca.smoke.duration}: its maximum duration; 10s
  *   <li>{@code orca.smoke.failures}: the share of iterations that may fail; 0
- *   <li>{@code orca.max-lag}: the lag up to which times are taken as measured; 0ms
- *   <li>{@code orca.reports}: the folder of all reports; target/orca
+ *   <li>{@code orca.maxLag}: the lag up to which times are taken as measured; 0ms
+ *   <li>{@code orca.out}: the folder of all reports; target/orca
  *   <li>{@code orca.baseline}, {@code orca.baselineReadOnly}, {@code orca.baselineAccept}, {@code
  *       orca.baselineIgnore}, {@code orca.minChange} and {@code orca.minDifference}: as in the
  *       Maven plugin, or in variables such as {@code ORCA_BASELINE_READ_ONLY}; no baseline
- *   <li>{@code orca.param.NAME}: a parameter of every load test, overriding the test's value; as a
- *       system property, or in the variable {@code ORCA_PARAM_NAME} as on the command line
+ *   <li>{@code orca.param.NAME}: a parameter of every load test, overriding the test's value; also
+ *       in the variable {@code ORCA_PARAM_NAME} as on the command line
  * </ul>
+ *
+ * <p>Orca warns of a setting that it does not apply, such as {@code orca.scale}.
  *
  * <p>Secrets come from the environment as on the command line, from {@code ORCA_SECRET_<NAME>} or
  * the file that {@code ORCA_SECRET_<NAME>_FILE} names, or else from {@code ORCA_SECRETS_FOLDER}.
@@ -181,16 +183,20 @@ public final class OrcaExtension
 
   private static OrcaRunner newRunner(ExtensionContext context) {
     TestEnvironment environment = new TestEnvironment(System.getenv());
+    ExtensionSettings read = ExtensionSettings.of(context::getConfigurationParameter, environment);
     ExtensionSettings settings =
-        ExtensionSettings.of(context::getConfigurationParameter, environment);
-    boolean smoke = asked(context).map(OrcaTest::smoke).orElse(false);
+        asked(context).map(OrcaTest::smoke).orElse(false) ? read.withSmoke() : read;
+    ExtensionContext.Store shared = context.getRoot().getStore(NAMESPACE);
+    for (String warning : settings.warnings()) {
+      if (shared.get(warning) == null) { // once for all tests
+        shared.put(warning, true);
+        OrcaRunner.warn(warning);
+      }
+    }
     ReportFolders folders =
-        context
-            .getRoot()
-            .getStore(NAMESPACE)
-            .getOrComputeIfAbsent(
-                ReportFolders.class, key -> new ReportFolders(), ReportFolders.class);
-    return new OrcaRunner(smoke ? settings.withSmoke() : settings, environment, folders, context);
+        shared.getOrComputeIfAbsent(
+            ReportFolders.class, key -> new ReportFolders(), ReportFolders.class);
+    return new OrcaRunner(settings, environment, folders, context);
   }
 
   private static Optional<OrcaTest> asked(ExtensionContext context) {

@@ -26,8 +26,8 @@ class EnvironmentTest {
 
     public static void main(String[] arguments) {
       EngineTestKit.engine("junit-jupiter")
-          .configurationParameter("orca.reports", arguments[0])
-          .configurationParameter("orca.max-lag", "1h")
+          .configurationParameter("orca.out", arguments[0])
+          .configurationParameter("orca.maxLag", "1h")
           .selectors(selectClass(Examples.Outside.class))
           .execute()
           .testEvents()

@@ -39,8 +39,8 @@ class OrcaTestTest {
 
   @BeforeEach
   void setReports() {
-    settings.put("orca.reports", reports.toString());
-    settings.put("orca.max-lag", "1h"); // a machine that builds is busy
+    settings.put("orca.out", reports.toString());
+    settings.put("orca.maxLag", "1h"); // a machine that builds is busy
     settings.put("orca.smoke", "false"); // whatever the build itself is set to
   }
 
@@ -270,10 +270,10 @@ class OrcaTestTest {
   @Test
   @Tag("slow")
   void readsLagLimitFromConfiguration() {
-    settings.put("orca.max-lag", "never");
+    settings.put("orca.maxLag", "never");
 
     assertThat(failure(run(Examples.Good.class), "needsNoBody"))
-        .hasMessageContaining("orca.max-lag");
+        .hasMessageContaining("orca.maxLag");
   }
 
   @Test
@@ -285,6 +285,22 @@ class OrcaTestTest {
     } finally {
       System.clearProperty("orca.param.fails");
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void warnsOnceOfAnUnknownSetting() {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setProperty("orca.token", "s3cret");
+    try {
+      run(Examples.Good.class, printed).testEvents().assertStatistics(stats -> stats.succeeded(2));
+    } finally {
+      System.clearProperty("orca.token");
+    }
+
+    assertThat(printed.toString(UTF_8))
+        .containsOnlyOnce("warning: ignoring orca.token: a JUnit test has no such setting")
+        .doesNotContain("s3cret");
   }
 
   @Test

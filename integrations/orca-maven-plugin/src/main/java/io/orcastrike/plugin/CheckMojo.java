@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 @Execute(phase = LifecyclePhase.COMPILE)
 public final class CheckMojo extends OrcaMojo {
   /** Whether to run each scenario once and print every step. */
-  @Parameter(property = "orca.once", defaultValue = "false")
-  private boolean once;
+  @Parameter(property = "orca.once")
+  private @Nullable String once;
 
   /** The folder or result.json of the run that {@code iteration} refers to. */
   @Parameter(property = "orca.from")
@@ -34,7 +34,7 @@ public final class CheckMojo extends OrcaMojo {
       throws MojoExecutionException, MojoFailureException, IOException, InterruptedException {
     int exitCode =
         orca("check", compiledTest())
-            .flag("--once", once)
+            .option("--once", once)
             .option("--from", from)
             .option("--iteration", iteration)
             .run();

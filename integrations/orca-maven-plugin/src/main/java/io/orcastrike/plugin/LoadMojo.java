@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.maven.RepositoryUtils;
-import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.descriptor.PluginDescriptor;
@@ -43,11 +42,11 @@ abstract class LoadMojo extends OrcaMojo {
 
   /** Whether the run is only compared with the baseline and not stored, as for a pull request. */
   @Parameter(property = "orca.baselineReadOnly")
-  private boolean baselineReadOnly;
+  private @Nullable String baselineReadOnly;
 
   /** Whether the run is accepted as the baseline's new level, even if it is worse. */
   @Parameter(property = "orca.baselineAccept")
-  private boolean baselineAccept;
+  private @Nullable String baselineAccept;
 
   /** The parameters that may differ between the baseline's runs, separated by commas. */
   @Parameter(property = "orca.baselineIgnore")
@@ -68,9 +67,6 @@ abstract class LoadMojo extends OrcaMojo {
   @Parameter(defaultValue = "${plugin}", readonly = true)
   private PluginDescriptor descriptor;
 
-  @Parameter(defaultValue = "${mojoExecution}", readonly = true)
-  private MojoExecution execution;
-
   abstract OrcaProcess process() throws MojoExecutionException, IOException;
 
   @Override
@@ -84,8 +80,8 @@ abstract class LoadMojo extends OrcaMojo {
             .option("--jvm", jvm)
             .option("--seed", seed)
             .option("--baseline", inModule(baseline).orElse(null))
-            .flag("--baseline-read-only", baselineReadOnly)
-            .flag("--baseline-accept", baselineAccept)
+            .option("--baseline-read-only", baselineReadOnly)
+            .option("--baseline-accept", baselineAccept)
             .option("--baseline-ignore", baselineIgnore)
             .option("--min-change", minChange)
             .option("--min-difference", minDifference)
@@ -113,10 +109,8 @@ abstract class LoadMojo extends OrcaMojo {
     Path folder = results.startsWith(module) ? module.relativize(results) : results;
     process
         .variable("ORCA_LAUNCH_TOOL", "MAVEN")
-        .variable("ORCA_LAUNCH_RUN", commands.run(execution.getGoal()))
-        .variable(
-            "ORCA_LAUNCH_RUN_WITHOUT_BASELINE", commands.runWithoutBaseline(execution.getGoal()))
-        .variable("ORCA_LAUNCH_CHECK", commands.check())
+        .variable("ORCA_LAUNCH_RUN", commands.command(execution.getGoal()))
+        .variable("ORCA_LAUNCH_CHECK", commands.command("check"))
         .variable("ORCA_LAUNCH_FOLDER", folder.toString());
   }
 

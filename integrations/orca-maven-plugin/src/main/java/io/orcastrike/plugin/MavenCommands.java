@@ -5,10 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.execution.MavenExecutionRequest;
@@ -16,7 +13,7 @@ import org.apache.maven.execution.MavenSession;
 
 /**
  * The commands that the answer of a run offers: the goals of this plugin, with what the user gave
- * to this build. A value that could hold a secret is masked as a whole.
+ * to this build. The command line appends Orca's settings.
  *
  * @param program such as {@code mvn}
  * @param selection the options that select the project, its modules and its settings
@@ -25,14 +22,8 @@ import org.apache.maven.execution.MavenSession;
 record MavenCommands(String program, List<String> selection, Map<String, String> properties) {
   private static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
-  /** What an answer appends itself, and what must be given only once. */
-  private static final Set<String> NOT_REPEATED =
-      Set.of("orca.scale", "orca.seed", "orca.baselineAccept");
-
-  /** The properties whose free text could hold a password or a token. */
-  private static final Set<String> UNSAFE = Set.of("orca.args", "orca.jvmArgs", "orca.sink");
-
-  private static final Pattern PLAIN_SERVER = Pattern.compile("\\w+://[\\w.:-]+");
+  /** The properties that the POM of {@code orca new} reads. */
+  private static final List<String> OF_POM = List.of("orca.version", "repository");
 
   static MavenCommands of(MavenSession session) {
     MavenExecutionRequest request = session.getRequest();
@@ -64,43 +55,15 @@ record MavenCommands(String program, List<String> selection, Map<String, String>
         isWrapper ? "." + File.separator + "mvnw" : "mvn", selection, properties);
   }
 
-  /** Returns the command that starts the same run, without its scale and its seed. */
-  String run(String goal) {
-    return command(goal, MavenCommands::isOfRun);
-  }
-
-  /** Like {@link #run}, but without the properties of a baseline. */
-  String runWithoutBaseline(String goal) {
-    return command(goal, name -> isOfRun(name) && !name.startsWith("orca.baseline"));
-  }
-
-  private static boolean isOfRun(String name) {
-    // A project of orca new is deployed to the repository that this property names.
-    return name.equals("repository") || (name.startsWith("orca.") && !NOT_REPEATED.contains(name));
-  }
-
-  /** Returns the command that checks the same test. */
-  String check() {
-    return command("check", name -> name.matches("orca\\.(test|only|jvmArgs|param\\..*)"));
-  }
-
-  private String command(String goal, Predicate<String> isRepeated) {
-    List<String> names = properties.keySet().stream().filter(isRepeated).toList();
-
+  /** Returns the command that runs a goal on the same project. */
+  String command(String goal) {
     return Stream.concat(
             selection.stream(),
-            names.stream()
-                .map(
-                    name ->
-                        "-D" + name + "=" + (mayHoldSecret(name) ? "***" : properties.get(name))))
+            OF_POM.stream()
+                .filter(properties::containsKey)
+                .map(name -> "-D" + name + "=" + properties.get(name)))
         .map(word -> " " + quote(word))
         .collect(Collectors.joining("", program + " orca:" + goal, ""));
-  }
-
-  private boolean mayHoldSecret(String name) {
-    return UNSAFE.contains(name)
-        || (name.equals("orca.on")
-            && !PLAIN_SERVER.matcher(properties.getOrDefault(name, "")).matches());
   }
 
   private static String quote(String word) {

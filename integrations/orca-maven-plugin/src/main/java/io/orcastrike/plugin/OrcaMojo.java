@@ -11,6 +11,7 @@ import javax.inject.Inject;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -66,6 +67,9 @@ abstract class OrcaMojo extends AbstractMojo {
 
   @Parameter(defaultValue = "${session}", readonly = true)
   MavenSession session;
+
+  @Parameter(defaultValue = "${mojoExecution}", readonly = true)
+  MojoExecution execution;
 
   @Parameter(defaultValue = "${plugin.version}", readonly = true)
   private String version;
@@ -132,6 +136,9 @@ abstract class OrcaMojo extends AbstractMojo {
     words.addAll(split("args", args));
     OrcaProcess process =
         new OrcaProcess(words, project.getBasedir(), session.getRequest().isInteractiveMode());
+    GoalSettings settings = GoalSettings.of(execution, project.getProperties(), session);
+    settings.warnings().forEach(getLog()::warn);
+    settings.variables().forEach(process::variable);
     process.option("--scale", scale);
     only.forEach(name -> process.option("--only", name));
     return process.parameters(

@@ -35,7 +35,7 @@ public record SampleTestFiles(Path source, Path classes, Path library) {
    * A system property with one line per call. It must be a string, since some code reads all
    * properties.
    */
-  static final String CALLS = "orca.contract.calls";
+  static final String CALLS = "io.orcastrike.calls";
 
   static final String LIBRARY_CLASS = "offered.lib.Library";
   static final String LIBRARY_UNUSED = "offered.lib.Unused";
@@ -66,8 +66,8 @@ public record SampleTestFiles(Path source, Path classes, Path library) {
           boolean own = context == Offered.class.getClassLoader();
           String line = call + (own ? "" : " in the context of " + context) + "\\n";
           synchronized (System.getProperties()) {
-            String before = System.getProperty("orca.contract.calls", "");
-            System.setProperty("orca.contract.calls", before + line);
+            String before = System.getProperty("io.orcastrike.calls", "");
+            System.setProperty("io.orcastrike.calls", before + line);
           }
         }
 

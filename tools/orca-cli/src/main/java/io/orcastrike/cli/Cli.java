@@ -21,6 +21,7 @@ import io.orcastrike.cli.command.NewCommand;
 import io.orcastrike.cli.command.ReportCommand;
 import io.orcastrike.cli.command.RunCommand;
 import io.orcastrike.cli.command.SinkCommand;
+import io.orcastrike.cli.option.BuildSettings;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.DurationConverter;
 import io.orcastrike.cli.option.EmptyOptions;
@@ -74,22 +75,34 @@ final class Cli {
 
   /** Runs a command and returns the exit code. */
   int run(String... arguments) {
-    List<String> all = List.of(arguments);
-    boolean verbose = all.contains("-v") || all.contains("--verbose");
+    List<String> all = new ArrayList<>(List.of(arguments));
     try {
+      addBuildSettings(all);
       Configuration configuration = Configuration.of(console, all);
       CommandLine line = commandLine(configuration, all);
       if (!configuration.isKnownTo(line)) { // loading all commands takes a third of a second
         configuration.requireKnown(commandLine(configuration, List.of()));
       }
-      line.setExecutionExceptionHandler((thrown, command, parsed) -> failed(thrown, verbose));
+      line.setExecutionExceptionHandler((thrown, command, parsed) -> failed(thrown, all));
       line.setExecutionStrategy(parsed -> execute(parsed, configuration));
       return printed(line.execute(forParser(line, all).toArray(String[]::new)));
     } catch (ParameterException e) {
-      return handleUsageError(e, arguments);
+      return handleUsageError(e, all.toArray(String[]::new));
     } catch (CliException problem) {
-      return failed(problem, verbose);
+      return failed(problem, all);
     }
+  }
+
+  /** Adds the settings of the Maven or Gradle build that has started this command, if any. */
+  private void addBuildSettings(List<String> arguments) throws CliException {
+    if (arguments.isEmpty() || !BuildSettings.areIn(console.environment())) {
+      return;
+    }
+    CommandLine root = commandLine(Configuration.of(console, arguments), arguments);
+    CommandLine command = root.getSubcommands().getOrDefault(arguments.getFirst(), root);
+    BuildSettings settings = new BuildSettings(console.environment(), command.getCommandSpec());
+    settings.warnings().forEach(warning -> error("warning: " + warning));
+    arguments.addAll(1, settings.arguments());
   }
 
   /** Turns {@code help run} into {@code run --help}, and leaves out empty options. */
@@ -305,7 +318,8 @@ final class Cli {
             .anyMatch(argument -> argument.matches("--(users|vus|rate|duration)(=.*)?"));
   }
 
-  private int failed(Exception thrown, boolean verbose) {
+  private int failed(Exception thrown, List<String> arguments) {
+    boolean verbose = arguments.stream().anyMatch(word -> word.matches("-v|--verbose(=true)?"));
     int exitCode = Verdict.INTERNAL_ERROR.exitCode();
     @Nullable Throwable shown = thrown;
     if (thrown instanceof CliException problem) {

@@ -1,0 +1,83 @@
+package io.orcastrike.plugin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.plugin.descriptor.Parameter;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
+
+/**
+ * The {@code orca.*} properties of a build. The command line applies those that are not parameters
+ * of the goal, or warns of them.
+ *
+ * @param configured the text of each of the goal's parameters, by its property; {@code
+ *     ${orca.scale}} unless the POM configures it
+ * @param ofProject the properties in the POM
+ * @param given the properties set with {@code -D}
+ */
+record GoalSettings(Map<String, String> configured, Properties ofProject, Properties given) {
+  private static final String PREFIX = "orca.";
+
+  static GoalSettings of(MojoExecution execution, Properties ofProject, MavenSession session) {
+    Map<String, String> configured = new TreeMap<>();
+    for (Parameter parameter : execution.getMojoDescriptor().getParameters()) {
+      String property = PREFIX + parameter.getName();
+      if (reference(property).equals(parameter.getExpression())) {
+        Xpp3Dom element = execution.getConfiguration().getChild(parameter.getName());
+        configured.put(property, String.valueOf(element.getValue()));
+      }
+    }
+    Properties given = new Properties();
+    given.putAll(session.getSystemProperties());
+    given.putAll(session.getUserProperties());
+    return new GoalSettings(configured, ofProject, given);
+  }
+
+  /** Returns the variables from which the command line reads the settings. */
+  Map<String, String> variables() {
+    return Map.of(
+        "ORCA_LAUNCH_HANDLED", String.join("\n", configured.keySet()),
+        "ORCA_LAUNCH_DEFAULTS", encode(ofProject),
+        "ORCA_LAUNCH_SETTINGS", encode(given));
+  }
+
+  /** Returns a warning for each given property that does not reach the goal's parameter. */
+  List<String> warnings() {
+    return configured.entrySet().stream()
+        .filter(it -> isOverridden(it.getKey(), it.getValue()))
+        .map(it -> "ignoring %s: the plugin's <configuration> overrides it".formatted(it.getKey()))
+        .toList();
+  }
+
+  /** Maven has already replaced a reference in the POM, as in {@code --live ${orca.args}}. */
+  private boolean isOverridden(String property, String text) {
+    String value = given.getProperty(property, "").strip();
+    return !value.isEmpty()
+        && !text.equals(reference(property))
+        && !text.matches("(?s)(.*[\\s,/])?" + Pattern.quote(value) + "([\\s,/].*)?");
+  }
+
+  private static String reference(String property) {
+    return "${" + property + "}";
+  }
+
+  private static String encode(Properties properties) {
+    return properties.stringPropertyNames().stream()
+        .filter(name -> name.startsWith(PREFIX))
+        .sorted()
+        .map(
+            name ->
+                URLEncoder.encode(name, UTF_8)
+                    + "="
+                    + URLEncoder.encode(properties.getProperty(name), UTF_8))
+        .collect(joining("\n"));
+  }
+}

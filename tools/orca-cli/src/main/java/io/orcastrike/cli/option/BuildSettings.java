@@ -1,0 +1,151 @@
+package io.orcastrike.cli.option;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.ParameterNames;
+import io.orcastrike.core.internal.bundle.IgnoredSettings;
+import io.orcastrike.result.internal.wording.Commands;
+import java.net.URLDecoder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * Turns the {@code orca.*} properties of a Maven or Gradle build into a command's options: {@code
+ * orca.maxDuration} is {@code --max-duration}. The build passes them in variables, since other
+ * users can read a process's arguments:
+ *
+ * <ul>
+ *   <li>{@code ORCA_LAUNCH_SETTINGS}: those given with {@code -D}, one {@code name=value} per line,
+ *       both URL-encoded
+ *   <li>{@code ORCA_LAUNCH_DEFAULTS}: those of the POM, in the same form. They cause no warning,
+ *       because a POM also has properties for its other goals and plugins.
+ *   <li>{@code ORCA_LAUNCH_HANDLED}: the names that the build handles itself, one per line. It
+ *       always handles the test's parameters.
+ *   <li>{@code ORCA_LAUNCH_RUN} and {@code ORCA_LAUNCH_CHECK}: its commands, without settings
+ * </ul>
+ */
+public final class BuildSettings {
+  private static final String HANDLED = "ORCA_LAUNCH_HANDLED";
+  private static final String TAG = "orca.tag.";
+
+  /** What an answer appends itself, and what must be given only once. */
+  private static final Set<String> NOT_REPEATED =
+      Set.of("orca.scale", "orca.seed", "orca.baselineAccept");
+
+  private final Map<String, String> environment;
+  private final CommandSpec command;
+  private final Map<String, String> given;
+
+  public BuildSettings(Map<String, String> environment, CommandSpec command) {
+    this.environment = environment;
+    this.command = command;
+    this.given = decode(environment.getOrDefault("ORCA_LAUNCH_SETTINGS", ""));
+  }
+
+  /** Tells whether a build has started this process. */
+  public static boolean areIn(Map<String, String> environment) {
+    return environment.containsKey(HANDLED);
+  }
+
+  /** Returns the arguments that apply the settings, and that make an answer repeat them. */
+  public List<String> arguments() {
+    Map<String, String> settings = decode(environment.getOrDefault("ORCA_LAUNCH_DEFAULTS", ""));
+    ParameterNames.override(settings, given);
+    settings.keySet().removeIf(this::isHandled);
+    List<String> arguments = new ArrayList<>();
+    settings.forEach(
+        (name, value) -> {
+          String text = name.startsWith(TAG) ? name.substring(TAG.length()) + "=" + value : value;
+          option(name).ifPresent(option -> arguments.add(option.longestName() + "=" + text));
+        });
+    if (command.optionsMap().containsKey("--launch-run")) {
+      String run = environment.getOrDefault("ORCA_LAUNCH_RUN", "");
+      String check = environment.getOrDefault("ORCA_LAUNCH_CHECK", "");
+      arguments.add("--launch-run=" + run + repeated(name -> true));
+      arguments.add("--launch-run-without-baseline=" + run + repeated(name -> !isOfBaseline(name)));
+      arguments.add("--launch-check=" + check + repeated(BuildSettings::isOfCheck));
+    }
+    return arguments;
+  }
+
+  /** Returns a warning for each given setting that has no effect. */
+  public List<String> warnings() {
+    List<String> unknown = given.keySet().stream().filter(name -> !isKnown(name)).toList();
+    List<String> warnings =
+        new ArrayList<>(IgnoredSettings.warnings(command.qualifiedName(), unknown));
+    given.forEach(
+        (name, value) -> {
+          if (value.isEmpty() && option(name).filter(it -> it.typeInfo().isBoolean()).isPresent()) {
+            warnings.add(IgnoredSettings.emptySwitch(name));
+          }
+        });
+    return warnings;
+  }
+
+  private boolean isKnown(String name) {
+    return isHandled(name) || option(name).isPresent();
+  }
+
+  private boolean isHandled(String name) {
+    return name.startsWith("orca.param.")
+        || environment.getOrDefault(HANDLED, "").lines().anyMatch(name::equals);
+  }
+
+  private Optional<OptionSpec> option(String name) {
+    if (name.startsWith(TAG)) {
+      return Optional.ofNullable(command.findOption("--tag"));
+    }
+    return command.options().stream()
+        .filter(it -> !it.hidden() && !it.usageHelp() && !it.versionHelp())
+        .filter(it -> !it.typeInfo().isMap())
+        .filter(it -> ParameterNames.match(name, "orca" + it.longestName()))
+        .findFirst();
+  }
+
+  private static boolean isOfBaseline(String name) {
+    return name.toLowerCase(Locale.ROOT).startsWith("orca.baseline");
+  }
+
+  private static boolean isOfCheck(String name) {
+    return name.matches("orca\\.(test|only|config|jvmArgs|param\\..*)");
+  }
+
+  /** Returns some of the given settings for an offered command, each after a blank. */
+  private String repeated(Predicate<String> selected) {
+    return given.keySet().stream()
+        .filter(name -> isKnown(name) && ParameterNames.find(name, NOT_REPEATED).isEmpty())
+        .filter(selected)
+        .map(name -> " " + Commands.quote("-D" + name + "=" + shown(name)))
+        .collect(joining());
+  }
+
+  /** Returns a setting's value, or a mask if the value could hold a secret. */
+  private String shown(String name) {
+    String value = given.getOrDefault(name, "");
+    String kind = option(name).map(OptionSpec::paramLabel).orElse("");
+    boolean mayHoldSecret =
+        name.matches("orca\\.(args|jvmArgs)")
+            || (kind.equals("ADDRESS") && !Addresses.serverOnly(value).equals(value))
+            || (kind.contains("URL") && !Addresses.shown(value).equals(value));
+    return mayHoldSecret && !value.isEmpty() ? "***" : Addresses.maskPasswords(value);
+  }
+
+  private static Map<String, String> decode(String lines) {
+    Map<String, String> settings = new TreeMap<>();
+    for (String line : lines.lines().toList()) {
+      String[] parts = line.split("=", 2);
+      settings.put(URLDecoder.decode(parts[0], UTF_8), URLDecoder.decode(parts[1], UTF_8));
+    }
+    return settings;
+  }
+}
