@@ -118,7 +118,7 @@ final class CapacityFiles {
       try {
         new ResultJson(folder).ended(report, deliveries);
         saved = true;
-        new CollapsedStacks(folder).ended(report);
+        CollapsedStacks.write(folder, report);
       } catch (IOException e) {
         warnings.add("cannot write %s: %s".formatted(folder, e));
       }

@@ -191,7 +191,7 @@ public final class ResultFiles implements OutcomeSink {
           ComparisonJson.text(before, report, run.comparison().get()));
     }
     try {
-      written.addAll(new CollapsedStacks(folder).write(report));
+      written.addAll(CollapsedStacks.write(folder, report));
     } catch (IOException e) {
       warnings.add("cannot write collapsed stacks to %s: %s".formatted(folder, e));
     }

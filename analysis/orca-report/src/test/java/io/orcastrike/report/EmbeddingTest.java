@@ -20,18 +20,18 @@ import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
+import io.orcastrike.fixtures.BrokenSink;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
-import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,12 +120,24 @@ class EmbeddingTest {
   @Test
   void failsAndKeepsJournalWhenResultCannotBeWritten() throws Exception {
     Files.createDirectories(folder.resolve("result.json/occupied"));
-    Path other = folder.resolve("other");
+    List<String> seenByOther = new CopyOnWriteArrayList<>();
+    OutcomeSink other =
+        new OutcomeSink() {
+          @Override
+          public String name() {
+            return "other";
+          }
+
+          @Override
+          public void ended(RunReport report, Deliveries deliveries) {
+            seenByOther.addAll(deliveries.failures());
+          }
+        };
 
     Run run =
         test(Duration.ofMillis(200))
             .folder(folder)
-            .sink(new SummaryMarkdown(other))
+            .sink(other)
             .sink(ResultFiles.in(folder))
             .start();
     RunReport report = run.await();
@@ -133,7 +145,8 @@ class EmbeddingTest {
     assertThat(run.deliveries().outcome(report).exitCode()).isEqualTo(5);
     assertThat(run.deliveries().failures()).containsExactly("the result could not be saved");
     assertThat(PrivateFolder.in(folder).resolve(JournalFile.NAME)).isNotEmptyFile();
-    assertThat(List.of("summary.md", "junit.xml", "other/summary.md"))
+    assertThat(seenByOther).containsExactly("the result could not be saved");
+    assertThat(List.of("summary.md", "junit.xml"))
         .allSatisfy(
             name ->
                 assertThat(folder.resolve(name))
@@ -216,7 +229,6 @@ class EmbeddingTest {
 
   @Test
   void searchReportsSinkThatFailedInATrial() throws Exception {
-    Path blocked = Files.createFile(folder.resolve("blocked"));
     CapacityFinder.Listener stopper =
         new CapacityFinder.Listener() {
           @Override
@@ -226,12 +238,12 @@ class EmbeddingTest {
         };
 
     CapacityFinder.Result result =
-        CapacityFinder.of(() -> test(Duration.ofHours(1)).sink(new JUnitXml(blocked)))
+        CapacityFinder.of(() -> test(Duration.ofHours(1)).sink(new BrokenSink()))
             .thresholds(List.of(Metric.errorRate().below(0.5)))
             .build()
             .find(stopper);
 
-    assertThat(result.warnings()).singleElement().asString().contains("junit.xml");
+    assertThat(result.warnings()).singleElement().asString().contains("the chat is down");
   }
 
   @Test

@@ -16,8 +16,8 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.core.Orca;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.IntervalSink;
@@ -299,7 +299,7 @@ final class Examples {
 
     private static Orca.Builder withBlockedSink(Path folder) throws IOException {
       Path blocked = Files.createFile(folder.resolve("blocked"));
-      return Orca.test(Shop::new).sink(IntervalSink.required(new JUnitXml(blocked)));
+      return Orca.test(Shop::new).sink(IntervalSink.required(ResultFiles.in(blocked)));
     }
   }
 

@@ -9,22 +9,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.file.JUnitXml;
+import io.orcastrike.fixtures.BrokenSink;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class LoadTestRunnerTest {
@@ -43,29 +40,27 @@ class LoadTestRunnerTest {
   }
 
   @Test
-  void warnsWhenOptionalSinkFails(@TempDir Path folder) throws Exception {
-    Path blocked = Files.createFile(folder.resolve("blocked"));
+  void warnsWhenOptionalSinkFails() throws Exception {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     PrintStream out = System.out;
 
     System.setOut(new PrintStream(printed, true, UTF_8));
     try {
-      LoadTestRunner.run(Orca.test(() -> test).sink(new JUnitXml(blocked)));
+      LoadTestRunner.run(Orca.test(() -> test).sink(new BrokenSink()));
     } finally {
       System.setOut(out);
     }
 
-    assertThat(printed.toString(UTF_8)).contains("warning: ", "junit.xml");
+    assertThat(printed.toString(UTF_8)).contains("warning: ", "the chat is down");
   }
 
   @Test
-  void failsWhenRequiredSinkFails(@TempDir Path folder) throws Exception {
-    Path blocked = Files.createFile(folder.resolve("blocked"));
-    Orca.Builder run = Orca.test(() -> test).sink(IntervalSink.required(new JUnitXml(blocked)));
+  void failsWhenRequiredSinkFails() throws Exception {
+    Orca.Builder run = Orca.test(() -> test).sink(IntervalSink.required(new BrokenSink()));
 
     assertThatThrownBy(() -> LoadTestRunner.run(run))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("NOT COMPLETED", "junit.xml is missing data");
+        .hasMessageContainingAll("NOT COMPLETED", "chat is missing data");
   }
 
   /** In real time. Needs an otherwise idle machine. */

@@ -4,7 +4,6 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ import java.util.regex.Pattern;
  * <p>A file that would be empty is not written, and one of an earlier run is then deleted.
  */
 @Experimental
-public final class CollapsedStacks implements ResultSink {
+public final class CollapsedStacks {
   /** The name of the file for the slow seconds. */
   public static final String SLOW = "profile-slow.collapsed";
 
@@ -31,25 +30,10 @@ public final class CollapsedStacks implements ResultSink {
   /** The format has no escapes for its separators. */
   private static final Pattern RESERVED = Pattern.compile("[;\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
-  private final Path folder;
-
-  /** Creates a sink that writes into a folder, creating the folder if needed. */
-  public CollapsedStacks(Path folder) {
-    this.folder = folder;
-  }
-
-  @Override
-  public String name() {
-    return "collapsed stacks";
-  }
-
-  @Override
-  public void ended(RunReport report) throws IOException {
-    write(report);
-  }
+  private CollapsedStacks() {}
 
   /** Writes the files, and returns those that were written. */
-  public List<Path> write(RunReport report) throws IOException {
+  public static List<Path> write(Path folder, RunReport report) throws IOException {
     List<Path> written = new ArrayList<>();
     for (String name : List.of(SLOW, FAST)) {
       Path file = folder.resolve(name);

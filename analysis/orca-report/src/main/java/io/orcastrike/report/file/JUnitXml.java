@@ -6,43 +6,23 @@ import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.answer.LimitFigures;
-import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.text.AnswerText;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.Breach;
-import io.orcastrike.spi.OutcomeSink;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Writes {@code junit.xml} for build servers: a test case for each threshold, and the verdict. */
+/** The text of {@code junit.xml}: a test case for each threshold, and one for the verdict. */
 @Experimental
-public final class JUnitXml implements OutcomeSink {
+public final class JUnitXml {
   private static final String NO_TIME = "0.000";
 
-  private final Path folder;
-
-  /** Creates a sink that writes into a folder, creating the folder if needed. */
-  public JUnitXml(Path folder) {
-    this.folder = folder;
-  }
-
-  @Override
-  public String name() {
-    return "junit.xml";
-  }
-
-  @Override
-  public void ended(RunReport report, Deliveries deliveries) throws IOException {
-    AtomicFile.write(folder.resolve("junit.xml"), text(Conclusion.of(report, deliveries)));
-  }
+  private JUnitXml() {}
 
   /**
    * Returns the document. A baseline that has an outcome, or could not be written, is one more test

@@ -23,7 +23,6 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.Texts;
-import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,7 +39,7 @@ import java.util.stream.Collectors;
  * tables away.
  */
 @Experimental
-public final class SummaryMarkdown implements OutcomeSink {
+public final class SummaryMarkdown {
   private static final int MAX_FIGURES = 100;
   private static final int MAX_TEXTS = 10;
   private static final String ACCEPT_IN_CI =
@@ -50,22 +49,7 @@ public final class SummaryMarkdown implements OutcomeSink {
       `ORCA_BASELINE_ACCEPT=true` for one build.
       """;
 
-  private final Path folder;
-
-  /** Creates a sink that writes into a folder, creating the folder if needed. */
-  public SummaryMarkdown(Path folder) {
-    this.folder = folder;
-  }
-
-  @Override
-  public String name() {
-    return "summary.md";
-  }
-
-  @Override
-  public void ended(RunReport report, Deliveries deliveries) throws IOException {
-    AtomicFile.write(folder.resolve("summary.md"), text(Conclusion.of(report, deliveries)));
-  }
+  private SummaryMarkdown() {}
 
   /** Returns the summary of a capacity search. */
   public static String text(CapacitySearchResult search, DecidingRuns runs) {

@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
@@ -18,12 +19,12 @@ class JUnitXmlContractTest extends ResultSinkContract {
 
   @Override
   protected ResultSink sink() {
-    return new JUnitXml(folder.resolve("results"));
+    return ResultFiles.in(folder.resolve("results"));
   }
 
   @Override
   protected ResultSink brokenSink() throws IOException {
-    return new JUnitXml(Files.writeString(folder.resolve("file"), "no folder"));
+    return ResultFiles.in(Files.writeString(folder.resolve("file"), "no folder"));
   }
 
   @Override

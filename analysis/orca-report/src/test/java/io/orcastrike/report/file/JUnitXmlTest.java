@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ class JUnitXmlTest {
 
   @Test
   void escapesControlCharactersThatXmlAllows() throws Exception {
-    new JUnitXml(folder).ended(SampleReports.named("a\u009b\u007fb"));
+    ResultFiles.in(folder).ended(SampleReports.named("a\u009b\u007fb"));
 
     assertThat(folder.resolve("junit.xml"))
         .content(StandardCharsets.UTF_8)
@@ -61,7 +62,7 @@ class JUnitXmlTest {
   /** What those of Surefire and of Jenkins have in common. */
   @Test
   void conformsToJUnitSchema() throws Exception {
-    new JUnitXml(folder).ended(Reports.full());
+    ResultFiles.in(folder).ended(Reports.full());
     SchemaFactory.newInstance(XMLConstants.W3C_XML_SCHEMA_NS_URI)
         .newSchema(JUnitXmlTest.class.getResource("junit.xsd"))
         .newValidator()
@@ -81,7 +82,7 @@ class JUnitXmlTest {
   }
 
   private Document document() throws Exception {
-    new JUnitXml(folder).ended(Reports.full());
+    ResultFiles.in(folder).ended(Reports.full());
     var factory = DocumentBuilderFactory.newInstance();
     try (var in = Files.newInputStream(folder.resolve("junit.xml"))) {
       return factory.newDocumentBuilder().parse(in);

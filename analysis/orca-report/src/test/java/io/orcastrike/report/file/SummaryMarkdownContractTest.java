@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
@@ -16,12 +17,12 @@ class SummaryMarkdownContractTest extends ResultSinkContract {
 
   @Override
   protected ResultSink sink() {
-    return new SummaryMarkdown(folder.resolve("results"));
+    return ResultFiles.in(folder.resolve("results"));
   }
 
   @Override
   protected ResultSink brokenSink() throws IOException {
-    return new SummaryMarkdown(Files.writeString(folder.resolve("file"), "no folder"));
+    return ResultFiles.in(Files.writeString(folder.resolve("file"), "no folder"));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.table.Nodes;
 import io.orcastrike.result.RunReport;
@@ -42,7 +43,7 @@ class SummaryMarkdownTest {
 
   @Test
   void startsWithTheAnswerAndFoldsTheRest() throws Exception {
-    new SummaryMarkdown(folder).ended(Reports.full(), Reports.deliveries());
+    ResultFiles.in(folder).ended(Reports.full(), Reports.deliveries());
 
     assertThat(Files.readString(folder.resolve("summary.md")))
         .startsWith("## ❌ FAILED: shop ")

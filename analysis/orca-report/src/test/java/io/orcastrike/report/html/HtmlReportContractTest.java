@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
@@ -17,12 +18,12 @@ class HtmlReportContractTest extends ResultSinkContract {
 
   @Override
   protected ResultSink sink() {
-    return new HtmlReportSink(folder.resolve("run"));
+    return ResultFiles.in(folder.resolve("run"));
   }
 
   @Override
   protected ResultSink brokenSink() throws Exception {
-    return new HtmlReportSink(Files.createFile(folder.resolve("file")).resolve("run"));
+    return ResultFiles.in(Files.createFile(folder.resolve("file")).resolve("run"));
   }
 
   @Override

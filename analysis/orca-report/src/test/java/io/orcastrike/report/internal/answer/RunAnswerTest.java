@@ -6,8 +6,8 @@ import static io.orcastrike.report.internal.table.Nodes.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
-import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -547,7 +547,7 @@ class RunAnswerTest {
   }
 
   private Map<String, String> outputs(RunReport report) throws IOException {
-    new JUnitXml(folder).ended(report);
+    ResultFiles.in(folder).ended(report);
     return Map.of(
         "text", TextSummary.of(report).text(),
         "summary.md", SummaryMarkdown.text(report),
