@@ -186,11 +186,13 @@ public final class Feeder<T> {
   }
 
   /** Tells whether every drone gets the same rows. */
+  @Experimental
   public boolean isSameOnEveryDrone() {
     return sameOnEveryDrone;
   }
 
   /** Tells whether each user keeps one row. */
+  @Experimental
   public boolean isPerUser() {
     return perUser;
   }

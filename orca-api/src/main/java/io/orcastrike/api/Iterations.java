@@ -86,6 +86,7 @@ public sealed interface Iterations extends LoadProfile permits IterationsData {
   Duration pacing();
 
   /** Tells whether each iteration starts without the state of earlier ones. */
+  @Experimental
   boolean hasSessionPerIteration();
 
   @Override

@@ -315,6 +315,7 @@ public final class Threshold {
   }
 
   /** Returns the part of the rule after the operator, such as {@code 800 ms over 30 s}. */
+  @Experimental
   public String limitText() {
     return boundText()
         + (from().isZero() ? "" : " from " + Formats.duration(from()))

@@ -127,6 +127,7 @@ public sealed interface Users extends LoadProfile permits UsersData {
   Optional<Pause> pause();
 
   /** Tells whether each iteration starts without the state of earlier ones. */
+  @Experimental
   boolean hasSessionPerIteration();
 
   @Override

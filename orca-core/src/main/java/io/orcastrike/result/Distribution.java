@@ -124,6 +124,7 @@ public final class Distribution {
   }
 
   /** Returns the fraction of values, 0 to 1, at or below the given value. */
+  @Experimental
   public OptionalDouble shareAtOrBelow(long value) {
     if (isEmpty()) {
       return OptionalDouble.empty();
@@ -171,6 +172,7 @@ public final class Distribution {
   }
 
   /** Returns how many values are at least as large as the given one, to three digits. */
+  @Experimental
   public long countFrom(long value) {
     long lowest = value <= 0 ? 0 : PRECISION.lowestEquivalentValue(value);
     return lowest == 0 ? count : count - Math.round(shareAtOrBelow(lowest - 1).orElse(0) * count);

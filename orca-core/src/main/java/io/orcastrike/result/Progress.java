@@ -22,6 +22,7 @@ public interface Progress {
   Duration planned();
 
   /** Tells whether all workloads have users, so that no rate is planned. */
+  @Experimental
   boolean hasOnlyUsers();
 
   /** Returns what the run is doing. */
@@ -46,6 +47,7 @@ public interface Progress {
    * Returns what is left of the grace period, or zero while only the last requests are awaited;
    * empty unless the run is {@linkplain State#FINISHING finishing}.
    */
+  @Experimental
   Optional<Duration> graceLeft();
 
   /** Returns the iteration counts up to now. */
@@ -68,6 +70,7 @@ public interface Progress {
   List<TargetSeries> targetSeries();
 
   /** Returns the age of the longest-running iteration. */
+  @Experimental
   Duration oldestRunning();
 
   /** Returns the thresholds as evaluated so far. */

@@ -26,6 +26,7 @@ public interface RunReport {
   /**
    * Returns how far the figures can be trusted: how closely the drones generated the planned load.
    */
+  @Experimental
   Validity validity();
 
   /**
@@ -57,12 +58,14 @@ public interface RunReport {
    * Returns all reasons why the run did not pass, each with any advice; empty if it passed. The
    * {@link #answer} spreads them over its parts. The wording may change.
    */
+  @Experimental
   List<String> reasons();
 
   /**
    * Returns all else that went wrong, each with any advice, even if the run passed. The {@link
    * #answer} has only those that bear on the verdict. The wording may change.
    */
+  @Experimental
   List<String> warnings();
 
   /** Returns the time from the start of the load to its end. */

@@ -1,6 +1,9 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /** How closely the drones generated the planned load. All reports use this wording. */
+@Experimental
 public enum Validity {
   /** All load was generated on time. */
   AS_PLANNED("load generated as planned"),
