@@ -4,6 +4,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.core.config.RunState;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
@@ -47,9 +48,7 @@ public interface Run extends AutoCloseable {
   Optional<RunReport> report();
 
   /**
-   * Returns what happened to the sinks, without waiting. The report's verdict does not allow for a
-   * required sink that lost data, or a result that could not be saved; {@link Deliveries#outcome}
-   * does.
+   * Returns what happened to the sinks, without waiting.
    *
    * @throws IllegalStateException if the run has no {@link #report} yet
    */
@@ -87,7 +86,18 @@ public interface Run extends AutoCloseable {
   void terminate(String reason);
 
   /**
-   * Waits until the run has ended and all sinks are closed.
+   * Waits as {@link #await()} does, and returns how the run ended as a whole. A run whose load
+   * passed still fails if a required sink lost data, its result could not be saved, or its baseline
+   * rejects it.
+   *
+   * @throws InterruptedException if the calling thread is interrupted; the run goes on
+   * @throws IllegalStateException if the leader failed and could not make a report
+   */
+  RunOutcome outcome() throws InterruptedException;
+
+  /**
+   * Waits until the run has ended and all sinks are closed. To learn whether it passed, call {@link
+   * #outcome}.
    *
    * @return the report, even if the load never started
    * @throws InterruptedException if the calling thread is interrupted; the run goes on

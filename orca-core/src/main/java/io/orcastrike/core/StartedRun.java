@@ -12,7 +12,10 @@ import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.AnswerWording;
+import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
@@ -37,7 +40,17 @@ final class StartedRun implements Run {
 
   private volatile Optional<Progress> lastProgress = Optional.empty();
 
-  private record Ended(RunReport report, Deliveries deliveries) {}
+  private record Ended(RunReport report, Deliveries deliveries, Optional<RunOutcome> judged) {
+    RunOutcome outcome() {
+      return judged.orElseGet(
+          () ->
+              new RunOutcome(
+                  deliveries.outcome(report).exitCode(),
+                  new AnswerWording(Symptoms.of(report), deliveries).answer(),
+                  report,
+                  deliveries));
+    }
+  }
 
   private StartedRun(String id, Leader leading, Callable<Ended> lead) {
     this.id = id;
@@ -121,7 +134,7 @@ final class StartedRun implements Run {
       if (!sinks.isResultUnsaved()) {
         folder.removeRecoveryFiles();
       }
-      return new Ended(report, deliveries);
+      return new Ended(report, deliveries, sinks.outcome(report, deliveries));
     } finally {
       local.close(leader.termination().begin(Stage.DRONES));
     }
@@ -184,6 +197,12 @@ final class StartedRun implements Run {
 
   private void end(StopReason ending) {
     leader.ifPresent(leading -> leading.end(ending));
+  }
+
+  @Override
+  public RunOutcome outcome() throws InterruptedException {
+    await();
+    return result.resultNow().outcome();
   }
 
   @Override

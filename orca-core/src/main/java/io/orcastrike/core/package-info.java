@@ -6,19 +6,19 @@
  * Run run = Orca.test(ShopTest::new)
  *     .drones(3)
  *     .parameter("rate", "200")
- *     .sink(new ResultJson(folder))
+ *     .sink(ResultFiles.in(folder))
  *     .start();
  * while (run.await(Duration.ofSeconds(1)).isEmpty()) {
  *   run.progress().ifPresent(progress -> show(progress.elapsed(), progress.iterationTotals()));
  * }
- * RunReport report = run.await();
- * if (run.deliveries().outcome(report) != Verdict.PASSED) {
- *   alert(report.answer().firstLine(), run.deliveries().failures());
+ * RunOutcome outcome = run.outcome();
+ * if (!outcome.passed()) {
+ *   alert(outcome.answer().firstLine(), outcome.answer().reasons());
  * }
  * }</pre>
  *
  * <p>From any thread, {@link io.orcastrike.core.Run#stop} ends a run early, with a full report up
- * to that point. A run's outcome is a report, not an exception. If a run cannot start at all,
+ * to that point. A run's outcome is a value, not an exception. If a run cannot start at all,
  * {@code start} throws.
  *
  * <p>Runs and drones in one JVM share no state. All threads are daemon or virtual threads, and end

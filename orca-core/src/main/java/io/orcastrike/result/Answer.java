@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * What a run came to, in the words that the terminal and the report use. The wording is for people
- * and may change; a program should read {@link RunReport#verdict} and {@link RunReport#faults}. The
+ * and may change; a program should read {@link RunOutcome#passed} and {@link RunReport#faults}. The
  * texts may contain anything that a test or a target wrote, so escape them for your output.
  *
  * <p>Immutable. Later versions may add components.

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The final result of a run.
+ * What a run measured, with the verdict on its load. The {@link RunOutcome} tells whether the run
+ * passed as a whole.
  *
  * <p>Spring Boot's default mapper, with Jackson 2 or 3, writes it as JSON, with latencies in
  * microseconds. That JSON cannot be read back; {@code ResultJson} in orca-report writes and reads
@@ -20,7 +21,10 @@ public interface RunReport {
   /** Returns what was run. */
   RunInfo info();
 
-  /** Returns the first verdict that applies. */
+  /**
+   * Returns the verdict on the load alone. A required sink or a baseline can still fail the run, so
+   * ask {@link RunOutcome#passed} whether it passed.
+   */
   Verdict verdict();
 
   /**
@@ -49,21 +53,21 @@ public interface RunReport {
   }
 
   /**
-   * Returns what the run came to, as the terminal says it. Like the verdict, it is about the load
-   * alone, and not about sinks or a baseline.
+   * Returns the answer about the load alone, for a sink to show. {@link RunOutcome#answer} also
+   * covers the sinks and a baseline.
    */
-  Answer answer();
+  Answer loadAnswer();
 
   /**
    * Returns all reasons why the run did not pass, each with any advice; empty if it passed. The
-   * {@link #answer} spreads them over its parts. The wording may change.
+   * {@link #loadAnswer} spreads them over its parts. The wording may change.
    */
   @Experimental
   List<String> reasons();
 
   /**
    * Returns all else that went wrong, each with any advice, even if the run passed. The {@link
-   * #answer} has only those that bear on the verdict. The wording may change.
+   * #loadAnswer} has only those that bear on the verdict. The wording may change.
    */
   @Experimental
   List<String> warnings();

@@ -1,9 +1,12 @@
 package io.orcastrike.spi;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import java.util.Optional;
 
 /**
  * A sink that passes every method of {@link ResultSink} on to another, including those that later
@@ -66,6 +69,11 @@ public abstract class ForwardingSink implements ResultSink {
   @Override
   public void ended(RunReport report) throws Exception {
     sink.ended(report);
+  }
+
+  @Override
+  public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
+    return sink.outcome(report, deliveries);
   }
 
   @Override

@@ -1,8 +1,12 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import java.util.Optional;
 
 /**
  * Receives the results of one run. The leader calls it on a dedicated thread, in this order: {@link
@@ -48,6 +52,16 @@ public interface ResultSink extends AutoCloseable {
 
   /** Receives the final report. */
   void ended(RunReport report) throws Exception;
+
+  /**
+   * Returns the run's outcome if this sink has a say in it, as one with a baseline has; empty by
+   * default. The leader asks on its own thread, after it has closed all sinks, so this method must
+   * not block or throw. The outcome with the highest exit code counts.
+   */
+  @Experimental
+  default Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
+    return Optional.empty();
+  }
 
   /** Releases the sink's resources. Called even if other methods threw. */
   @Override

@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ForwardingSinkTest {
@@ -19,6 +20,9 @@ class ForwardingSinkTest {
             new Class<?>[] {ResultSink.class},
             (proxy, method, arguments) -> {
               calls.add(method);
+              if (method.getReturnType() == Optional.class) {
+                return Optional.empty();
+              }
               return method.getReturnType() == boolean.class ? true : "sink";
             });
     ResultSink wrapper = new ForwardingSink((ResultSink) sink) {};

@@ -18,6 +18,6 @@ class EventDocumentsTest {
 
     assertThat(new ObjectMapper().readTree(end.body()).path("message").asText())
         .startsWith("run " + report.info().runId() + " ended: FAILED")
-        .endsWith(report.answer().firstLine());
+        .endsWith(report.loadAnswer().firstLine());
   }
 }

@@ -156,7 +156,7 @@ final class BaselineFolder {
 
   private Optional<RunReport> read(Path file) {
     try {
-      return Optional.of(ResultJson.read(file));
+      return Optional.of(ResultJson.readConclusion(file).report());
     } catch (NoSuchFileException e) {
       return Optional.empty(); // another job has removed it
     } catch (IOException e) {

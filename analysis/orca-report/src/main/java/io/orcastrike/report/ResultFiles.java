@@ -13,9 +13,11 @@ import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * A sink that writes all result files of a run: {@code result.json}, {@code report.html}, {@code
- * junit.xml} and {@code summary.md}, and {@link CollapsedStacks} if it has a profile.
+ * junit.xml} and {@code summary.md}, and collapsed stacks if it has a profile.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(ResultFiles.in(Path.of("target/shop"))).start();
@@ -172,6 +174,15 @@ public final class ResultFiles implements OutcomeSink {
   public Conclusion conclusion(RunReport report, Deliveries deliveries) {
     return new Conclusion(
         report, isResultUnsaved() ? deliveries.withResultUnsaved() : deliveries, compared);
+  }
+
+  @Override
+  @Experimental
+  public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
+    if (baseline.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(new ConclusionAnswer(conclusion(report, deliveries)).outcome());
   }
 
   private void writeAll(RunReport report, Deliveries deliveries) throws IOException {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * {@link #brief} is the answer alone, and {@link #text} puts all tables before it.
  *
  * <pre>{@code
- * System.out.print(TextSummary.of(Conclusion.of(run.await(), run.deliveries())).brief());
+ * System.out.print(TextSummary.of(files.conclusion(run.await(), run.deliveries())).brief());
  * }</pre>
  *
  * <p>The text is for people, and its layout may change. By default it has no colors and only ASCII
@@ -141,10 +141,7 @@ public final class TextSummary {
     return joined(text.lines(styled())) + joined(text.lines(List.of(files())));
   }
 
-  /**
-   * Returns the answer in parts, for an output of your own. Unlike {@link RunReport#answer}, that
-   * of a {@link Conclusion} covers its sinks and its baseline, so it may begin with {@code WORSE}.
-   */
+  /** Returns the answer in parts, for an output of your own. */
   public Answer answer() {
     return styled().plain();
   }

@@ -174,7 +174,7 @@ class EmbeddingTest {
     recovery.report();
 
     assertThat(PrivateFolder.in(folder)).doesNotExist();
-    assertThat(ResultJson.read(folder.resolve(ResultJson.NAME)).verdict())
+    assertThat(ResultJson.read(folder.resolve(ResultJson.NAME)).report().verdict())
         .isEqualTo(Verdict.NOT_COMPLETED);
   }
 
@@ -264,7 +264,7 @@ class EmbeddingTest {
         .isEqualTo(BaselineResult.Storage.INELIGIBLE);
     Path json = folder.resolve("result.json");
     assertThat(json).content().contains("\"exitCode\" : 5");
-    assertThat(ResultJson.read(json).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(ResultJson.read(json).report().verdict()).isEqualTo(Verdict.PASSED);
     assertThat(ResultJson.readConclusion(json).deliveries()).isEqualTo(lost);
   }
 

@@ -306,7 +306,7 @@ class GalleryTest {
         .scenario("buy", it -> call(it, "pay", 2_500))
         .threshold(throughput().above(perSecond(9.5)));
 
-    assertThat(report().build().answer().next().getLast().text()).contains("--jvm");
+    assertThat(report().build().loadAnswer().next().getLast().text()).contains("--jvm");
   }
 
   @ParameterizedTest
@@ -372,7 +372,7 @@ class GalleryTest {
     assertThat(
             with(new Fault.SharedMachineBusy(0.98), report)
                 .build()
-                .answer()
+                .loadAnswer()
                 .next()
                 .getLast()
                 .text())
@@ -469,7 +469,7 @@ class GalleryTest {
             report
                 .findings(List.of(FindingData.builder("a lock", locks, 1).build()))
                 .build()
-                .answer()
+                .loadAnswer()
                 .next()
                 .toString())
         .containsSubsequence("warmUp(", "If it is not", "locked block");
@@ -488,8 +488,8 @@ class GalleryTest {
 
     RunReport report = report().build();
 
-    assertThat(report.answer().firstLine()).contains("until").doesNotContain("recovered");
-    assertThat(report.answer().next().toString()).contains("warmUp(");
+    assertThat(report.loadAnswer().firstLine()).contains("until").doesNotContain("recovered");
+    assertThat(report.loadAnswer().next().toString()).contains("warmUp(");
   }
 
   @Test
@@ -943,7 +943,7 @@ class GalleryTest {
                       default -> Long.MAX_VALUE;
                     }));
 
-    Answer answer = report().build().answer();
+    Answer answer = report().build().loadAnswer();
 
     assertThat(answer.next().toString()).contains(next);
     assertThat(answer.cause().toString().contains("slow")).isEqualTo(isSlow);
@@ -1141,7 +1141,7 @@ class GalleryTest {
         .threshold(p95().below(ofSeconds(1)));
     RunReport report = report().probes(List.of(new ProbeResult("JvmProbe", true))).build();
 
-    assertThat(report.answer().next().getLast().text()).contains(next);
+    assertThat(report.loadAnswer().next().getLast().text()).contains(next);
   }
 
   @Test
@@ -1250,7 +1250,7 @@ class GalleryTest {
     buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
     RunReport report = report().build();
 
-    assertThat(report.answer().trustText()).contains("suspended").doesNotContain("busy");
+    assertThat(report.loadAnswer().trustText()).contains("suspended").doesNotContain("busy");
     assertThat(report.thresholds())
         .extracting(ThresholdResult::explanation)
         .contains("the iterations that Orca never started could change this");
@@ -1262,7 +1262,7 @@ class GalleryTest {
     plan.load("clerks", users(5).hold(ofSeconds(30)))
         .scenario("work", it -> call(it, "search", 200));
 
-    assertThat(report().build().answer().trustText()).contains("suspended").doesNotContain("busy");
+    assertThat(report().build().loadAnswer().trustText()).contains("suspended").doesNotContain("busy");
   }
 
   @ParameterizedTest
@@ -1332,7 +1332,7 @@ class GalleryTest {
             .kind(Finding.Kind.CONNECTION_LEAK)
             .build();
 
-    var answer = report().findings(List.of(leak)).build().answer();
+    var answer = report().findings(List.of(leak)).build().loadAnswer();
 
     assertThat(answer.cause().getFirst().text()).contains("\"pay\" failed");
     assertThat(answer.cause().getLast().text().contains("leaked")).isEqualTo(isExplained);

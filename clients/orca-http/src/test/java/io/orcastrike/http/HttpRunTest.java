@@ -172,7 +172,7 @@ class HttpRunTest {
                     .get(it.number() % every == 0 ? "/bad" : "/good"));
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.answer().toString())
+    assertThat(report.loadAnswer().toString())
         .contains("cannot load /logo.png (http 404)")
         .doesNotContain("hush", "use require");
   }
@@ -203,7 +203,7 @@ class HttpRunTest {
     RunReport report = run(Orca.test(Pages::new));
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.answer().cause().toString()).contains("cannot load /app.js (http 404)");
+    assertThat(report.loadAnswer().cause().toString()).contains("cannot load /app.js (http 404)");
   }
 
   @Test

@@ -146,7 +146,7 @@ class OrcaTestTest {
 
     Throwable failure = failure(run(Examples.Bad.class), "fails");
 
-    RunReport report = ResultJson.read(folder.resolve(ResultJson.NAME));
+    RunReport report = ResultJson.read(folder.resolve(ResultJson.NAME)).report();
     assertThat(report.info().launch().tool()).isEqualTo(Launch.Tool.JUNIT_ANNOTATION);
     assertThat(failure)
         .isInstanceOf(AssertionError.class)
@@ -309,7 +309,7 @@ class OrcaTestTest {
         .hasMessageContaining("/runsTwice-2/report.html");
     Path folder = reports.resolve(Examples.Own.class.getName());
     assertThat(published(results)).hasSize(4);
-    assertThat(ResultJson.read(folder.resolve("runsTwice/result.json")).info().launch())
+    assertThat(ResultJson.read(folder.resolve("runsTwice/result.json")).report().info().launch())
         .isEqualTo(Launch.by(Launch.Tool.JUNIT));
     assertThat(folder)
         .isDirectoryContaining("glob:**/runsAgain")
@@ -342,7 +342,7 @@ class OrcaTestTest {
 
     try (var files = Files.walk(reports)) {
       assertThat(files.filter(file -> file.endsWith(ResultJson.NAME)).toList())
-          .extracting(file -> ResultJson.read(file).info().runId())
+          .extracting(file -> ResultJson.read(file).report().info().runId())
           .hasSize(2)
           .doesNotHaveDuplicates();
     }

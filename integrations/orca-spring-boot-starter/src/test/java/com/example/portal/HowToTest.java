@@ -16,6 +16,7 @@ import io.orcastrike.maven.RepositoryFolder;
 import io.orcastrike.maven.RepositoryServer;
 import io.orcastrike.redis.RedisServer;
 import io.orcastrike.redis.RedisTransport;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spring.OrcaRuns;
 import java.nio.file.Files;
@@ -47,15 +48,11 @@ class HowToTest {
     String code =
         Files.readString(
                 Checkout.file(
-                    "integrations/orca-spring-boot-starter/src/test/java/com/example/portal/Portal.java"))
-            + Files.readString(
-                Checkout.file(
-                        "samples/embedded-leader/src/main/java/io/orcastrike/samples/embedded")
-                    .resolve("RunsController.java"));
+                    "integrations/orca-spring-boot-starter/src/test/java/com/example/portal/Portal.java"));
     String page = Files.readString(Checkout.file("docs/guides/embed.md"));
     List<MatchResult> blocks = BLOCK.matcher(page).results().toList();
 
-    assertThat(blocks).hasSize(2);
+    assertThat(blocks).hasSize(1);
     for (MatchResult block : blocks) {
       assertThat(code).containsIgnoringWhitespaces(block.group(2));
     }
@@ -109,12 +106,13 @@ class HowToTest {
                       "--orca.maven.repositories.acme=" + repository.url(),
                       "--orca.maven.local-repository=" + folder.resolve("downloads"),
                       "--orca.maven.settings=" + Machine.in(folder.resolve("leader")).settings())) {
-        RunReport report = application.getBean(OrcaRuns.class).all().getFirst().await();
+        RunOutcome outcome = application.getBean(OrcaRuns.class).all().getFirst().outcome();
+        RunReport report = outcome.report();
 
         assertThat(report.info().drones()).containsExactly("remote");
         assertThat(folder.resolve("downloads/com/example/shop-load")).isNotEmptyDirectory();
         assertThat(report.iterationTotals().succeeded()).isEqualTo(1);
-        assertThat(output).contains("Verdict: " + report.verdict()).doesNotContain(PASSWORD);
+        assertThat(output).contains(outcome.answer().firstLine()).doesNotContain(PASSWORD);
       }
     }
   }

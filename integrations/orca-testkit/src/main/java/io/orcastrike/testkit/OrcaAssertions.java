@@ -9,7 +9,7 @@ import io.orcastrike.result.RunReport;
 public final class OrcaAssertions {
   private OrcaAssertions() {}
 
-  /** Begins assertions on a report. */
+  /** Begins assertions on a report, which is about the load alone. */
   public static RunReportAssert assertThat(RunReport report) {
     return assertThat(report, Deliveries.NONE);
   }

@@ -26,7 +26,7 @@ final class ReportDescription {
   static String of(RunReport report, Deliveries deliveries) {
     return "run %s of plan \"%s\": %s"
             .formatted(report.info().runId(), report.info().plan(), deliveries.outcome(report))
-        + lines("load", List.of(report.answer().headline()))
+        + lines("load", List.of(report.loadAnswer().headline()))
         + lines("because", deliveries.failures())
         + lines("because", report.reasons())
         + lines("iterations", List.of(totals(report.iterationTotals())))

@@ -148,7 +148,7 @@ public record RunReportData(
   }
 
   @Override
-  public Answer answer() {
+  public Answer loadAnswer() {
     return new AnswerWording(Symptoms.of(this), Deliveries.NONE).answer();
   }
 }

@@ -54,7 +54,7 @@ class CompanyTest {
 
     run(folder, command);
 
-    RunReport report = ResultJson.read(folder.resolve("out/result.json"));
+    RunReport report = ResultJson.read(folder.resolve("out/result.json")).report();
     Stats all = report.measured();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(all.failed()).isZero();

@@ -56,7 +56,7 @@ class LeadTest {
     }
     assertThat(leader.err().lines()).contains("files that travel with the test: names.csv");
     assertThat(leader.out()).startsWith("PASSED").contains("orca lead Small.java --on redis://");
-    assertThat(ResultJson.read(folder.resolve("out/result.json")).measured().succeeded())
+    assertThat(ResultJson.read(folder.resolve("out/result.json")).report().measured().succeeded())
         .isEqualTo(6);
     assertThat(folder.resolve("out/private")).doesNotExist();
     try (var sent = new ZipFile(folder.resolve("sent.jar").toFile())) {

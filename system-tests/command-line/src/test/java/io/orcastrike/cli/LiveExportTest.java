@@ -195,7 +195,7 @@ class LiveExportTest {
     command.addAll(List.of(more));
     TestConsole console = new TestConsole().in(folder).onSystemClock().toleratingLag();
     assertThat(console.run(command.toArray(String[]::new))).as(console.err()).isIn(0, 99);
-    return ResultJson.read(folder.resolve(name).resolve("result.json"));
+    return ResultJson.read(folder.resolve(name).resolve("result.json")).report();
   }
 
   private static double seconds(Distribution micros, double percent) {

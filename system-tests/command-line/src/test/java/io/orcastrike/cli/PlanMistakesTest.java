@@ -193,7 +193,7 @@ class PlanMistakesTest {
 
     write("", load, "it.row(untilUsedUp);", ".feed(untilUsedUp)");
     assertThat(run()).isZero();
-    assertThat(ResultJson.read(folder.resolve("out/result.json")).iterationTotals())
+    assertThat(ResultJson.read(folder.resolve("out/result.json")).report().iterationTotals())
         .returns(10L, IterationTotals::planned)
         .returns(10L, IterationTotals::started);
   }

@@ -149,7 +149,7 @@ class PostgresTest {
             each ->
                 assertThat(each.calls() / each.iterations().orElseThrow())
                     .isCloseTo(1, within(1e-9)));
-    assertThat(ResultJson.read(out.resolve("result.json")).statements())
+    assertThat(ResultJson.read(out.resolve("result.json")).report().statements())
         .isEqualTo(report.statements());
     Map<String, String> outputs = Markers.files(out);
     outputs.put("terminal", TextSummary.of(report).text());

@@ -484,7 +484,7 @@ class RecipesTest {
     int exitCode = console.run(command.toArray(String[]::new));
 
     assertThat(exitCode).as(console.out() + console.err()).isIn(0, 98, 99);
-    return ResultJson.read(folder.resolve("out/result.json"));
+    return ResultJson.read(folder.resolve("out/result.json")).report();
   }
 
   private static int iterations(RunReport report) {

@@ -86,7 +86,7 @@ class SummaryFiguresTest {
         """,
         "it.step(\"pay\", () -> {});");
 
-    RunReport report = ResultJson.read(folder.resolve("out/result.json"));
+    RunReport report = ResultJson.read(folder.resolve("out/result.json")).report();
     assertThat(Durations.seconds(report.rates().loadTime())).isCloseTo(2, within(0.005));
     assertThat(
             List.of(
@@ -120,7 +120,7 @@ class SummaryFiguresTest {
           ".threshold(Metric.p95().below(java.time.Duration.ofMillis(%s)))".formatted(limitMillis),
           Verdict.FAILED);
     }
-    return ResultJson.read(folder.resolve("out/result.json")).faults(Fault.PoolWait.class);
+    return ResultJson.read(folder.resolve("out/result.json")).report().faults(Fault.PoolWait.class);
   }
 
   private void run(String load, String body) throws IOException {

@@ -140,7 +140,7 @@ class VerdictTest {
   }
 
   private RunReport report() throws Exception {
-    return ResultJson.read(folder.resolve("out/result.json"));
+    return ResultJson.read(folder.resolve("out/result.json")).report();
   }
 
   private List<ThresholdResult> failedLimits() throws Exception {

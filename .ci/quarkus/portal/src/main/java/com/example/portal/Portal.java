@@ -2,8 +2,8 @@ package com.example.portal;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.maven.MavenLoader;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.nio.file.Path;
@@ -20,12 +20,13 @@ public class Portal implements QuarkusApplication {
             .repository("tests", System.getenv("TESTS"))
             .allow("com.example")
             .build();
-    RunReport report =
+    RunOutcome outcome =
         Orca.test(tests, "com.example:load:1.0")
             .maxLag(Duration.ofSeconds(5)) // this is no timing test
             .start()
-            .await();
+            .outcome();
+    RunReport report = outcome.report();
     System.out.println(report.verdict() + " " + report.iterationTotals() + " " + report.reasons());
-    return report.verdict() == Verdict.PASSED ? 0 : 1;
+    return outcome.passed() ? 0 : 1;
   }
 }

@@ -61,11 +61,11 @@ class IncidentsTest {
   }
 
   private String cause(String name) throws Exception {
-    return text(report(name).answer().cause());
+    return text(report(name).loadAnswer().cause());
   }
 
   private String next(String name) throws Exception {
-    return text(report(name).answer().next());
+    return text(report(name).loadAnswer().next());
   }
 
   private static String text(List<Answer.Line> lines) {

@@ -7,7 +7,8 @@ import io.orcastrike.result.Verdict;
 import java.util.Optional;
 
 /**
- * How a run ended as a whole. The files, the screen and the exit code all follow from this value.
+ * All that decides how a run ended. The files, the screen and the {@link
+ * io.orcastrike.result.RunOutcome} follow from this value.
  *
  * <p>Immutable.
  *

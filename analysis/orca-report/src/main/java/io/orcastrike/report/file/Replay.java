@@ -48,7 +48,7 @@ public final class Replay {
                   + " (a run on a full disk keeps no intervals)")
               .formatted(IntervalReader.NAME, folder));
     }
-    return new Replay(folder, ResultJson.read(result));
+    return new Replay(folder, ResultJson.readConclusion(result).report());
   }
 
   /**

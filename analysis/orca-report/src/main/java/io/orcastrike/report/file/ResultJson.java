@@ -15,6 +15,7 @@ import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.spi.OutcomeSink;
@@ -103,19 +104,19 @@ public final class ResultJson implements OutcomeSink {
   }
 
   /**
-   * Reads a result. It equals the written report, except that unpaired surrogates in names become
+   * Reads how a run ended. The report equals the written one, except that unpaired surrogates in names become
    * question marks. Unknown fields are ignored, and those that an earlier version did not write are
    * empty. An unknown constant, or an unknown kind of fault or remark, is an error.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
    *     this or an earlier release; the message says what is wrong, and where
    */
-  public static RunReport read(Path file) throws IOException {
-    return readConclusion(file).report();
+  public static RunOutcome read(Path file) throws IOException {
+    return new ConclusionAnswer(readConclusion(file)).outcome();
   }
 
   /**
-   * Like {@link #read}, but also returns the deliveries and the baseline's result.
+   * Like {@link #read}, but returns the details of the baseline's result.
    *
    * @throws IOException as {@link #read} does
    */

@@ -42,7 +42,7 @@ class ResultJsonTest {
 
   private RunReport read(String text) throws IOException {
     return ResultJson.read(
-        Files.write(folder.resolve("result.json"), text.getBytes(StandardCharsets.UTF_8)));
+        Files.write(folder.resolve("result.json"), text.getBytes(StandardCharsets.UTF_8))).report();
   }
 
   private static ObjectNode document() throws IOException {
@@ -366,7 +366,7 @@ class ResultJsonTest {
             .measured(StatsData.run(List.of(shared, late)))
             .build());
 
-    Stats read = ResultJson.read(file).measured();
+    Stats read = ResultJson.read(file).report().measured();
 
     assertThat(read.scenario("buy").step("pay").throughput()).hasValue(60 / 5.0);
     assertThat(read.step("pay").throughput()).hasValue(80 / 8.0);

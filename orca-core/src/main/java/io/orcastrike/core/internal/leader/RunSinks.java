@@ -5,6 +5,7 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.OutcomeSink;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -147,6 +149,14 @@ public final class RunSinks {
       feed.join(maxEnding, () -> false);
     }
     return deliveries();
+  }
+
+  /** Returns the worst outcome that a sink gives the run, unless the run's own is worse. */
+  public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
+    return all.stream()
+        .flatMap(feed -> feed.outcome(report, deliveries).stream())
+        .filter(each -> each.exitCode() >= deliveries.outcome(report).exitCode())
+        .max(Comparator.comparingInt(RunOutcome::exitCode));
   }
 
   private boolean areSlow(List<SinkRunner> feeds, BooleanSupplier overdue)

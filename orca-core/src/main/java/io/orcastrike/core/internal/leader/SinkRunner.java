@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.net.TimeLimit.Outcome;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.OutcomeSink;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -162,6 +164,10 @@ final class SinkRunner {
   /** Tells whether the sink still has time to finish. */
   boolean isWorking() {
     return !givenUp && thread.isAlive();
+  }
+
+  Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
+    return sink.outcome(report, deliveries);
   }
 
   boolean isResultUnsaved() {

@@ -103,7 +103,7 @@ class RunProbesTest {
 
     RunReport report = run(silent, perIteration(Cost.SQL_STATEMENTS).atMost(5));
 
-    assertThat(report.answer().next().getFirst().text())
+    assertThat(report.loadAnswer().next().getFirst().text())
         .startsWith("Make sure that a probe measures what this limit names, in every replica");
   }
 

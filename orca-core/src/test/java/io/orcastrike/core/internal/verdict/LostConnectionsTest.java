@@ -55,7 +55,7 @@ class LostConnectionsTest {
     ScriptedRun run = losing(7, 10, lostConnections().atMost(0));
     run.second(s -> s.opened("b", "sse", 10).lost("b", "sse", 3, "reset"));
 
-    assertThat(run.report().answer().headline())
+    assertThat(run.report().loadAnswer().headline())
         .contains("scenario \"a\" lost 7 of 10 connections");
   }
 

@@ -81,7 +81,7 @@ class RequestThresholdsTest {
         .map(ThresholdResult::state)
         .containsExactly(State.FAILED, State.UNDECIDED);
     assertThat(run.report().validity()).isEqualTo(Validity.UNDECIDED);
-    assertThat(run.report().answer().trust()).isEqualTo(Answer.Trust.ROUGH);
+    assertThat(run.report().loadAnswer().trust()).isEqualTo(Answer.Trust.ROUGH);
   }
 
   @Test

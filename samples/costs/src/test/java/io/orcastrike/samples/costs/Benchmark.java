@@ -168,7 +168,7 @@ final class Benchmark {
         LoadTestRunner.run(store.test(warmUp, duration).sink(ResultFiles.in(folder)));
       }
     }
-    return ResultJson.read(folder.resolve(ResultJson.NAME));
+    return ResultJson.read(folder.resolve(ResultJson.NAME)).report();
   }
 
   private static void print(String name, String judgement, RunReport report, Conclusion result) {

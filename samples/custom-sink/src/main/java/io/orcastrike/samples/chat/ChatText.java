@@ -20,7 +20,7 @@ final class ChatText {
   private ChatText() {}
 
   static String of(RunReport report) {
-    Answer answer = report.answer();
+    Answer answer = report.loadAnswer();
     StringJoiner lines = new StringJoiner("\n");
     lines.add(mark(report.verdict()) + " " + plain(answer.firstLine()));
     add(lines, "", answer.reasons());

@@ -11,7 +11,9 @@ import io.orcastrike.junit.JUnitEnding;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.SimulatedRun;
+import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
@@ -103,6 +105,11 @@ class EndingTest {
     assertThat(firstLine(Files.readString(out.resolve("summary.md"))).replace("\\", ""))
         .endsWith(" " + outcome + ": " + headline);
     assertPage(out, outcome, headline);
+
+    RunOutcome read = ResultJson.read(out.resolve("result.json"));
+    assertThat(read.exitCode()).isEqualTo(exitCode);
+    assertThat(read.passed()).isEqualTo(exitCode == 0);
+    assertThat(read.answer().firstLine()).isEqualTo(first);
 
     JUnitEnding junit = JUnitEnding.of(conclusion);
     assertThat(junit.passed()).isEqualTo(exitCode == 0);

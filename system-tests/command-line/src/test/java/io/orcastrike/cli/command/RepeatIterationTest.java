@@ -66,7 +66,7 @@ class RepeatIterationTest {
     console.run("run", "Shop.java", "--param", "shop=north", "--drones", "2", "-v");
     summary = console.out();
     run = "orca-out/" + folder.resolve("orca-out").toFile().list()[0];
-    report = ResultJson.read(folder.resolve(run).resolve("result.json"));
+    report = ResultJson.read(folder.resolve(run).resolve("result.json")).report();
   }
 
   @Test

@@ -57,7 +57,7 @@ class SoakTest {
 
   private List<Hour> soak(int seconds, int steps, int stall) throws Exception {
     String printed = java(SoakRun.class, test(), "" + seconds, "" + steps, "" + stall);
-    RunReport report = ResultJson.read(folder.resolve("run/result.json"));
+    RunReport report = ResultJson.read(folder.resolve("run/result.json")).report();
     long iterations = (long) seconds * SoakPlan.DRONES * SoakPlan.RATE;
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
@@ -75,7 +75,7 @@ class SoakTest {
     assertOpensInBrowser(folder.resolve("run/report.html"));
 
     java(Main.class, "report", "died");
-    RunReport recovered = ResultJson.read(folder.resolve("died/result.json"));
+    RunReport recovered = ResultJson.read(folder.resolve("died/result.json")).report();
     assertThat(recovered.iterationTotals()).isEqualTo(report.iterationTotals());
     assertThat(recovered.timeline()).isEqualTo(report.timeline());
     assertThat(recovered.findings()).isEqualTo(report.findings());

@@ -47,7 +47,7 @@ class EarlierReleasesTest {
     assertThat(orca(0, "report", "passed")).startsWith("NO CLEAR CHANGE");
     assertThat(orca(0, "report", "failed")).startsWith("WORSE").contains("payment refused");
     assertThat(orca(0, "report", "diagnosed")).startsWith("FAILED").contains("Cause");
-    assertThat(ResultJson.read(result("diagnosed")).findings()).isNotEmpty();
+    assertThat(ResultJson.read(result("diagnosed")).report().findings()).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -67,7 +67,7 @@ class EarlierReleasesTest {
   @MethodSource("releases")
   void continuesBaselineAndHistory(Path release) throws IOException {
     unpack(release);
-    RunReport passed = ResultJson.read(result("passed"));
+    RunReport passed = ResultJson.read(result("passed")).report();
     ResultFiles files =
         ResultFiles.in(folder.resolve("next")).against(Baseline.in(folder.resolve("baseline")));
 
@@ -79,7 +79,7 @@ class EarlierReleasesTest {
     assertThat(baseline.warnings()).isEmpty();
     assertThat(Files.readString(folder.resolve("next/history.html")))
         .contains(baseline.reference().orElseThrow().info().runId())
-        .contains(ResultJson.read(result("failed")).info().runId());
+        .contains(ResultJson.read(result("failed")).report().info().runId());
   }
 
   /** The reader ignores unknown fields, so a renamed one would be lost without an error. */

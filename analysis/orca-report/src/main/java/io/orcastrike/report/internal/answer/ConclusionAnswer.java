@@ -8,6 +8,7 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Answer.Line;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.NextSteps;
 import java.util.List;
@@ -21,6 +22,11 @@ import java.util.stream.Stream;
 public record ConclusionAnswer(Conclusion run) {
   public StyledAnswer answer() {
     return run.baseline().map(this::withBaseline).orElseGet(this::ofRun);
+  }
+
+  /** Returns the answer with the exit code, as an application gets them. */
+  public RunOutcome outcome() {
+    return new RunOutcome(run.exitCode(), answer().plain(), run.report(), run.deliveries());
   }
 
   private StyledAnswer withBaseline(BaselineResult result) {

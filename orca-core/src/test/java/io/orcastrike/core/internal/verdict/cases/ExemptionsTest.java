@@ -35,7 +35,7 @@ class ExemptionsTest extends Cases {
   void stillJudgesTheOtherSteps(int drones) throws Exception {
     times(() -> 5_500, () -> 6_000);
 
-    assertThat(assertFails(drones, Kind.LATENCY).answer().headline())
+    assertThat(assertFails(drones, Kind.LATENCY).loadAnswer().headline())
         .contains("page")
         .doesNotContain("chat");
   }
@@ -53,7 +53,7 @@ class ExemptionsTest extends Cases {
   void doesNotPassALimitThatExemptsEveryStep(int drones) throws Exception {
     plan.load("visits", open(3, 5)).scenario("ask", it -> call(it, "chat", 10)).threshold(BUT_CHAT);
 
-    assertThat(assertVerdict(drones, Verdict.FAILED).answer().headline())
+    assertThat(assertVerdict(drones, Verdict.FAILED).loadAnswer().headline())
         .contains("p95 of each request except \"chat\"");
   }
 
@@ -61,7 +61,7 @@ class ExemptionsTest extends Cases {
   void failsAnExemptedStepThatSlowsDownLessThanAnother(int drones) throws Exception {
     times(() -> now() < 15 ? 10 : 4_000, () -> now() < 15 ? 10 : 2_000);
 
-    assertThat(assertFails(drones, Kind.SLOWDOWN).answer().headline()).contains("chat");
+    assertThat(assertFails(drones, Kind.SLOWDOWN).loadAnswer().headline()).contains("chat");
   }
 
   @Case
