@@ -122,12 +122,6 @@ public final class TextSummary {
     return this;
   }
 
-  /** Replaces the next step with advice that has no command. */
-  public TextSummary nextStep(String advice) {
-    next = List.of(Line.text(advice));
-    return this;
-  }
-
   /** Returns all tables and then the answer, ending with a line break. */
   public String text() {
     TextPage page = new TextPage(capabilities());

@@ -268,6 +268,15 @@ class EmbeddingTest {
     assertThat(ResultJson.readConclusion(json).deliveries()).isEqualTo(lost);
   }
 
+  @Test
+  void asksToSolveAFailedDeliveryEvenAfterAnInterruptedRun() {
+    RunReport report = new SimulatedRun(1).verdict(Verdict.INTERRUPTED).report();
+
+    assertThat(TextSummary.of(Conclusion.of(report, Deliveries.NONE.withResultUnsaved())).brief())
+        .startsWith("INTERRUPTED")
+        .contains("Solve the problem above, and run the test again.");
+  }
+
   private void assertFilesShow(String failure) {
     assertThat(folder.resolve("junit.xml")).content(UTF_8).contains("errors=\"1\"");
     assertThat(List.of("summary.md", "junit.xml", "report.html"))

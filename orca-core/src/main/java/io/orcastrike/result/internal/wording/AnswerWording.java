@@ -68,9 +68,9 @@ public final class AnswerWording {
         without(headline.inHeadline(), allWarnings),
         trust.level(),
         trust.details(),
-        outcome == report.verdict()
-            ? new NextStepChooser(symptoms).afterRun(warnings)
-            : NextSteps.SOLVE_IT);
+        deliveries.failed()
+            ? NextSteps.SOLVE_IT
+            : new NextStepChooser(symptoms).afterRun(warnings));
   }
 
   /** Returns what follows the first words of a pass with some warnings. */

@@ -198,10 +198,9 @@ final class Runner {
       TextSummary summary, Deliveries deliveries, RunFiles files, String runId) {
     String folder = Commands.quote(files.named(runId).toString());
     if (!(files.isResultUnsaved() ? files.hasJournal(runId) : files.hasIntervals(runId))) {
-      if (deliveries.failed()) {
-        summary.nextStep("Solve the problem above, and run the test again.");
-      }
-    } else if (files.isResultUnsaved()) {
+      return;
+    }
+    if (files.isResultUnsaved()) {
       summary.nextStep("Solve the problem above, and save the result:", "orca report " + folder);
     } else if (!deliveries.sinks().stream().allMatch(Delivery::complete)) {
       String replay = "orca sink replay " + folder + output.sinks.flags();
