@@ -19,7 +19,7 @@
   <properties>
     <module.name>io.orcastrike.report</module.name>
     <forks>2</forks>
-    <page.files>${project.build.outputDirectory}/io/orcastrike/report/html</page.files>
+    <page.files>${project.build.outputDirectory}/io/orcastrike/report/internal/html</page.files>
     <tests.jvm>-XX:TieredStopAtLevel=${tests.tier} -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
   </properties>
 

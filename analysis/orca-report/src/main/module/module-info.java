@@ -1,6 +1,5 @@
 /** Result files, the HTML report, text summaries, comparison, baselines and capacity search. */
-@SuppressWarnings(
-    "requires-automatic") // the annotations for builders have no module name of their own
+@SuppressWarnings({"requires-automatic", "module"}) // the builders' annotations have no module name
 module io.orcastrike.report {
   requires transitive io.orcastrike.core;
   requires com.fasterxml.jackson.databind;
@@ -15,13 +14,16 @@ module io.orcastrike.report {
   exports io.orcastrike.report.capacity;
   exports io.orcastrike.report.compare;
   exports io.orcastrike.report.file;
-  exports io.orcastrike.report.html;
+  exports io.orcastrike.report.internal.file to
+      io.orcastrike.junit;
+  exports io.orcastrike.report.internal.html to
+      io.orcastrike.junit;
 
   opens io.orcastrike.report.capacity to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.report.compare to
       com.fasterxml.jackson.databind;
-  opens io.orcastrike.report.file to
+  opens io.orcastrike.report.internal.file to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.report.internal.capacity to
       com.fasterxml.jackson.databind;

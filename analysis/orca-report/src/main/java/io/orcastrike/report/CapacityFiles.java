@@ -1,14 +1,14 @@
 package io.orcastrike.report;
 
-import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.capacity.DecidingRuns;
-import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
-import io.orcastrike.report.file.CapacityJson;
-import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.capacity.CapacitySearchResult;
+import io.orcastrike.report.internal.capacity.DecidingRuns;
+import io.orcastrike.report.internal.capacity.DecidingRuns.TrialRun;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.file.CapacityJson;
+import io.orcastrike.report.internal.file.CollapsedStacks;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;

@@ -5,13 +5,13 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.capacity.CapacitySearch;
-import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.capacity.DecidingRuns;
-import io.orcastrike.report.capacity.DecidingRuns.TrialRun;
-import io.orcastrike.report.capacity.EarlyEnd;
+import io.orcastrike.report.capacity.CapacityResult;
+import io.orcastrike.report.internal.capacity.CapacitySearch;
+import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultDataBuilder;
-import io.orcastrike.result.RunReport;
+import io.orcastrike.report.internal.capacity.DecidingRuns;
+import io.orcastrike.report.internal.capacity.EarlyEnd;
+import io.orcastrike.report.internal.capacity.FinishedSearch;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Path;
@@ -26,11 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the highest load at which a test meets its thresholds: an arrival rate or, in a plan
- * without one, a number of users. Each trial is a run at a steady load; {@link CapacitySearch}
- * chooses the loads.
+ * without one, a number of users. Each trial is a run at a steady load.
  *
  * <pre>{@code
- * CapacityFinder.Result result = CapacityFinder.of(() -> Orca.test(ShopTest::new)).build().find();
+ * CapacityResult result = CapacityFinder.of(() -> Orca.test(ShopTest::new)).build().find();
  * OptionalDouble highest = result.capacity().low();
  * }</pre>
  *
@@ -81,46 +80,6 @@ public final class CapacityFinder {
   }
 
   /**
-   * The result of a search.
-   *
-   * @param search its settings and findings, as in {@code capacity.json}
-   * @param verdict passed if a passing load was found, failed if no load passed, inconclusive if
-   *     all results were mixed or the drones or the trials did not suffice; or that of whatever
-   *     ended the search early
-   * @param runs the runs that explain it
-   * @param files the files of the search that were written, without those of its trials
-   * @param warnings about files that could not be written, and about sinks that failed
-   */
-  @Experimental
-  public record Result(
-      CapacitySearchResult search,
-      Verdict verdict,
-      DecidingRuns runs,
-      List<Path> files,
-      List<String> warnings) {
-    /** Copies the lists. */
-    public Result {
-      files = List.copyOf(files);
-      warnings = List.copyOf(warnings);
-    }
-
-    /** Returns what was found. */
-    public Capacity capacity() {
-      return search.capacity();
-    }
-
-    /** Returns the run at the highest passing load, or the last trial if none passed. */
-    public Optional<RunReport> best() {
-      return runs.best().map(TrialRun::report);
-    }
-
-    /** Returns the run that did not take place as planned, and so ended the search. */
-    public Optional<EarlyEnd> earlyEnd() {
-      return runs.earlyEnd();
-    }
-  }
-
-  /**
    * Returns what the trials may miss, and what the answer leaves out. That can change when the
    * search has learned the length of a journey.
    */
@@ -129,7 +88,7 @@ public final class CapacityFinder {
   }
 
   /** Like {@link #find(Listener)}, without a listener. */
-  public Result find() throws TestNotFoundException, InterruptedException {
+  public CapacityResult find() throws TestNotFoundException, InterruptedException {
     return find(new Listener() {});
   }
 
@@ -140,7 +99,7 @@ public final class CapacityFinder {
    * @throws InterruptedException if the calling thread is interrupted; the current run has ended
    * @throws IllegalStateException if this finder has searched before
    */
-  public Result find(Listener listener) throws TestNotFoundException, InterruptedException {
+  public CapacityResult find(Listener listener) throws TestNotFoundException, InterruptedException {
     if (used.getAndSet(true)) {
       throw new IllegalStateException("the search has already been started");
     }
@@ -149,7 +108,7 @@ public final class CapacityFinder {
     }
   }
 
-  private Result search(Listener listener) throws TestNotFoundException, InterruptedException {
+  private CapacityResult search(Listener listener) throws TestNotFoundException, InterruptedException {
     trials.run(listener);
     SearchSettings settings = trials.settings();
     CapacitySearch search = settings.search();
@@ -170,7 +129,7 @@ public final class CapacityFinder {
             .warnings(List.copyOf(warnings))
             .build();
     files.write(result, runs);
-    return new Result(result, verdict(result), runs, files.written(), files.warnings());
+    return new FinishedSearch(result, verdict(result), runs, files.written(), files.warnings());
   }
 
   private Verdict verdict(CapacitySearchResult result) {

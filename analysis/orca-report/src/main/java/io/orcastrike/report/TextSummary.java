@@ -2,12 +2,14 @@ package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.text.ForeignText;
+import io.orcastrike.report.capacity.CapacityResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
+import io.orcastrike.report.internal.capacity.FinishedSearch;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
@@ -75,7 +77,8 @@ public final class TextSummary {
   }
 
   /** Returns the summary of a capacity search: the load that was found, and the trials. */
-  public static TextSummary of(CapacityFinder.Result found) {
+  public static TextSummary of(CapacityResult result) {
+    FinishedSearch found = (FinishedSearch) result;
     return new TextSummary(
             CapacityAnswer.of(found.search(), found.runs()),
             new CapacityText(found.search(), found.runs())::addDetails)

@@ -22,6 +22,7 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.fixtures.BrokenSink;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.CapacityResult;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Conclusion;
@@ -213,7 +214,7 @@ class EmbeddingTest {
           }
         };
 
-    CapacityFinder.Result result =
+    CapacityResult result =
         CapacityFinder.of(() -> test(Duration.ofHours(1)))
             .thresholds(List.of(Metric.errorRate().below(0.5)))
             .settle(Duration.ofMillis(100))
@@ -237,7 +238,7 @@ class EmbeddingTest {
           }
         };
 
-    CapacityFinder.Result result =
+    CapacityResult result =
         CapacityFinder.of(() -> test(Duration.ofHours(1)).sink(new BrokenSink()))
             .thresholds(List.of(Metric.errorRate().below(0.5)))
             .build()
@@ -331,7 +332,7 @@ class EmbeddingTest {
 
   @Test
   void searchesCapacityUpToMaximumRate() throws Exception {
-    CapacityFinder.Result result =
+    CapacityResult result =
         CapacityFinder.of(() -> test(Duration.ofHours(1)).maxLag(Duration.ofSeconds(30)))
             .thresholds(List.of(Metric.errorRate().below(0.5)))
             .to(40)

@@ -11,9 +11,10 @@ import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.ResultFolder;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.CapacityResult;
 import io.orcastrike.report.compare.Conclusion;
-import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -177,7 +178,7 @@ public final class OrcaRunner {
     ResultFolder.clear(folder);
     CapacityFinder.Builder search = CapacityFinder.of(() -> configure(runs.get()));
     options.accept(search);
-    CapacityFinder.Result result;
+    CapacityResult result;
     try (ShutdownGuard guard = new ShutdownGuard()) {
       CapacityFinder finder = search.folder(folder).build();
       guard.endWith(finder::terminate, finder::abort);

@@ -209,7 +209,7 @@ class ArchitectureTest {
           importer.internal.read | importer.internal.code
           importer.internal.code | importer.internal.read
           report.internal.table | report.internal.text
-          report.internal.table | report.html
+          report.internal.table | report.internal.html
           """)
   void packageDoesNotUse(String from, String to) {
     assertThat(graph.packages()).contains(ORCA + from, ORCA + to);
@@ -370,7 +370,7 @@ class ArchitectureTest {
         "micrometer result spi core.internal.export core.internal.loader.MinimumVersion",
         "io.micrometer.core.instrument");
     usesOnly(
-        in("report.html"),
+        in("report.internal.html"),
         "report api.Rate api.Selector api.Threshold$Kind api.internal api.client result spi"
             + " core.internal.text",
         "com.sun.net.httpserver",
@@ -391,7 +391,7 @@ class ArchitectureTest {
         "com.fasterxml..",
         Module.HTTP.classes(),
         "Json(Search|Exception)?|ObjectMapping|AnnotationTranslator|Test(Annotations|Jackson)");
-    onlyUserOf("com.fasterxml..", in("report.html"), "PageData|FlameData|LiveMessage");
+    onlyUserOf("com.fasterxml..", in("report.internal.html"), "PageData|FlameData|LiveMessage");
   }
 
   /** All others read the tree, so that each figure has one definition. */

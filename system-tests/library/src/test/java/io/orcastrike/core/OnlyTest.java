@@ -10,7 +10,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.compare.BaselineResult;
-import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;

@@ -12,7 +12,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.compare.BaselineResult;
-import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.nio.file.Path;

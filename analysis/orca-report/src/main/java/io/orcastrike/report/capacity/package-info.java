@@ -1,4 +1,4 @@
-/** Searches for the highest load at which a test meets its thresholds. */
+/** What a search found: the highest load at which a test meets its thresholds. */
 @NullMarked
 package io.orcastrike.report.capacity;
 

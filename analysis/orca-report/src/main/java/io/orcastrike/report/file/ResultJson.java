@@ -13,6 +13,8 @@ import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.file.ReportMapper;
+import io.orcastrike.report.internal.file.StatsIndex;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunOutcome;

@@ -1,4 +1,4 @@
-/** The files of a run, for machines, for build servers and for people. */
+/** Reads and writes the result of a run, and replays it for a sink. */
 @NullMarked
 package io.orcastrike.report.file;
 

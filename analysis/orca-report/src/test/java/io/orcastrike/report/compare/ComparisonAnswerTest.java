@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Selector;
 import io.orcastrike.report.TextSummary;
-import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.report.internal.format.Subjects;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;

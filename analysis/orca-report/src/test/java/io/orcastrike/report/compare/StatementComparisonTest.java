@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.ProbeResult;

@@ -3,7 +3,8 @@ package io.orcastrike.report.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.ConnectionResult.Reason;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ConnectionResultData;

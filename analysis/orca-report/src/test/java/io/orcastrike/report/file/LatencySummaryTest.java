@@ -8,7 +8,8 @@ import static io.orcastrike.report.internal.table.Nodes.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;

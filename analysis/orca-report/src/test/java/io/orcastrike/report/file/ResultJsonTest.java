@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.report.internal.file.ReportMapper;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.table.Nodes;
 import io.orcastrike.result.RunReport;

@@ -1,6 +1,6 @@
 package io.orcastrike.report.file;
 
-import static io.orcastrike.report.html.Pages.inOrder;
+import static io.orcastrike.report.internal.html.Pages.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
@@ -8,7 +8,9 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.JUnitXml;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;

@@ -15,7 +15,7 @@ import io.orcastrike.fixtures.ManualClock;
 import io.orcastrike.micrometer.MicrometerSink;
 import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.ResultFiles;
-import io.orcastrike.report.html.LivePage;
+import io.orcastrike.report.internal.html.LivePage;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.RecordedInterval;

@@ -34,7 +34,9 @@ import io.orcastrike.report.InvalidSearchException;
 import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.file.CapacityJson;
+import io.orcastrike.report.capacity.CapacityResult;
+import io.orcastrike.report.internal.capacity.FinishedSearch;
+import io.orcastrike.report.internal.file.CapacityJson;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
@@ -180,7 +182,7 @@ public final class FindCommand implements Callable<Integer> {
       search.folder(console.directory().resolve(output.out));
     }
     CapacityFinder finder;
-    CapacityFinder.Result result;
+    CapacityResult result;
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
       finder = search.build();
       Trials trials = new Trials(finder, inline, guard);
@@ -294,12 +296,13 @@ public final class FindCommand implements Callable<Integer> {
     }
   }
 
-  private void printResult(CapacityFinder.Result found) {
+  private void printResult(CapacityResult found) {
     TextSummary summary =
         TextSummary.of(found).files(found.files().stream().map(this::shown).toList());
     if (output.json) {
-      console.print(CapacityJson.text(found.search()));
-      found.earlyEnd().map(CapacityText::endedBy).ifPresent(console.screen()::line);
+      FinishedSearch finished = (FinishedSearch) found;
+      console.print(CapacityJson.text(finished.search()));
+      finished.runs().earlyEnd().map(CapacityText::endedBy).ifPresent(console.screen()::line);
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
       console.printAnswer(summary, common.verbose);

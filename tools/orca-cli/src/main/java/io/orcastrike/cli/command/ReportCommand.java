@@ -12,7 +12,7 @@ import io.orcastrike.core.Recovery;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.Conclusion;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.RunInfoData;

@@ -7,7 +7,7 @@ import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.compare.Conclusion;
-import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;

@@ -22,7 +22,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.html.LivePage;
+import io.orcastrike.report.internal.html.LivePage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;

@@ -6,7 +6,7 @@ import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.report.ResultFolder;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.Commands;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.InvalidSearchException;
-import io.orcastrike.report.capacity.CapacitySearch;
+import io.orcastrike.report.internal.capacity.CapacitySearch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,6 @@
 package io.orcastrike.report.internal.capacity;
 
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.capacity.CapacitySearch;
-import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.result.Load;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;

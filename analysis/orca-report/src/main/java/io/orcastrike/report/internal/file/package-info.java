@@ -1,4 +1,4 @@
-/** Writes files. */
+/** Formats and writes the files of a run, a comparison and a search. */
 @NullMarked
 package io.orcastrike.report.internal.file;
 

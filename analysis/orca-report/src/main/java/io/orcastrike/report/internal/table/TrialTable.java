@@ -2,7 +2,7 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity.Trial;
-import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.format.LoadScale;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.orcastrike.report.internal.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.html.MadeUpRun;
 import io.orcastrike.report.internal.chart.PackedTimeSeries.Piece;
+import io.orcastrike.report.internal.html.MadeUpRun;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;

@@ -1,8 +1,0 @@
-/**
- * Renders a run as one self-contained HTML page, readable without network, server or scripts. The
- * same page shows a run live.
- */
-@NullMarked
-package io.orcastrike.report.html;
-
-import org.jspecify.annotations.NullMarked;

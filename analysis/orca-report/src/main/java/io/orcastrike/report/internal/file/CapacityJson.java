@@ -1,0 +1,32 @@
+package io.orcastrike.report.internal.file;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.report.internal.capacity.CapacitySearchResult;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * Writes {@code capacity.json}, the result of a capacity search: the record {@link
+ * CapacitySearchResult}. Its schema is docs/reference/capacity.schema.json.
+ */
+public final class CapacityJson {
+  /** The version of the document's schema. */
+  public static final String SCHEMA = "orca.capacity/4";
+
+  /** The file's name. */
+  public static final String NAME = "capacity.json";
+
+  private CapacityJson() {}
+
+  /** Writes the document into a folder, which is created if needed. */
+  public static void write(Path folder, CapacitySearchResult result) throws IOException {
+    AtomicFile.write(folder.resolve(NAME), text(result));
+  }
+
+  /** Returns the document, with a line break at its end; every character in it is ASCII. */
+  public static String text(CapacitySearchResult result) {
+    ObjectNode document = ReportMapper.document(SCHEMA);
+    document.setAll((ObjectNode) ReportMapper.tree(result));
+    return ReportMapper.text(document);
+  }
+}

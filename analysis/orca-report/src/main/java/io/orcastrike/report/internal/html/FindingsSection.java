@@ -1,0 +1,55 @@
+package io.orcastrike.report.internal.html;
+
+import io.orcastrike.report.internal.chart.Lanes;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.table.CostTables;
+import io.orcastrike.report.internal.table.LocationTable;
+import io.orcastrike.report.internal.table.PlaceTable;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.RunReport;
+
+/** What stood out in the service, its heaviest statements, and where its threads were. */
+final class FindingsSection {
+  private static final int MAX_STATEMENTS = 20;
+  private static final int MAX_STATEMENT = 600;
+
+  private FindingsSection() {}
+
+  static void write(HtmlWriter html, RunReport report) {
+    if (report.findings().isEmpty()
+        && report.requestLocations().isEmpty()
+        && report.statements().isEmpty()
+        && PlaceTable.of(report).isEmpty()) {
+      return;
+    }
+    Lanes lanes = report.timeline().isEmpty() ? Lanes.NONE : Lanes.of(report);
+    html.section("findings", "Findings");
+    if (report.findings().isEmpty()) {
+      html.note("Orca names no cause for this run.");
+    }
+    html.begin("ol");
+    for (Finding finding : report.findings()) {
+      html.begin("li", "dir", "auto").text(finding.culprit() + " ");
+      lanes
+          .find(finding.metric())
+          .ifPresent(lane -> html.element("a", "Show", "href", "#chart-" + lane.id()));
+      finding.evidence().forEach(line -> html.element("div", line, "dir", "auto"));
+      html.end();
+    }
+    html.end();
+    HtmlTable.writeTitled(
+        html,
+        "statements-table",
+        "The heaviest statements",
+        CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
+    LocationTable.of(report)
+        .ifPresent(
+            it -> {
+              html.begin("div", "class", "places").element("h3", LocationTable.TITLE);
+              HtmlTable.write(html, "locations", LocationTable.TITLE, it.table());
+              html.end();
+            });
+    TargetSection.writeEvidence(html, report);
+    html.end();
+  }
+}

@@ -1,0 +1,84 @@
+package io.orcastrike.report.internal.html;
+
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.OutcomeSink;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Shows a run live in a browser on this machine. Anyone with the page's address can stop the run.
+ * When the run ends, the page becomes its report and the server stops.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class LivePage implements OutcomeSink {
+  private final LiveState state = new LiveState(LiveState.SHARE_OF_A_PROCESSOR);
+  private final LiveServer server;
+  private volatile Optional<Outcome> outcome = Optional.empty();
+
+  private record Outcome(RunReport report, Deliveries deliveries) {}
+
+  private LivePage(int port) throws IOException {
+    server = new LiveServer(port, state);
+  }
+
+  /**
+   * Opens the page.
+   *
+   * @param port the local port, or 0 for any free port
+   * @throws IOException if the port is not free
+   */
+  public static LivePage open(int port) throws IOException {
+    return new LivePage(port);
+  }
+
+  /** Returns the URL of the page, including the token that gives access to it. */
+  public String address() {
+    return server.address();
+  }
+
+  /**
+   * Connects the page's buttons to a run, as in {@code attach(run::stop, run::abort)}. Until then
+   * they are refused. Both actions are given a reason that names the live page, and may be called
+   * concurrently on the threads of its server.
+   */
+  public void attach(Consumer<String> stop, Consumer<String> abort) {
+    server.attach(stop, abort);
+  }
+
+  @Override
+  public String name() {
+    return "live page";
+  }
+
+  @Override
+  public boolean keepsRunState() {
+    return true;
+  }
+
+  @Override
+  public void started(RunInfo info) {
+    state.started(info);
+  }
+
+  @Override
+  public void progressed(Progress progress) {
+    state.progressed(progress);
+  }
+
+  /** Keeps the outcome for {@link #close}, because a page shows only one, and a second may come. */
+  @Override
+  public void ended(RunReport report, Deliveries deliveries) {
+    outcome = Optional.of(new Outcome(report, deliveries));
+  }
+
+  @Override
+  public void close() throws InterruptedException {
+    outcome.ifPresent(last -> state.ended(last.report(), last.deliveries()));
+    server.close();
+  }
+}

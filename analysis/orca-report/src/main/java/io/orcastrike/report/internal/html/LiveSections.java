@@ -1,0 +1,176 @@
+package io.orcastrike.report.internal.html;
+
+import io.orcastrike.api.internal.Durations;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.table.StepRow;
+import io.orcastrike.report.internal.text.ProgressSummary;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.wording.Breach;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Renders a run's current state, in the same sections as its report. */
+final class LiveSections {
+  private static final int MAX_LIMITS = 200;
+
+  private final PageBody body = new PageBody();
+  private final HtmlWriter html = body.top();
+  private final RunInfo info;
+  private final Progress progress;
+
+  private LiveSections(RunInfo info, Progress progress) {
+    this.info = info;
+    this.progress = progress;
+  }
+
+  static void write(HtmlWriter html, RunInfo info, Progress progress, List<StepRow> rows) {
+    new LiveSections(info, progress).body(rows).writeTo(html);
+  }
+
+  /** Writes the placeholder shown before the load begins. */
+  static void writeWaiting(HtmlWriter html) {
+    html.begin("header").element("h1", "Waiting for the load to start").end();
+  }
+
+  private PageBody body(List<StepRow> rows) {
+    html.begin("header");
+    HeaderSection.title(html, info.plan(), String.join("; ", info.load()));
+    html.begin("div", "class", "opening");
+    writeStatus();
+    writeTrouble();
+    html.end().end();
+    ChartsSection.writePlaces(body.shown());
+    StepsSection.write(body.shown(), rows, blamed(), List.of());
+    ErrorsSection.write(body.shown(), progress.errors(), info);
+    TimeBreakdownSection.write(
+        body.folded(), TimeBreakdown.of(progress.measured(), StatsData.NONE));
+    DronesSection.write(body.folded(), progress);
+    return body;
+  }
+
+  private Set<String> blamed() {
+    return progress.thresholds().stream().flatMap(Breach::requestsOf).collect(Collectors.toSet());
+  }
+
+  private void writeStatus() {
+    long broken = thresholds(State.FAILED);
+    AnswerSection.begin(html, "verdict", broken > 0 ? StatusStyle.BAD : StatusStyle.GOOD);
+    boolean isWarmUp = progress.isWarmingUp();
+    html.element("strong", isWarmUp ? "WARMING UP" : progress.state().name(), "id", "state");
+    String at =
+        "%s of %s".formatted(Formats.clock(progress.elapsedOfPlan().toSeconds()), clockOfPlan());
+    html.text(" ").element("span", at, "id", "elapsed").end();
+    ProgressSummary now = new ProgressSummary(progress);
+    writeBar();
+    writeCurrent(now);
+    String hint = now.stopEndsSooner() ? " Press Stop to end sooner." : "";
+    now.waiting()
+        .map(waiting -> "The load has ended. Orca is %s to finish.%s".formatted(waiting, hint))
+        .ifPresent(text -> html.element("p", text, "id", "waiting"));
+    if (isVerifying()) {
+      html.element(
+          "p", "The load has ended. Orca is verifying the target's data, then tearing down.");
+    }
+    progress
+        .settling()
+        .map(left -> Formats.clock(left.toSeconds()))
+        .ifPresent(left -> html.element("p", "It waits " + left + " for late duplicates."));
+
+    if (isWarmUp) {
+      String end =
+          Formats.clock(
+              Math.round(progress.rates().warmUpEnd().map(Durations::seconds).orElse(0.0)));
+      html.element("p", "Requests are counted and judged from %s on.".formatted(end));
+    } else {
+      writeCounts();
+    }
+    html.end();
+  }
+
+  private void writeBar() {
+    html.begin("progress", "aria-labelledby", "elapsed")
+        .with("max", Long.toString(Math.max(1, progress.planned().toMillis())))
+        .with("value", Long.toString(progress.elapsedOfPlan().toMillis()))
+        .end();
+  }
+
+  private void writeCurrent(ProgressSummary now) {
+    ProgressSummary.Requests requests = now.requests();
+    if (!progress.hasCurrentData() || isVerifying() || requests.seconds() == 0) {
+      return;
+    }
+    String span = ", " + requests.span();
+    double p95 = Formats.toMillis(requests.times().percentile(95));
+    html.begin("dl", "id", "now");
+    writeFigure("users now", Formats.count(now.users()));
+    writeFigure("requests" + span, Formats.number(requests.perSecond()) + "/s");
+    writeFigure("p95" + span, Double.isNaN(p95) ? Formats.NONE : Formats.timeOfMillis(p95));
+    writeFigure("failed" + span, Formats.percent(requests.errorRate()));
+    html.end();
+  }
+
+  private void writeFigure(String name, String value) {
+    html.begin("div").element("dt", name).element("dd", value).end();
+  }
+
+  private void writeCounts() {
+    Stats all = progress.measured();
+    html.element(
+        "p",
+        "Overall: %s, %s failed"
+            .formatted(Formats.plural(all.count(), "request"), Formats.count(all.failed())));
+    RunTables.unfinished(progress.iterationTotals())
+        .forEach(count -> html.element("p", "Iterations " + count));
+    List<ThresholdResult> limits =
+        progress.thresholds().stream()
+            .filter(each -> each.state() != State.NO_DATA)
+            .filter(each -> each.origin() == Origin.PLAN || each.state() != State.PASSED)
+            .toList();
+    AnswerSection.write(html, "verdict", LimitFigures.plain(limits, MAX_LIMITS));
+    long waiting = thresholds(State.NO_DATA);
+    if (waiting > 0) {
+      html.note("No data yet for " + Formats.plural(waiting, "limit"));
+    }
+  }
+
+  private String clockOfPlan() {
+    return Formats.clock(progress.planned().toSeconds());
+  }
+
+  private boolean isVerifying() {
+    return progress.state() == Progress.State.VERIFYING;
+  }
+
+  private long thresholds(State state) {
+    return progress.thresholds().stream().filter(each -> each.state() == state).count();
+  }
+
+  /** Says what is wrong with the drones or the load, if anything is. */
+  private void writeTrouble() {
+    List<String> trouble = new ArrayList<>(progress.invalid());
+    progress.losses().forEach(loss -> trouble.add(DronesSection.text(loss)));
+    if (!progress.hasCurrentData()) {
+      trouble.add(
+          "the figures are not current, because "
+              + (progress.isLeaderBehind() ? "the leader is behind" : "drones are late or silent"));
+    }
+    if (!trouble.isEmpty()) {
+      html.begin("section", "class", "answer doubtful", "id", "trust");
+      html.element("h2", "Orca has trouble generating the load", "class", "asked");
+      TextList.write(html, trouble);
+      html.end();
+    }
+  }
+}

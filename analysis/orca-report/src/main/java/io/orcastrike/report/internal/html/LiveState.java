@@ -1,0 +1,174 @@
+package io.orcastrike.report.internal.html;
+
+import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.report.internal.chart.Lanes;
+import io.orcastrike.report.internal.chart.PackedTimeSeries;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.table.StepRow;
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The current state of a run. The sink updates it, and pages wait for changes. It is rendered only
+ * on request, so an unwatched run pays no rendering cost.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class LiveState {
+  private static final int MAX_MOMENTS = 600;
+
+  /** The CPU budget for rendering. The same process may be generating the load. */
+  static final double SHARE_OF_A_PROCESSOR = 0.05;
+
+  /** Limits the rest after a rendering, which seems costly if the JVM paused during it. */
+  private static final Duration MAX_REST = Duration.ofSeconds(10);
+
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
+  private final LiveHistory history = new LiveHistory(MAX_MOMENTS);
+  private final LiveTargetHistory target = new LiveTargetHistory();
+  private final double share;
+  private long notBefore = System.nanoTime();
+  private long version;
+  private @Nullable RunInfo info;
+  private @Nullable Progress progress;
+  private @Nullable RunReport report;
+  private Deliveries deliveries = Deliveries.NONE;
+  private @Nullable LiveMessage written;
+  private boolean isClosed;
+
+  /**
+   * Creates the state.
+   *
+   * @param share of a processor that may be spent on rendering
+   */
+  LiveState(double share) {
+    this.share = share;
+  }
+
+  void started(RunInfo begun) {
+    change(() -> info = begun);
+  }
+
+  void progressed(Progress now) {
+    change(
+        () -> {
+          progress = now;
+          history.add(now.recent());
+          target.add(now.targetSeries());
+        });
+  }
+
+  void ended(RunReport whole, Deliveries delivered) {
+    change(
+        () -> {
+          report = whole;
+          deliveries = delivered;
+        });
+  }
+
+  /** Wakes all waiting threads. */
+  void close() {
+    change(() -> isClosed = true);
+  }
+
+  private void change(Runnable how) {
+    lock.lock();
+    try {
+      how.run();
+      version++;
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  boolean isClosed() {
+    lock.lock();
+    try {
+      return isClosed;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Waits for a newer message.
+   *
+   * @param seen the version last seen; negative if none
+   * @return the newest message; empty on timeout or if no more will come
+   */
+  Optional<LiveMessage> next(long seen, Duration atMost) throws InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      long left = atMost.toNanos();
+      while (version <= seen && !isClosed && left > 0) {
+        left = changed.awaitNanos(left);
+      }
+      rest();
+      boolean isNew = version > seen && !(isClosed && seen >= 0 && report == null);
+      return isNew ? Optional.of(newest()) : Optional.empty();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Waits until the CPU budget allows rendering again. The final report is not delayed. */
+  private void rest() throws InterruptedException {
+    for (long left = 1; report == null && !isClosed && !isWritten() && left > 0; ) {
+      left = notBefore - System.nanoTime();
+      if (left > 0) {
+        left = changed.awaitNanos(left);
+      }
+    }
+  }
+
+  private boolean isWritten() {
+    return written != null && written.version() == version;
+  }
+
+  private LiveMessage newest() {
+    LiveMessage message = written;
+    if (message == null || message.version() != version) {
+      long began = System.nanoTime();
+      message = write();
+      written = message;
+      long took = System.nanoTime() - began;
+      notBefore = began + Math.min((long) (took / share), took + MAX_REST.toNanos());
+    }
+    return message;
+  }
+
+  private LiveMessage write() {
+    HtmlWriter main = new HtmlWriter();
+    if (report != null) {
+      ReportPage.of(Conclusion.of(report, deliveries)).writeSections(main);
+      return LiveMessage.of(version, LiveMessage.Kind.ENDED, main, PageData.of(report));
+    }
+    if (info == null || progress == null) {
+      LiveSections.writeWaiting(main);
+      return LiveMessage.of(version, LiveMessage.Kind.WAITING, main, "");
+    }
+    List<StepRow> rows = StepRow.of(progress.measured());
+    LiveSections.write(main, info, progress, rows);
+    String data =
+        PageData.write(
+            rows,
+            PackedTimeSeries.whole(rows, progress.elapsed()),
+            history.moments(),
+            ChartMarks.of(progress),
+            Lanes.of(target.series(), List.of(), progress.thresholds()),
+            List.of());
+    boolean isVerifying = progress.state() == Progress.State.VERIFYING;
+    LiveMessage.Kind kind = isVerifying ? LiveMessage.Kind.VERIFYING : LiveMessage.Kind.RUNNING;
+    return LiveMessage.of(version, kind, main, data);
+  }
+}

@@ -1,0 +1,52 @@
+package io.orcastrike.report.internal.html;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparisons;
+import io.orcastrike.result.RunReport;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The page of a comparison, which also draws the earlier run. */
+@InBrowser
+class ComparisonPageInBrowserTest {
+  private static final RunReport REPORT = MadeUpRun.of(60);
+  private static final RunReport SLOWER = MadeUpRun.slower(60, 2);
+
+  @TempDir Path folder;
+
+  private final Browser browser;
+
+  ComparisonPageInBrowserTest(Browser browser) {
+    this.browser = browser;
+  }
+
+  @Test
+  void showsNoOtherRunInPlainReport() throws Exception {
+    Path page = folder.resolve("report.html");
+    ReportPage.of(REPORT).writeTo(page);
+    browser.open(page);
+    browser.await("document.querySelector('#chart-curve canvas')");
+    assertThat(browser.text("#chart-curve .u-legend")).doesNotContain("earlier run");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void showsEmbeddedBaselineOnLoad() throws Exception {
+    Path page = folder.resolve("compared.html");
+    Comparison comparison = Comparisons.faster(REPORT.measured().children().getFirst().name());
+    ReportPage.of(REPORT).against(SLOWER, comparison).writeTo(page);
+    browser.open(page);
+    browser.await("document.querySelector('#chart-curve canvas')");
+    assertThat(browser.text("#chart-curve .u-legend")).contains("earlier run");
+    assertThat(browser.text("#change")).containsSubsequence("before", "20 ms", "after", "10 ms");
+    assertThat(browser.complaints()).isEmpty();
+    assertThat(browser.text("#verdict"))
+        .contains("BETTER", "p95 of \"browse\" fell from 20 ms to 10 ms");
+    browser.run("document.querySelectorAll('details').forEach((d) => d.open = true)");
+    assertThat(browser.text("#all-changes")).contains("20 ms", "10 ms", "better");
+    assertThat(browser.text("#set-up-table")).contains("parameter rate");
+  }
+}
