@@ -55,7 +55,7 @@ class UnloadingTest {
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                   "-XX:TieredStopAtLevel=1",
-                  // These three lift the limits that docs/guides/embed.md states.
+                  // The JDK refers softly to record classes. For Netty, see docs/guides/embed.md.
                   "-XX:SoftRefLRUPolicyMSPerMB=0",
                   "-Dio.netty.jfr.enabled=false",
                   "-Dio.orcastrike.shaded.io.netty.jfr.enabled=false",
