@@ -4,10 +4,12 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
+import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Launch;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -36,7 +38,7 @@ public final class LoadTestRunner {
    * the run first ends as {@link Verdict#TERMINATED}.
    *
    * @return the report, even if the load never started
-   * @throws AssertionError if there is no such test, or the run's deliveries {@linkplain
+   * @throws AssertionError if there is no such test, a baseline rejects the run, or its deliveries {@linkplain
    *     Deliveries#failed failed} in a way that its verdict does not show
    * @throws InterruptedException if the calling thread is interrupted, as JUnit's time-outs do; the
    *     run is aborted and over by then, so that its load does not overlap the next test
@@ -47,8 +49,17 @@ public final class LoadTestRunner {
     if (run.deliveries().outcome(report) != report.verdict()) { // the report alone would hide it
       throw new AssertionError(answer(Conclusion.of(report, run.deliveries())));
     }
+    failIfRejected(run);
     run.deliveries().warnings().forEach(OrcaRunner::warn);
     return report;
+  }
+
+  /** Fails if the baseline of one of the caller's sinks rejects the run, which no report shows. */
+  static void failIfRejected(Run run) throws InterruptedException {
+    RunOutcome outcome = run.outcome();
+    if (outcome.deliveries().outcome(outcome.report()) == Verdict.PASSED && !outcome.passed()) {
+      throw new AssertionError(ForeignText.inert(outcome.answer().firstLine()));
+    }
   }
 
   static String answer(Conclusion run) {

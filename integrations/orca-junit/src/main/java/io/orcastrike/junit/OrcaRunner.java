@@ -134,7 +134,9 @@ public final class OrcaRunner {
       print(smokeSummary(report, deliveries));
       return report;
     }
-    print(expect(expected, conclusion) + link);
+    String answer = expect(expected, conclusion);
+    LoadTestRunner.failIfRejected(ended);
+    print(answer + link);
     return report;
   }
 

@@ -9,19 +9,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.BrokenSink;
+import io.orcastrike.report.Baseline;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class LoadTestRunnerTest {
@@ -61,6 +67,25 @@ class LoadTestRunnerTest {
     assertThatThrownBy(() -> LoadTestRunner.run(run))
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("NOT COMPLETED", "chat is missing data");
+  }
+
+  @Test
+  void failsWhenBaselineRejectsTheRun(@TempDir Path folder, @TempDir Path kept) throws Exception {
+    Plan plan =
+        Plan.named("shop")
+            .load("once", iterations(1))
+            .scenario("buy", it -> it.step("pay", () -> {}))
+            .build();
+    LoadTest once = parameters -> plan;
+    Files.writeString(kept.resolve("shop--1.json"), "{");
+    Orca.Builder run =
+        Orca.test(() -> once)
+            .clock(new FreezeProofClock())
+            .sink(ResultFiles.in(folder).against(Baseline.in(kept)));
+
+    assertThatThrownBy(() -> LoadTestRunner.run(run))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageStartingWith("NOT COMPARABLE");
   }
 
   /** In real time. Needs an otherwise idle machine. */
