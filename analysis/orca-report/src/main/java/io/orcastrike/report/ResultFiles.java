@@ -7,15 +7,17 @@ import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
-import io.orcastrike.report.file.CollapsedStacks;
-import io.orcastrike.report.file.ComparisonJson;
-import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.file.CollapsedStacks;
+import io.orcastrike.report.internal.file.ComparisonJson;
+import io.orcastrike.report.internal.file.JUnitXml;
+import io.orcastrike.report.internal.file.SummaryMarkdown;
+import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * A sink that writes all result files of a run: {@code result.json}, {@code report.html}, {@code
- * junit.xml} and {@code summary.md}, and {@link CollapsedStacks} if it has a profile.
+ * junit.xml} and {@code summary.md}, and collapsed stacks if it has a profile.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(ResultFiles.in(Path.of("target/shop"))).start();
@@ -174,6 +176,15 @@ public final class ResultFiles implements OutcomeSink {
         report, isResultUnsaved() ? deliveries.withResultUnsaved() : deliveries, compared);
   }
 
+  @Override
+  @Experimental
+  public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
+    if (baseline.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(new ConclusionAnswer(conclusion(report, deliveries)).outcome());
+  }
+
   private void writeAll(RunReport report, Deliveries deliveries) throws IOException {
     warnings.clear();
     Path folder = folder(report.info().runId());
@@ -191,7 +202,7 @@ public final class ResultFiles implements OutcomeSink {
           ComparisonJson.text(before, report, run.comparison().get()));
     }
     try {
-      written.addAll(new CollapsedStacks(folder).write(report));
+      written.addAll(CollapsedStacks.write(folder, report));
     } catch (IOException e) {
       warnings.add("cannot write collapsed stacks to %s: %s".formatted(folder, e));
     }

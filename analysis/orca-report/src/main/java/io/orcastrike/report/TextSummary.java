@@ -2,12 +2,14 @@ package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.text.ForeignText;
+import io.orcastrike.report.capacity.CapacityResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
+import io.orcastrike.report.internal.capacity.FinishedSearch;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  * {@link #brief} is the answer alone, and {@link #text} puts all tables before it.
  *
  * <pre>{@code
- * System.out.print(TextSummary.of(Conclusion.of(run.await(), run.deliveries())).brief());
+ * System.out.print(TextSummary.of(files.conclusion(run.await(), run.deliveries())).brief());
  * }</pre>
  *
  * <p>The text is for people, and its layout may change. By default it has no colors and only ASCII
@@ -75,7 +77,8 @@ public final class TextSummary {
   }
 
   /** Returns the summary of a capacity search: the load that was found, and the trials. */
-  public static TextSummary of(CapacityFinder.Result found) {
+  public static TextSummary of(CapacityResult result) {
+    FinishedSearch found = (FinishedSearch) result;
     return new TextSummary(
             CapacityAnswer.of(found.search(), found.runs()),
             new CapacityText(found.search(), found.runs())::addDetails)
@@ -122,12 +125,6 @@ public final class TextSummary {
     return this;
   }
 
-  /** Replaces the next step with advice that has no command. */
-  public TextSummary nextStep(String advice) {
-    next = List.of(Line.text(advice));
-    return this;
-  }
-
   /** Returns all tables and then the answer, ending with a line break. */
   public String text() {
     TextPage page = new TextPage(capabilities());
@@ -141,10 +138,7 @@ public final class TextSummary {
     return joined(text.lines(styled())) + joined(text.lines(List.of(files())));
   }
 
-  /**
-   * Returns the answer in parts, for an output of your own. Unlike {@link RunReport#answer}, that
-   * of a {@link Conclusion} covers its sinks and its baseline, so it may begin with {@code WORSE}.
-   */
+  /** Returns the answer in parts, for an output of your own. */
   public Answer answer() {
     return styled().plain();
   }

@@ -20,18 +20,19 @@ import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
+import io.orcastrike.fixtures.BrokenSink;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.CapacityResult;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
-import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,12 +121,24 @@ class EmbeddingTest {
   @Test
   void failsAndKeepsJournalWhenResultCannotBeWritten() throws Exception {
     Files.createDirectories(folder.resolve("result.json/occupied"));
-    Path other = folder.resolve("other");
+    List<String> seenByOther = new CopyOnWriteArrayList<>();
+    OutcomeSink other =
+        new OutcomeSink() {
+          @Override
+          public String name() {
+            return "other";
+          }
+
+          @Override
+          public void ended(RunReport report, Deliveries deliveries) {
+            seenByOther.addAll(deliveries.failures());
+          }
+        };
 
     Run run =
         test(Duration.ofMillis(200))
             .folder(folder)
-            .sink(new SummaryMarkdown(other))
+            .sink(other)
             .sink(ResultFiles.in(folder))
             .start();
     RunReport report = run.await();
@@ -133,7 +146,8 @@ class EmbeddingTest {
     assertThat(run.deliveries().outcome(report).exitCode()).isEqualTo(5);
     assertThat(run.deliveries().failures()).containsExactly("the result could not be saved");
     assertThat(PrivateFolder.in(folder).resolve(JournalFile.NAME)).isNotEmptyFile();
-    assertThat(List.of("summary.md", "junit.xml", "other/summary.md"))
+    assertThat(seenByOther).containsExactly("the result could not be saved");
+    assertThat(List.of("summary.md", "junit.xml"))
         .allSatisfy(
             name ->
                 assertThat(folder.resolve(name))
@@ -161,7 +175,7 @@ class EmbeddingTest {
     recovery.report();
 
     assertThat(PrivateFolder.in(folder)).doesNotExist();
-    assertThat(ResultJson.read(folder.resolve(ResultJson.NAME)).verdict())
+    assertThat(ResultJson.read(folder.resolve(ResultJson.NAME)).report().verdict())
         .isEqualTo(Verdict.NOT_COMPLETED);
   }
 
@@ -200,7 +214,7 @@ class EmbeddingTest {
           }
         };
 
-    CapacityFinder.Result result =
+    CapacityResult result =
         CapacityFinder.of(() -> test(Duration.ofHours(1)))
             .thresholds(List.of(Metric.errorRate().below(0.5)))
             .settle(Duration.ofMillis(100))
@@ -216,7 +230,6 @@ class EmbeddingTest {
 
   @Test
   void searchReportsSinkThatFailedInATrial() throws Exception {
-    Path blocked = Files.createFile(folder.resolve("blocked"));
     CapacityFinder.Listener stopper =
         new CapacityFinder.Listener() {
           @Override
@@ -225,13 +238,13 @@ class EmbeddingTest {
           }
         };
 
-    CapacityFinder.Result result =
-        CapacityFinder.of(() -> test(Duration.ofHours(1)).sink(new JUnitXml(blocked)))
+    CapacityResult result =
+        CapacityFinder.of(() -> test(Duration.ofHours(1)).sink(new BrokenSink()))
             .thresholds(List.of(Metric.errorRate().below(0.5)))
             .build()
             .find(stopper);
 
-    assertThat(result.warnings()).singleElement().asString().contains("junit.xml");
+    assertThat(result.warnings()).singleElement().asString().contains("the chat is down");
   }
 
   @Test
@@ -252,8 +265,17 @@ class EmbeddingTest {
         .isEqualTo(BaselineResult.Storage.INELIGIBLE);
     Path json = folder.resolve("result.json");
     assertThat(json).content().contains("\"exitCode\" : 5");
-    assertThat(ResultJson.read(json).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(ResultJson.read(json).report().verdict()).isEqualTo(Verdict.PASSED);
     assertThat(ResultJson.readConclusion(json).deliveries()).isEqualTo(lost);
+  }
+
+  @Test
+  void asksToSolveAFailedDeliveryEvenAfterAnInterruptedRun() {
+    RunReport report = new SimulatedRun(1).verdict(Verdict.INTERRUPTED).report();
+
+    assertThat(TextSummary.of(Conclusion.of(report, Deliveries.NONE.withResultUnsaved())).brief())
+        .startsWith("INTERRUPTED")
+        .contains("Solve the problem above, and run the test again.");
   }
 
   private void assertFilesShow(String failure) {
@@ -310,7 +332,7 @@ class EmbeddingTest {
 
   @Test
   void searchesCapacityUpToMaximumRate() throws Exception {
-    CapacityFinder.Result result =
+    CapacityResult result =
         CapacityFinder.of(() -> test(Duration.ofHours(1)).maxLag(Duration.ofSeconds(30)))
             .thresholds(List.of(Metric.errorRate().below(0.5)))
             .to(40)

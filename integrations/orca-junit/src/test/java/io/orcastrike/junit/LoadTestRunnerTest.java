@@ -9,7 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.file.JUnitXml;
+import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.fixtures.BrokenSink;
+import io.orcastrike.report.Baseline;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.TestLoader;
@@ -43,29 +46,46 @@ class LoadTestRunnerTest {
   }
 
   @Test
-  void warnsWhenOptionalSinkFails(@TempDir Path folder) throws Exception {
-    Path blocked = Files.createFile(folder.resolve("blocked"));
+  void warnsWhenOptionalSinkFails() throws Exception {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     PrintStream out = System.out;
 
     System.setOut(new PrintStream(printed, true, UTF_8));
     try {
-      LoadTestRunner.run(Orca.test(() -> test).sink(new JUnitXml(blocked)));
+      LoadTestRunner.run(Orca.test(() -> test).sink(new BrokenSink()));
     } finally {
       System.setOut(out);
     }
 
-    assertThat(printed.toString(UTF_8)).contains("warning: ", "junit.xml");
+    assertThat(printed.toString(UTF_8)).contains("warning: ", "the chat is down");
   }
 
   @Test
-  void failsWhenRequiredSinkFails(@TempDir Path folder) throws Exception {
-    Path blocked = Files.createFile(folder.resolve("blocked"));
-    Orca.Builder run = Orca.test(() -> test).sink(IntervalSink.required(new JUnitXml(blocked)));
+  void failsWhenRequiredSinkFails() throws Exception {
+    Orca.Builder run = Orca.test(() -> test).sink(IntervalSink.required(new BrokenSink()));
 
     assertThatThrownBy(() -> LoadTestRunner.run(run))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("NOT COMPLETED", "junit.xml is missing data");
+        .hasMessageContainingAll("NOT COMPLETED", "chat is missing data");
+  }
+
+  @Test
+  void failsWhenBaselineRejectsTheRun(@TempDir Path folder, @TempDir Path kept) throws Exception {
+    Plan plan =
+        Plan.named("shop")
+            .load("once", iterations(1))
+            .scenario("buy", it -> it.step("pay", () -> {}))
+            .build();
+    LoadTest once = parameters -> plan;
+    Files.writeString(kept.resolve("shop--1.json"), "{");
+    Orca.Builder run =
+        Orca.test(() -> once)
+            .clock(new FreezeProofClock())
+            .sink(ResultFiles.in(folder).against(Baseline.in(kept)));
+
+    assertThatThrownBy(() -> LoadTestRunner.run(run))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageStartingWith("NOT COMPARABLE");
   }
 
   /** In real time. Needs an otherwise idle machine. */

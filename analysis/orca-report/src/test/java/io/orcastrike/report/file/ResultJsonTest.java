@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.report.internal.file.ReportMapper;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
@@ -42,7 +43,7 @@ class ResultJsonTest {
 
   private RunReport read(String text) throws IOException {
     return ResultJson.read(
-        Files.write(folder.resolve("result.json"), text.getBytes(StandardCharsets.UTF_8)));
+        Files.write(folder.resolve("result.json"), text.getBytes(StandardCharsets.UTF_8))).report();
   }
 
   private static ObjectNode document() throws IOException {
@@ -366,7 +367,7 @@ class ResultJsonTest {
             .measured(StatsData.run(List.of(shared, late)))
             .build());
 
-    Stats read = ResultJson.read(file).measured();
+    Stats read = ResultJson.read(file).report().measured();
 
     assertThat(read.scenario("buy").step("pay").throughput()).hasValue(60 / 5.0);
     assertThat(read.step("pay").throughput()).hasValue(80 / 8.0);

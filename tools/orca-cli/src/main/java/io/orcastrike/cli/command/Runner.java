@@ -22,7 +22,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.html.LivePage;
+import io.orcastrike.report.internal.html.LivePage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
@@ -198,10 +198,9 @@ final class Runner {
       TextSummary summary, Deliveries deliveries, RunFiles files, String runId) {
     String folder = Commands.quote(files.named(runId).toString());
     if (!(files.isResultUnsaved() ? files.hasJournal(runId) : files.hasIntervals(runId))) {
-      if (deliveries.failed()) {
-        summary.nextStep("Solve the problem above, and run the test again.");
-      }
-    } else if (files.isResultUnsaved()) {
+      return;
+    }
+    if (files.isResultUnsaved()) {
       summary.nextStep("Solve the problem above, and save the result:", "orca report " + folder);
     } else if (!deliveries.sinks().stream().allMatch(Delivery::complete)) {
       String replay = "orca sink replay " + folder + output.sinks.flags();
