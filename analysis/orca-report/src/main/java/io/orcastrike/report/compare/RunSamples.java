@@ -219,11 +219,9 @@ final class RunSamples {
     return new EventRate((requests.count() - requests.afterLoad()) / seconds, seconds);
   }
 
-  /** Tells whether the figures can be split by workload. Those of older files cannot. */
-  boolean hasWorkloads() {
-    Stats run = report.measured();
-    return (run.count() == 0 && report.rates().loadTime().isPositive())
-        || !run.workloads().isEmpty();
+  /** Tells whether any of the load was measured. If not, the rates are unknown. */
+  boolean hasRates() {
+    return report.rates().loadTime().isPositive();
   }
 
   /** Returns the time behind a rate; that of the run for figures that have none. */

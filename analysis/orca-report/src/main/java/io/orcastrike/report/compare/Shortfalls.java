@@ -102,8 +102,8 @@ final class Shortfalls {
     }
     EventRate earlier = was.requestRate(workload);
     EventRate now = is.requestRate(workload);
-    return was.hasWorkloads()
-        && is.hasWorkloads()
+    return was.hasRates()
+        && is.hasRates()
         && now.value() <= MAX_RATE * earlier.value()
         && earlier.isAbove(now, RunSamples.SURE)
         && reasons.add(

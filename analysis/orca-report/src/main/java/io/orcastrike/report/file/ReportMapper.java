@@ -37,7 +37,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Launch;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
@@ -136,7 +135,6 @@ final class ReportMapper {
     addOnlyRecord(records, Comparison.Change.class);
     addOnlyRecord(records, Comparison.CostChange.class);
     addOnlyRecord(records, Comparison.StatementChange.class);
-    records.setMixInAnnotation(Launch.class, EarlierLaunch.class);
     for (Class<?> sealed : List.of(Fault.class, Remark.class)) {
       records.setMixInAnnotation(sealed, ByKind.class);
       kinds(sealed)
@@ -155,12 +153,6 @@ final class ReportMapper {
       include = JsonTypeInfo.As.EXISTING_PROPERTY,
       property = "kind")
   private interface ByKind {}
-
-  /** Earlier results lack this command. */
-  static final class EarlierLaunch {
-    @JsonSetter(nulls = Nulls.AS_EMPTY)
-    String runWithoutBaseline = "";
-  }
 
   /** Returns the records of a sealed interface. */
   static Stream<Class<?>> kinds(Class<?> type) {

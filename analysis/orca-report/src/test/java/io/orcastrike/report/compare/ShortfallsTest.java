@@ -7,7 +7,6 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
 import java.util.ArrayList;
@@ -162,17 +161,6 @@ class ShortfallsTest {
   }
 
   @Test
-  void doesNotTakeTheUnknownRateOfAnOlderFileForZero() {
-    RunReport before = new ModelledRun(1).users("a", 10, 20).report();
-    RunReport same = thinking().users("a", 10, 20).report();
-    RunReport older =
-        RunReportData.toBuilder(same).measured(withoutPeriods(same.measured())).build();
-
-    assertThat(shortfalls(before, older)).isEmpty();
-    assertThat(shortfalls(older, before)).isEmpty();
-  }
-
-  @Test
   void ratesSlowerTargetWithSameUsersAsWorse() {
     RunReport fast = new ModelledRun(1).users("a", 10, 20).report();
     RunReport slow =
@@ -285,13 +273,6 @@ class ShortfallsTest {
 
   private static ModelledRun thinking() {
     return new ModelledRun(2).with(run -> run.parameters = Map.of("think", "1s"));
-  }
-
-  private static Stats withoutPeriods(Stats node) {
-    return StatsData.toBuilder(node)
-        .periods(List.of())
-        .children(node.children().stream().map(ShortfallsTest::withoutPeriods).toList())
-        .build();
   }
 
   private static List<String> shortfalls(RunReport before, RunReport after) {

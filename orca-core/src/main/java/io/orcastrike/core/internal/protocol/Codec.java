@@ -238,9 +238,7 @@ public final class Codec {
       checkEntry(read.version());
       return read.entry();
     } catch (IOException | RuntimeException e) {
-      // Version 1 wrote the bare entry.
-      boolean isBare = part(bytes, "/type", String.class) != null;
-      checkEntry(isBare ? Integer.valueOf(1) : part(bytes, "/version", Integer.class));
+      checkEntry(part(bytes, "/version", Integer.class));
       throw new CodecException(reason(e), null, e);
     }
   }

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -159,17 +158,12 @@ class IntervalReaderTest {
 
   @Test
   void namesBothVersionsForFileOfAnotherFormat() throws IOException {
-    Map<String, Integer> versions =
-        Map.of("{\"type\":\"swarm-metrics\"}", 1, "{\"version\":999,\"entry\":[]}", 999);
-    for (var entry : versions.entrySet()) {
-      write(entry.getKey().getBytes(StandardCharsets.UTF_8));
-      assertThatThrownBy(this::read)
-          .isInstanceOf(IOException.class)
-          .hasMessageContaining("interval file is from another Orca version")
-          .hasMessageContaining(
-              "format: expected %s, was %s", JournalEntry.FORMAT, entry.getValue())
-          .hasMessageContaining(file().toString());
-    }
+    write("{\"version\":999,\"entry\":[]}".getBytes(StandardCharsets.UTF_8));
+    assertThatThrownBy(this::read)
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("interval file is from another Orca version")
+        .hasMessageContaining("format: expected %s, was 999", JournalEntry.FORMAT)
+        .hasMessageContaining(file().toString());
   }
 
   @Test
