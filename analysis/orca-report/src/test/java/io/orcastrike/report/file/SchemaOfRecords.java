@@ -47,6 +47,7 @@ final class SchemaOfRecords {
   private final ObjectNode definitions = ReportMapper.JSON.createObjectNode();
 
   private final Map<Class<?>, Class<?>> records = new HashMap<>();
+  private final Map<String, Class<?>> named = new HashMap<>();
 
   private SchemaOfRecords() {
     ResultRecords.forEach(records::put);
@@ -136,12 +137,20 @@ final class SchemaOfRecords {
     } else if (raw == Stats.class && owner == RunReportData.class) {
       return node.put("$ref", "#/$defs/" + indexedStats());
     }
-    String name = raw.getSimpleName();
+    String name = nameOf(raw);
     if (!definitions.has(name)) {
       definitions.putObject(name); // it may hold itself
       definitions.set(name, raw.isSealed() && !records.containsKey(raw) ? kinds(raw) : object(raw));
     }
     return node.put("$ref", "#/$defs/" + name);
+  }
+
+  /** Returns the simple name, after that of the outer type if another type has taken it. */
+  private String nameOf(Class<?> type) {
+    String name = type.getSimpleName();
+    return named.computeIfAbsent(name, free -> type) == type
+        ? name
+        : type.getNestHost().getSimpleName() + name;
   }
 
   /** Describes a sealed interface as any of its records, which the key "kind" tells apart. */

@@ -15,6 +15,9 @@ import io.orcastrike.result.Answer;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,17 +56,24 @@ class SchemaTest {
     }
   }
 
-  @Test
-  void matchesResultSchema() throws IOException {
+  static ObjectNode resultSchema() throws IOException {
     Map<String, Class<?>> others = new LinkedHashMap<>();
     others.put("exitCode", int.class);
     others.put("answer", Answer.class);
     others.put("deliveries", Deliveries.class);
-    check(
-        "result.schema.json",
-        SchemaOfRecords.of(
-            ResultJson.schema(), "What a load test came to", RunReport.class, others));
+    return SchemaOfRecords.of(
+        ResultJson.schema(), "What a load test came to", RunReport.class, others);
+  }
+
+  @Test
+  void matchesResultSchema() throws IOException {
+    check("result.schema.json", resultSchema());
+    TargetSeries series =
+        new TargetSeries(
+            new TargetMetric("jvm", "threads", TargetMetric.Kind.WAITING, "waiting"),
+            List.of(new TargetSeries.Point(0, 1, 2.5, 3)));
     List<RunReport> reports = new ArrayList<>(List.of(Reports.unmeasured()));
+    reports.add(RunReportData.toBuilder(Reports.full()).targetSeries(List.of(series)).build());
     for (int seed = 0; seed < 20; seed++) {
       reports.add(RandomReports.of(seed));
     }
