@@ -3,14 +3,19 @@ package io.orcastrike.core.internal.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import io.orcastrike.core.internal.bundle.Sha256;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,6 +24,9 @@ import org.junit.jupiter.api.Test;
 class ProtocolVersionTest {
   /** One file for each minor release. Not golden files, so that no tool can update them. */
   private static final Path RELEASES = Path.of("src/test/resources/protocol");
+
+  /** Messages of each kind, one in a line, as the release that added the kind sent them. */
+  private static final Path MESSAGES = Path.of("src/test/resources/messages.jsonl");
 
   /**
    * The constants and kinds of messages that the newest minor release has added, and that a drone
@@ -57,6 +65,35 @@ class ProtocolVersionTest {
                 NOT_SENT_TO_OLDER_LEADERS))
         .as("changes that keep drones from serving the leaders of %s", previous.getFileName())
         .isEmpty();
+  }
+
+  @Test
+  void decodesFrozenMessageOfEachKindWithoutLoss() throws Exception {
+    Codec codec = new Codec();
+    Set<Class<?>> kinds = new HashSet<>(Set.of(Message.TeamFormed.class)); // only journalled
+    for (String line : Files.readAllLines(MESSAGES)) {
+      byte[] frozen = line.getBytes(UTF_8);
+      Envelope read = codec.decode(frozen);
+      assertThat(values(codec.encode(read))).containsAll(values(frozen));
+      kinds.add(read.message().getClass());
+    }
+    for (Message message : Messages.all()) {
+      String line = new String(codec.encode(new Envelope(Messages.HEADER, message)), UTF_8);
+      assertThat(kinds)
+          .withFailMessage("add this new kind of message to %s:%n%s", MESSAGES, line)
+          .contains(message.getClass());
+    }
+  }
+
+  /** Returns each token of a message after its path. */
+  private static List<String> values(byte[] message) throws IOException {
+    List<String> values = new ArrayList<>();
+    try (JsonParser json = new JsonFactory().createParser(message)) {
+      while (json.nextToken() != null) {
+        values.add(json.getParsingContext().pathAsPointer() + " " + json.getText());
+      }
+    }
+    return values;
   }
 
   @Test

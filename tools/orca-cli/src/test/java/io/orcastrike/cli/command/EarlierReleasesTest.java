@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.probes.JvmProbe;
+import io.orcastrike.probes.PostgresProbe;
+import io.orcastrike.probes.PrometheusProbe;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -19,7 +25,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +38,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class EarlierReleasesTest {
   private static final JsonMapper JSON = new JsonMapper();
+
+  /** An example of each kind of fault and remark. Like the archives, an example never changes. */
+  private static final Path KINDS = Path.of("src/test/releases/kinds.json");
+
+  /** The paths of the texts that are worded or compressed anew. */
+  private static final Pattern REWRITTEN =
+      Pattern.compile(".*/(explanation|histogram|reference/(reasons|warnings)/\\d+)");
 
   @TempDir Path folder;
 
@@ -97,6 +112,45 @@ class EarlierReleasesTest {
     }
   }
 
+  /** A comparison tells by these names whether two runs had the same probes. */
+  @Test
+  void keepsTheNamesOfProbes() {
+    assertThat(List.of(JvmProbe.class, PostgresProbe.class, PrometheusProbe.class))
+        .map(Class::getSimpleName)
+        .as("results store these names")
+        .containsExactly("JvmProbe", "PostgresProbe", "PrometheusProbe");
+  }
+
+  @Test
+  void readsEveryKindOfFaultAndRemark() throws IOException {
+    unpack(releases().getFirst());
+    JsonNode kinds = JSON.readTree(KINDS.toFile());
+    ObjectNode stored = (ObjectNode) JSON.readTree(result("failed").toFile());
+    stored.set("faults", kinds.get("faults"));
+    ObjectNode threshold = (ObjectNode) stored.at("/thresholds/0");
+    ArrayNode thresholds = stored.putArray("thresholds");
+    for (JsonNode remark : kinds.get("remarks")) {
+      thresholds.add(threshold.deepCopy().<ObjectNode>set("remark", remark));
+    }
+    JSON.writeValue(result("failed").toFile(), stored);
+
+    JsonNode read = JSON.readTree(ResultJson.text(ResultJson.read(result("failed"))));
+
+    assertKept("", stored.retain("faults", "thresholds"), read);
+    assertHasExamples(Fault.class, kinds.get("faults").findValuesAsText("kind"));
+    assertHasExamples(Remark.class, kinds.get("remarks").findValuesAsText("kind"));
+  }
+
+  private static void assertHasExamples(Class<?> type, List<String> kinds) {
+    if (type.isSealed()) {
+      Stream.of(type.getPermittedSubclasses()).forEach(kind -> assertHasExamples(kind, kinds));
+    } else {
+      assertThat(kinds)
+          .withFailMessage("add an example of %s to %s, as result.json has it", type, KINDS)
+          .contains(type.getSimpleName());
+    }
+  }
+
   private static void assertKept(String path, JsonNode stored, JsonNode read) {
     assertThat(read.getNodeType()).as(path).isEqualTo(stored.getNodeType());
     if (stored.isObject()) {
@@ -109,6 +163,8 @@ class EarlierReleasesTest {
       }
     } else if (stored.isNumber()) {
       assertThat(read.doubleValue()).as(path).isEqualTo(stored.doubleValue());
+    } else if (!REWRITTEN.matcher(path).matches()) {
+      assertThat(read.asText()).as(path).isEqualTo(stored.asText());
     }
   }
 
