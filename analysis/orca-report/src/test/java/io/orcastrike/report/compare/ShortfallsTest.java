@@ -7,6 +7,8 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
 import java.util.ArrayList;
@@ -158,6 +160,19 @@ class ShortfallsTest {
 
     assertThat(shortfalls(before, after))
         .anyMatch(each -> each.startsWith("workload a made fewer requests"));
+  }
+
+  @Test
+  void doesNotTakeTheRateOfAnUnmeasuredRunForZero() {
+    RunReport before = new ModelledRun(1).users("a", 10, 20).report();
+    RunReport same = thinking().users("a", 10, 20).report();
+    RunReport unmeasured =
+        RunReportData.toBuilder(same)
+            .measured(StatsData.NONE)
+            .rates(RatesDataBuilder.builder((RatesData) same.rates()).seconds(0).build())
+            .build();
+
+    assertThat(shortfalls(before, unmeasured)).noneMatch(each -> each.contains("fewer requests"));
   }
 
   @Test
