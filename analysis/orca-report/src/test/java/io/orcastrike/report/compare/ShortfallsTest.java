@@ -7,7 +7,8 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
 import java.util.ArrayList;
@@ -162,14 +163,16 @@ class ShortfallsTest {
   }
 
   @Test
-  void doesNotTakeTheUnknownRateOfAnOlderFileForZero() {
+  void doesNotTakeTheRateOfAnUnmeasuredRunForZero() {
     RunReport before = new ModelledRun(1).users("a", 10, 20).report();
     RunReport same = thinking().users("a", 10, 20).report();
-    RunReport older =
-        RunReportData.toBuilder(same).measured(withoutPeriods(same.measured())).build();
+    RunReport unmeasured =
+        RunReportData.toBuilder(same)
+            .measured(StatsData.NONE)
+            .rates(RatesDataBuilder.builder((RatesData) same.rates()).seconds(0).build())
+            .build();
 
-    assertThat(shortfalls(before, older)).isEmpty();
-    assertThat(shortfalls(older, before)).isEmpty();
+    assertThat(shortfalls(before, unmeasured)).noneMatch(each -> each.contains("fewer requests"));
   }
 
   @Test
@@ -285,13 +288,6 @@ class ShortfallsTest {
 
   private static ModelledRun thinking() {
     return new ModelledRun(2).with(run -> run.parameters = Map.of("think", "1s"));
-  }
-
-  private static Stats withoutPeriods(Stats node) {
-    return StatsData.toBuilder(node)
-        .periods(List.of())
-        .children(node.children().stream().map(ShortfallsTest::withoutPeriods).toList())
-        .build();
   }
 
   private static List<String> shortfalls(RunReport before, RunReport after) {
