@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The settings configured outside the tests.
@@ -65,16 +66,23 @@ record ExtensionSettings(
           "orca.minChange",
           "orca.minDifference");
 
+  /** Meant for the goal that follows a smoke run, as in {@code mvn deploy orca:lead}. */
+  private static final List<String> GOAL_KEYS =
+      List.of("orca.test", "orca.skip", "orca.on", "orca.quorum");
+
   /**
    * Reads the settings.
    *
-   * @param given the configuration parameters of JUnit
+   * @param configured the configuration parameters of JUnit
    * @param environment also supplies parameters and the baseline's settings; system properties take
    *     precedence
    * @throws ParameterException naming the setting that is wrong
    */
   static ExtensionSettings of(
-      Function<String, Optional<String>> given, TestEnvironment environment) {
+      Function<String, Optional<String>> configured, TestEnvironment environment) {
+    Set<String> inFile = platformFile().stringPropertyNames();
+    Function<String, Optional<String>> given =
+        name -> spellings(name, inFile).map(configured).flatMap(Optional::stream).findFirst();
     Map<String, String> texts = new HashMap<>();
     for (String key : KEYS) {
       given.apply(key).filter(text -> !text.isEmpty()).ifPresent(text -> texts.put(key, text));
@@ -110,6 +118,12 @@ record ExtensionSettings(
         baseline(read, texts));
   }
 
+  /** Returns the names under which a setting may be given, those of system properties first. */
+  private static Stream<String> spellings(String key, Set<String> inFile) {
+    return Stream.of(System.getProperties().stringPropertyNames(), Set.of(key), inFile)
+        .flatMap(names -> ParameterNames.find(key, names).stream());
+  }
+
   private static Optional<Baseline> baseline(Parameters read, Map<String, String> texts) {
     boolean readOnly = read.flag("orca.baselineReadOnly", false);
     boolean accept = read.flag("orca.baselineAccept", false);
@@ -139,10 +153,9 @@ record ExtensionSettings(
     }
   }
 
-  /** Reads the parameters. System properties override variables, which override JUnit's file. */
+  /** Reads the parameters. System properties override variables. */
   private static Map<String, String> given(TestEnvironment environment) {
-    Map<String, String> parameters = parametersIn(platformFile());
-    ParameterNames.override(parameters, environment.parameters());
+    Map<String, String> parameters = new HashMap<>(environment.parameters());
     ParameterNames.override(parameters, parametersIn(System.getProperties()));
     return parameters;
   }
@@ -173,17 +186,22 @@ record ExtensionSettings(
 
   /** Returns a warning for each setting in JUnit's file or a system property that has no effect. */
   List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
     Properties all = platformFile();
+    for (String name : parametersIn(all).keySet()) {
+      warnings.add("ignoring " + PARAMETER + name + " in junit-platform.properties; use -D");
+    }
     all.putAll(System.getProperties());
     Set<String> names = new HashSet<>(all.stringPropertyNames());
-    names.removeIf(
-        name -> KEYS.contains(name) || BASELINE_KEYS.contains(name) || name.startsWith(PARAMETER));
-    if (smoke) { // mvn deploy orca:lead makes a smoke run on its way to the swarm
-      names.removeAll(Set.of("orca.on", "orca.quorum"));
-    }
-    List<String> warnings = new ArrayList<>(IgnoredSettings.warnings("a JUnit test", names));
-    if ("".equals(all.getProperty("orca.baselineAccept"))) {
-      warnings.add(IgnoredSettings.emptySwitch("orca.baselineAccept"));
+    names.removeIf(name -> name.startsWith(PARAMETER));
+    Stream.of(KEYS, BASELINE_KEYS, smoke ? GOAL_KEYS : List.<String>of())
+        .flatMap(List::stream)
+        .forEach(key -> names.removeIf(name -> ParameterNames.match(name, key)));
+    warnings.addAll(IgnoredSettings.warnings("JUnit tests", names));
+    for (String name : ParameterNames.find("orca.baselineAccept", all.stringPropertyNames())) {
+      if ("".equals(all.getProperty(name))) {
+        warnings.add(IgnoredSettings.emptySwitch(name));
+      }
     }
     return warnings;
   }

@@ -36,8 +36,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
  *   <li>{@code orca.baseline}, {@code orca.baselineReadOnly}, {@code orca.baselineAccept}, {@code
  *       orca.baselineIgnore}, {@code orca.minChange} and {@code orca.minDifference}: as in the
  *       Maven plugin, or in variables such as {@code ORCA_BASELINE_READ_ONLY}; no baseline
- *   <li>{@code orca.param.NAME}: a parameter of every load test, overriding the test's value; also
- *       in the variable {@code ORCA_PARAM_NAME} as on the command line
+ *   <li>{@code orca.param.NAME}: a parameter of every load test, overriding the test's value; as a
+ *       system property, or in the variable {@code ORCA_PARAM_NAME} as on the command line
  * </ul>
  *
  * <p>Orca warns of a setting that it does not apply, such as {@code orca.scale}.

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +25,7 @@ class ExtensionSettingsTest {
   void warnsOfWhatItDoesNotApply() throws IOException {
     assertThat(read(ExtensionSettings::warnings, "orca.on=x", "orca.baselineAccept"))
         .containsExactly(
-            "ignoring orca.on: a JUnit test has no such setting",
+            "orca.on does not apply to JUnit tests",
             "ignoring orca.baselineAccept: it is empty; set it to true or false");
   }
 
@@ -33,34 +36,48 @@ class ExtensionSettingsTest {
                 ExtensionSettings::warnings,
                 "orca.out=results",
                 "orca.minChange=5%",
-                "orca.param.rate=5",
+                "orca.max-lag=5s",
                 "orca.version=1",
                 "orca.redis-password=s3cret"))
         .isEmpty();
   }
 
   @Test
-  void isQuietAboutTheSwarmInTheSmokeRunOfADeployment() throws IOException {
-    List<String> warnings =
-        read(it -> it.withSmoke().warnings(), "orca.on=x", "orca.quorum=2", "orca.scale=2");
+  void isQuietAboutTheGoalThatFollowsASmokeRun() throws IOException {
+    String[] lines = {"orca.on=x", "orca.quorum=2", "orca.test=Shop", "orca.skip", "orca.scale=2"};
+    List<String> warnings = read(it -> it.withSmoke().warnings(), lines);
 
-    assertThat(warnings).containsExactly("ignoring orca.scale: a JUnit test has no such setting");
+    assertThat(warnings).containsExactly("orca.scale does not apply to JUnit tests");
   }
 
   @Test
-  void readsParametersFromTheFileUnlessAVariableSetsThem() throws IOException {
-    assertThat(read(ExtensionSettings::parameters, "orca.param.rate=5", "orca.param.city=Ulm"))
-        .isEqualTo(Map.of("rate", "5", "CITY", "Bonn"));
+  void readsASettingInAnySpelling() throws IOException {
+    Optional<Duration> lag = read(ExtensionSettings::lag, "orca.max-lag=5s");
+
+    assertThat(lag).contains(Duration.ofSeconds(5));
+  }
+
+  @Test
+  void warnsOfAParameterInTheFile() throws IOException {
+    Map<String, String> parameters = read(ExtensionSettings::parameters, "orca.param.rate=5");
+    List<String> warnings = read(ExtensionSettings::warnings, "orca.param.rate=5");
+
+    assertThat(parameters).isEqualTo(Map.of("CITY", "Bonn"));
+    assertThat(warnings)
+        .containsExactly("ignoring orca.param.rate in junit-platform.properties; use -D");
   }
 
   /** Returns a part of the settings, with these lines in junit-platform.properties. */
   private <T> T read(Function<ExtensionSettings, T> part, String... lines) throws IOException {
     Files.write(folder.resolve("junit-platform.properties"), List.of(lines));
+    Properties file = new Properties();
+    file.load(new StringReader(String.join("\n", lines)));
     TestEnvironment environment = new TestEnvironment(Map.of("ORCA_PARAM_CITY", "Bonn"));
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, null)) {
       Thread.currentThread().setContextClassLoader(loader);
-      return part.apply(ExtensionSettings.of(key -> Optional.empty(), environment));
+      return part.apply(
+          ExtensionSettings.of(key -> Optional.ofNullable(file.getProperty(key)), environment));
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }

@@ -299,7 +299,7 @@ class OrcaTestTest {
     }
 
     assertThat(printed.toString(UTF_8))
-        .containsOnlyOnce("warning: ignoring orca.token: a JUnit test has no such setting")
+        .containsOnlyOnce("warning: orca.token does not apply to JUnit tests")
         .doesNotContain("s3cret");
   }
 

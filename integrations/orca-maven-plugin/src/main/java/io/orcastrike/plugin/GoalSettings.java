@@ -2,11 +2,14 @@ package io.orcastrike.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
 import java.net.URLEncoder;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.apache.maven.execution.MavenSession;
@@ -47,6 +50,19 @@ record GoalSettings(Map<String, String> configured, Properties ofProject, Proper
         "ORCA_LAUNCH_HANDLED", String.join("\n", configured.keySet()),
         "ORCA_LAUNCH_DEFAULTS", encode(ofProject),
         "ORCA_LAUNCH_SETTINGS", encode(given));
+  }
+
+  /**
+   * Returns the variables that override a parameter of the goal, because neither {@code -D} nor the
+   * plugin's configuration sets it.
+   */
+  Set<String> overridingVariables(Map<String, String> environment) {
+    return configured.keySet().stream()
+        .filter(name -> reference(name).equals(configured.get(name)) && !given.containsKey(name))
+        .filter(name -> !name.equals("orca.out")) // the goal reads the result from there
+        .map(name -> name.replaceAll("\\.|(?=[A-Z])", "_").toUpperCase(Locale.ROOT))
+        .filter(variable -> !environment.getOrDefault(variable, "").isEmpty())
+        .collect(toSet());
   }
 
   /** Returns a warning for each given property that does not reach the goal's parameter. */

@@ -139,6 +139,7 @@ abstract class OrcaMojo extends AbstractMojo {
     GoalSettings settings = GoalSettings.of(execution, project.getProperties(), session);
     settings.warnings().forEach(getLog()::warn);
     settings.variables().forEach(process::variable);
+    process.keep(settings.overridingVariables(System.getenv()));
     process.option("--scale", scale);
     only.forEach(name -> process.option("--only", name));
     return process.parameters(

@@ -6,6 +6,8 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ final class OrcaProcess {
   private static final long STOP_SECONDS = 60;
 
   private final ProcessBuilder builder;
+  private Set<String> kept = Set.of();
 
   /**
    * @param interactive whether Orca may take over Maven's terminal, if there is one
@@ -30,9 +33,15 @@ final class OrcaProcess {
     }
   }
 
+  /** Keeps inherited variables in effect: later values for them or their options are left out. */
+  void keep(Set<String> variables) {
+    kept = variables;
+  }
+
   /** Adds an option, unless its value is null or empty. */
   OrcaProcess option(String name, @Nullable Object value) {
-    if (value != null && !value.toString().isEmpty()) {
+    String variable = "ORCA" + name.replaceAll("-+", "_").toUpperCase(Locale.ROOT);
+    if (value != null && !value.toString().isEmpty() && !kept.contains(variable)) {
       builder.command().add(name + "=" + value);
     }
     return this;
@@ -48,7 +57,7 @@ final class OrcaProcess {
 
   /** Sets an environment variable, unless the value is null or empty. */
   OrcaProcess variable(String name, @Nullable String value) {
-    if (value != null && !value.isEmpty()) {
+    if (value != null && !value.isEmpty() && !kept.contains(name)) {
       builder.environment().put(name, value);
     }
     return this;

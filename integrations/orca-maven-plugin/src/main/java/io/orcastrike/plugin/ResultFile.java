@@ -19,7 +19,7 @@ final class ResultFile {
   private static final int USAGE = 2;
   private static final String USAGE_HINT =
       " In Maven, choose a test with -Dorca.test=com.acme.ShopTest, set a parameter with"
-          + " -Dorca.param.NAME=VALUE, pass other options with -Dorca.args, and run mvn deploy"
+          + " -Dorca.param.NAME=VALUE, pass other options with -Dorca.NAME, and run mvn deploy"
           + " before orca:lead.";
 
   private static final String RUN = "/testsuite/properties/property[@name='run']/@value";

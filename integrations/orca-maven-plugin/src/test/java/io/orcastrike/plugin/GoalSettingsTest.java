@@ -24,6 +24,29 @@ class GoalSettingsTest {
   }
 
   @Test
+  void letsAVariableOverrideOnlyThePomsProperties() {
+    ofProject.setProperty("orca.baselineReadOnly", "false");
+    given.setProperty("orca.seed", "7");
+    Map<String, String> configured =
+        Map.of(
+            "orca.baselineReadOnly", "${orca.baselineReadOnly}",
+            "orca.seed", "${orca.seed}",
+            "orca.out", "${orca.out}",
+            "orca.jvm", "${orca.jvm}",
+            "orca.scale", "10");
+    Map<String, String> environment =
+        Map.of(
+            "ORCA_BASELINE_READ_ONLY", "true",
+            "ORCA_SEED", "8",
+            "ORCA_OUT", "results",
+            "ORCA_JVM", "",
+            "ORCA_SCALE", "2");
+
+    assertThat(new GoalSettings(configured, ofProject, given).overridingVariables(environment))
+        .containsExactly("ORCA_BASELINE_READ_ONLY");
+  }
+
+  @Test
   void warnsOfAPropertyThatTheConfigurationOverrides() {
     given.putAll(Map.of("orca.scale", "1", "orca.seed", "7", "orca.args", "-v"));
     Map<String, String> configured =

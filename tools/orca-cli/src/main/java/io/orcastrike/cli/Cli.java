@@ -102,7 +102,7 @@ final class Cli {
     CommandLine command = root.getSubcommands().getOrDefault(arguments.getFirst(), root);
     BuildSettings settings = new BuildSettings(console.environment(), command.getCommandSpec());
     settings.warnings().forEach(warning -> error("warning: " + warning));
-    arguments.addAll(1, settings.arguments());
+    arguments.addAll(1, settings.arguments(arguments));
   }
 
   /** Turns {@code help run} into {@code run --help}, and leaves out empty options. */

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** Warns of the {@code orca.*} properties that Maven, Gradle or JUnit was given in vain. */
+/** Warns of the {@code orca.*} properties that Maven, Gradle or JUnit does not apply. */
 public final class IgnoredSettings {
   /** The version in a build file, and the properties of the Spring Boot starter. */
   private static final Set<String> OF_OTHERS =
@@ -37,7 +37,7 @@ public final class IgnoredSettings {
         .filter(name -> name.startsWith("orca.") && !name.startsWith("orca.maven."))
         .filter(name -> ParameterNames.find(name, OF_OTHERS).isEmpty())
         .sorted()
-        .map(name -> "ignoring %s: %s has no such setting".formatted(name, reader))
+        .map(name -> "%s does not apply to %s".formatted(name, reader))
         .toList();
   }
 

@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.bundle.IgnoredSettings;
 import io.orcastrike.result.internal.wording.Commands;
 import java.net.URLDecoder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,6 +51,12 @@ public final class BuildSettings {
     this.environment = environment;
     this.command = command;
     this.given = decode(environment.getOrDefault("ORCA_LAUNCH_SETTINGS", ""));
+    // Gradle passes a bare switch as empty. This one is safe to read as true.
+    for (String name : ParameterNames.find("orca.baselineReadOnly", given.keySet())) {
+      if (!isHandled(name)) {
+        given.replace(name, "", "true");
+      }
+    }
   }
 
   /** Tells whether a build has started this process. */
@@ -57,9 +64,14 @@ public final class BuildSettings {
     return environment.containsKey(HANDLED);
   }
 
-  /** Returns the arguments that apply the settings, and that make an answer repeat them. */
-  public List<String> arguments() {
+  /**
+   * Returns the arguments that apply the settings, and that make an answer repeat them.
+   *
+   * @param existing the arguments that the command already has
+   */
+  public List<String> arguments(List<String> existing) {
     Map<String, String> settings = decode(environment.getOrDefault("ORCA_LAUNCH_DEFAULTS", ""));
+    settings.keySet().removeIf(name -> !takesDefault(name, existing));
     ParameterNames.override(settings, given);
     settings.keySet().removeIf(this::isHandled);
     List<String> arguments = new ArrayList<>();
@@ -92,6 +104,23 @@ public final class BuildSettings {
     return warnings;
   }
 
+  /** Tells whether a property of the POM names an option that no variable or argument sets. */
+  private boolean takesDefault(String name, List<String> arguments) {
+    if (name.startsWith(TAG)) {
+      return isUnset("ORCA_TAG_" + name.substring(TAG.length()));
+    }
+    List<String> flags = arguments.stream().map(word -> word.split("=", 2)[0]).toList();
+    return option(name)
+        .filter(it -> !it.typeInfo().isMap()) // a POM's orca.repository is where Orca comes from
+        .filter(it -> isUnset(Configuration.variable(Configuration.key(it))))
+        .filter(it -> Collections.disjoint(flags, List.of(it.names())))
+        .isPresent();
+  }
+
+  private boolean isUnset(String variable) {
+    return environment.getOrDefault(variable, "").isEmpty();
+  }
+
   private boolean isKnown(String name) {
     return isHandled(name) || option(name).isPresent();
   }
@@ -107,7 +136,6 @@ public final class BuildSettings {
     }
     return command.options().stream()
         .filter(it -> !it.hidden() && !it.usageHelp() && !it.versionHelp())
-        .filter(it -> !it.typeInfo().isMap())
         .filter(it -> ParameterNames.match(name, "orca" + it.longestName()))
         .findFirst();
   }
@@ -117,7 +145,7 @@ public final class BuildSettings {
   }
 
   private static boolean isOfCheck(String name) {
-    return name.matches("orca\\.(test|only|config|jvmArgs|param\\..*)");
+    return name.matches("orca\\.(test|only|config|jvmArgs|param.*)");
   }
 
   /** Returns some of the given settings for an offered command, each after a blank. */

@@ -65,13 +65,13 @@ class BuildSettingsTest {
 
   @Test
   void warnsByNameOfWhatItDoesNotApply() {
-    options("orca.smoke=true", "orca.on=redis://:s3cret@redis", "orca.baselineReadOnly=");
+    options("orca.smoke=true", "orca.on=redis://:s3cret@redis", "orca.baselineAccept=");
 
     assertThat(console.err().lines())
         .containsExactly(
-            "warning: ignoring orca.on: orca run has no such setting",
-            "warning: ignoring orca.smoke: orca run has no such setting",
-            "warning: ignoring orca.baselineReadOnly: it is empty; set it to true or false");
+            "warning: orca.on does not apply to orca run",
+            "warning: orca.smoke does not apply to orca run",
+            "warning: ignoring orca.baselineAccept: it is empty; set it to true or false");
   }
 
   @Test
@@ -89,6 +89,36 @@ class BuildSettingsTest {
         encode("orca.maxLag=7s", "orca.note=pom", "orca.smoke=true", "orca.repository=file:lib"));
 
     assertThat(options("orca.NOTE=given")).contains("max-lag|7s|flag", "note|given|flag");
+    assertThat(console.err()).isEmpty();
+  }
+
+  @Test
+  void variablesOverrideThePom() {
+    console.with("ORCA_LAUNCH_DEFAULTS", encode("orca.maxLag=7s", "orca.tag.build=1"));
+    console.with("ORCA_MAX_LAG", "5s").with("ORCA_TAG_build", "2");
+
+    assertThat(options()).contains("max-lag|5s|ORCA_MAX_LAG", "tag build|2|ORCA_TAG_build");
+  }
+
+  @Test
+  void argumentsOverrideThePom() {
+    console.with("ORCA_LAUNCH_DEFAULTS", encode("orca.maxLag=7s"));
+
+    assertThat(console.run("run", "x.jar", "--max-lag", "5s", "--show-config")).isZero();
+    assertThat(console.out()).containsPattern("max-lag +5s +flag");
+  }
+
+  @Test
+  void readsABareReadOnlySwitchAsTrue() {
+    assertThat(options("orca.baseline=kept", "orca.baselineReadOnly="))
+        .contains("baseline-read-only|true|flag");
+    assertThat(console.err()).isEmpty();
+  }
+
+  @Test
+  void appliesOptionsThatTakeANameAndAValue() {
+    assertThat(options("orca.tag=build=7", "orca.repository=acme=https://repo.example"))
+        .contains("tag build|7|flag");
     assertThat(console.err()).isEmpty();
   }
 
@@ -161,7 +191,7 @@ class BuildSettingsTest {
             "ORCA_LAUNCH_SETTINGS", encode(settings),
             "ORCA_LAUNCH_RUN", "run",
             "ORCA_LAUNCH_CHECK", "check");
-    return new BuildSettings(environment, lead).arguments();
+    return new BuildSettings(environment, lead).arguments(List.of());
   }
 
   private static String encode(String... settings) {
