@@ -42,13 +42,7 @@ final class StartedRun implements Run {
 
   private record Ended(RunReport report, Deliveries deliveries, Optional<RunOutcome> judged) {
     RunOutcome outcome() {
-      return judged.orElseGet(
-          () ->
-              new RunOutcome(
-                  deliveries.outcome(report).exitCode(),
-                  new AnswerWording(Symptoms.of(report), deliveries).answer(),
-                  report,
-                  deliveries));
+      return judged.orElseGet(() -> new AnswerWording(Symptoms.of(report), deliveries).outcome());
     }
   }
 

@@ -56,7 +56,8 @@ public interface ResultSink extends AutoCloseable {
   /**
    * Returns the run's outcome if this sink has a say in it, as one with a baseline has; empty by
    * default. The leader asks on its own thread, after it has closed all sinks, so this method must
-   * not block or throw. The outcome with the highest exit code counts.
+   * not block. If it throws, the run does not pass. The outcome with the highest exit code counts,
+   * but a run that has already failed keeps its code.
    */
   @Experimental
   default Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {

@@ -18,11 +18,14 @@ import io.orcastrike.spi.ResultSink;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run whose load passes has the same outcome for its application as in its result file. */
 @Timeout(60)
@@ -61,17 +64,44 @@ class RunOutcomeTest {
     assertOutcome(98, "NOT COMPARABLE", IntervalSink.required(againstUnreadableBaseline()));
   }
 
-  @Test
-  void noSinkTurnsAFailureIntoAPass() throws Exception {
-    ResultSink lenient =
-        new ForwardingSink(new BrokenSink()) {
-          @Override
-          public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
-            return Optional.of(new RunOutcome(0, report.loadAnswer(), report, deliveries));
-          }
-        };
+  @ParameterizedTest
+  @ValueSource(ints = {0, 99})
+  void noSinkChangesTheCodeOfAFailedRun(int code) throws Exception {
+    ResultSink sink =
+        judge(
+            (report, deliveries) ->
+                Optional.of(new RunOutcome(code, report.loadAnswer(), report, deliveries)));
 
-    assertOutcome(5, "NOT COMPLETED", ResultFiles.in(folder), IntervalSink.required(lenient));
+    assertOutcome(5, "NOT COMPLETED", ResultFiles.in(folder), IntervalSink.required(sink));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @SuppressWarnings({"NullAway", "NullOptional"}) // the sink breaks its contract
+  void keepsTheReportButFailsWhenASinkCannotTellItsOutcome(boolean isNull) throws Exception {
+    ResultSink sink =
+        judge(
+            (report, deliveries) -> {
+              if (isNull) {
+                return null;
+              }
+              throw new NoClassDefFoundError("Chat");
+            });
+
+    RunOutcome outcome = test().sink(sink).start().outcome();
+
+    assertThat(outcome.report().verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(outcome.exitCode()).isEqualTo(5);
+    assertThat(outcome.answer().reasons()).anyMatch(it -> it.contains("chat failed on outcome"));
+  }
+
+  private static ResultSink judge(BiFunction<RunReport, Deliveries, Optional<RunOutcome>> rule) {
+    return new ForwardingSink(new BrokenSink()) {
+      @Override
+      public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
+        return rule.apply(report, deliveries);
+      }
+    };
   }
 
   private ResultFiles againstUnreadableBaseline() throws Exception {

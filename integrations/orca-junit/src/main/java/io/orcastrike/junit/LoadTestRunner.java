@@ -57,7 +57,7 @@ public final class LoadTestRunner {
   /** Fails if the baseline of one of the caller's sinks rejects the run, which no report shows. */
   static void failIfRejected(Run run) throws InterruptedException {
     RunOutcome outcome = run.outcome();
-    if (outcome.deliveries().outcome(outcome.report()) == Verdict.PASSED && !outcome.passed()) {
+    if (run.deliveries().outcome(outcome.report()) == Verdict.PASSED && !outcome.passed()) {
       throw new AssertionError(ForeignText.inert(outcome.answer().firstLine()));
     }
   }

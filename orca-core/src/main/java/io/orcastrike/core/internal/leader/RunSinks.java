@@ -151,11 +151,12 @@ public final class RunSinks {
     return deliveries();
   }
 
-  /** Returns the worst outcome that a sink gives the run, unless the run's own is worse. */
+  /** Returns the worst outcome that a sink gives the run. A failed run keeps its exit code. */
   public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
+    int own = deliveries.outcome(report).exitCode();
     return all.stream()
         .flatMap(feed -> feed.outcome(report, deliveries).stream())
-        .filter(each -> each.exitCode() >= deliveries.outcome(report).exitCode())
+        .filter(each -> own == 0 || each.exitCode() == own)
         .max(Comparator.comparingInt(RunOutcome::exitCode));
   }
 

@@ -8,13 +8,17 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.AnswerWording;
+import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -166,8 +170,18 @@ final class SinkRunner {
     return !givenUp && thread.isAlive();
   }
 
+  /** Returns the sink's outcome. If it cannot tell, that counts as a failed delivery. */
   Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
-    return sink.outcome(report, deliveries);
+    try {
+      return Objects.requireNonNull(sink.outcome(report, deliveries), "it returned null");
+    } catch (Exception | Error e) {
+      String failure = "sink %s failed on outcome: %s".formatted(sink.name(), e.getMessage());
+      LOG.warn(failure, e);
+      List<String> failures = new ArrayList<>(deliveries.failures());
+      failures.add(failure);
+      Deliveries failed = new Deliveries(deliveries.sinks(), failures, deliveries.warnings());
+      return Optional.of(new AnswerWording(Symptoms.of(report), failed).outcome());
+    }
   }
 
   boolean isResultUnsaved() {

@@ -7,6 +7,7 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
@@ -54,6 +55,11 @@ public final class AnswerWording {
     trust = symptoms.trust();
     reasons = symptoms.faults().reasons().stream().filter(each -> each.part() == Part.WHY).toList();
     warnings = symptoms.faults().warnings().stream().filter(this::isWarning).toList();
+  }
+
+  /** Returns the answer with the exit code, for a run without a baseline. */
+  public RunOutcome outcome() {
+    return new RunOutcome(deliveries.outcome(report).exitCode(), answer(), report, deliveries);
   }
 
   public Answer answer() {

@@ -110,6 +110,8 @@ class EndingTest {
     assertThat(read.exitCode()).isEqualTo(exitCode);
     assertThat(read.passed()).isEqualTo(exitCode == 0);
     assertThat(read.answer().firstLine()).isEqualTo(first);
+    assertThat(files.outcome(report, deliveries).map(RunOutcome::exitCode))
+        .isEqualTo(conclusion.baseline().map(any -> exitCode));
 
     JUnitEnding junit = JUnitEnding.of(conclusion);
     assertThat(junit.passed()).isEqualTo(exitCode == 0);

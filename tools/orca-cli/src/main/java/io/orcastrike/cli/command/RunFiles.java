@@ -9,6 +9,7 @@ import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
@@ -83,6 +84,11 @@ final class RunFiles implements OutcomeSink {
     } catch (IOException e) {
       // The files are written again at the end.
     }
+  }
+
+  @Override
+  public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
+    return files.outcome(report, deliveries);
   }
 
   Conclusion conclusion(RunReport report, Deliveries deliveries) {
