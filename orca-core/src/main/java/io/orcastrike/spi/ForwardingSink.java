@@ -6,6 +6,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -44,6 +45,11 @@ public abstract class ForwardingSink implements ResultSink {
   @Override
   public boolean keepsRunState() {
     return sink.keepsRunState();
+  }
+
+  @Override
+  public void joined(List<ResultSink> sinks) {
+    sink.joined(sinks);
   }
 
   @Override

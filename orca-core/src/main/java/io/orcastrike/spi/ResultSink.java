@@ -6,6 +6,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,6 +31,13 @@ public interface ResultSink extends AutoCloseable {
   default boolean keepsRunState() {
     return false;
   }
+
+  /**
+   * Receives all sinks of the run, before any of them receives an event. The thread that starts the
+   * run calls this method, so it must not block.
+   */
+  @Experimental
+  default void joined(List<ResultSink> sinks) {}
 
   /**
    * Receives the reason why a drone does not take part, as soon as the leader knows it. This can

@@ -20,6 +20,7 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.OutcomeSink;
+import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,6 +45,10 @@ import java.util.stream.Stream;
  * <p>It replaces an earlier run's files, but not those of other tools. To set the earlier run aside
  * before the new one starts, {@linkplain ResultFolder#claim claim} the folder.
  *
+ * <p>A run fails if its {@code result.json} cannot be written, so this sink needs no {@link
+ * io.orcastrike.spi.IntervalSink#required required}. That wrapper would hide the other sinks'
+ * failures and baselines from it.
+ *
  * <p>Serves one run. Safe for use by many threads.
  */
 public final class ResultFiles implements OutcomeSink {
@@ -54,6 +59,12 @@ public final class ResultFiles implements OutcomeSink {
   private volatile Optional<BaselineResult> compared = Optional.empty();
   private volatile Optional<String> deletion = Optional.empty();
   private volatile boolean isDelivered;
+
+  /** The run's other sinks that have a baseline. */
+  private final List<ResultFiles> peers = new CopyOnWriteArrayList<>();
+
+  /** The result of this sink's own baseline. Guarded by this. */
+  private Optional<Conclusion> checked = Optional.empty();
 
   /** Unlimited until the run has ended, since other sinks may still read the intervals. */
   private volatile Disk disk = () -> Long.MAX_VALUE;
@@ -76,7 +87,8 @@ public final class ResultFiles implements OutcomeSink {
   /**
    * Returns a new sink that {@linkplain Baseline#check(RunReport, Deliveries) checks} the run
    * against a baseline before it writes the files. It also writes {@code history.html} and, if
-   * anything was compared, {@code comparison.json}.
+   * anything was compared, {@code comparison.json}. The run's other {@code ResultFiles} show the
+   * result too; of several baselines, all show the worst.
    */
   @Experimental
   public ResultFiles against(Baseline stored) {
@@ -99,6 +111,21 @@ public final class ResultFiles implements OutcomeSink {
     return true;
   }
 
+  @Override
+  @Experimental
+  public void joined(List<ResultSink> sinks) {
+    for (ResultSink sink : sinks) {
+      if (baseline.isPresent() && sink instanceof ResultFiles other && !other.equals(this)) {
+        other.peers.add(this);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    peers.clear();
+  }
+
   /**
    * Writes the files. One that cannot be written does not prevent the others. Without {@code
    * result.json}, they show the run as not completed.
@@ -113,13 +140,28 @@ public final class ResultFiles implements OutcomeSink {
   void ended(RunReport report, Deliveries deliveries, Disk disk) throws IOException {
     this.disk = disk;
     isDelivered = deliveries.sinks().stream().allMatch(Delivery::complete);
-    Path folder = folder(report.info().runId());
     written.clear(); // an early save is no result: it may lack the comparison
-    compared =
-        baseline.flatMap(
-            it ->
-                it.writeHistory(it.check(report, deliveries, this::saveDraft), folder).baseline());
+    compared = worst(files -> files.check(report, deliveries));
     writeAll(report, deliveries);
+  }
+
+  /** Returns the worst result among the run's baselines; in a tie, this sink's own. */
+  private Optional<BaselineResult> worst(Function<ResultFiles, Optional<Conclusion>> result) {
+    return Stream.concat(Stream.of(this), peers.stream())
+        .flatMap(files -> result.apply(files).stream())
+        .reduce((first, next) -> next.exitCode() > first.exitCode() ? next : first)
+        .flatMap(Conclusion::baseline);
+  }
+
+  /** Checks a run only once, for whichever sink ends first, since a check may store it. */
+  private synchronized Optional<Conclusion> check(RunReport report, Deliveries deliveries) {
+    if (checked.filter(run -> run.report().info().equals(report.info())).isEmpty()) {
+      Path folder = folder(report.info().runId());
+      checked =
+          baseline.map(
+              it -> it.writeHistory(it.check(report, deliveries, this::saveDraft), folder));
+    }
+    return checked;
   }
 
   /**
@@ -160,7 +202,7 @@ public final class ResultFiles implements OutcomeSink {
   @Override
   @Experimental
   public void ending(RunReport report, Deliveries soFar) throws IOException {
-    compared = baseline.flatMap(it -> it.compare(report, soFar).baseline());
+    compared = worst(files -> files.baseline.map(it -> it.compare(report, soFar)));
     writeAll(report, soFar);
   }
 

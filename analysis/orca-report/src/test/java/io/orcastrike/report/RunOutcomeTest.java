@@ -17,6 +17,7 @@ import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +58,40 @@ class RunOutcomeTest {
     ResultFiles passing = ResultFiles.in(other).against(Baseline.in(other.resolve("kept")));
 
     assertOutcome(98, "NOT COMPARABLE", passing, againstUnreadableBaseline());
+    assertThat(ResultJson.read(other.resolve(ResultJson.NAME)).exitCode()).isEqualTo(98);
+  }
+
+  @Test
+  void allFilesShowTheBaselineOfOne(@TempDir Path first, @TempDir Path last) throws Exception {
+    assertOutcome(
+        98,
+        "NOT COMPARABLE",
+        ResultFiles.in(folder),
+        ResultFiles.in(first),
+        againstUnreadableBaseline(),
+        ResultFiles.in(last));
+
+    for (String name : List.of(ResultJson.NAME, "junit.xml", "summary.md", "report.html")) {
+      assertThat(first.resolve(name)).hasSameBinaryContentAs(folder.resolve(name));
+      assertThat(last.resolve(name)).hasSameBinaryContentAs(folder.resolve(name));
+    }
+  }
+
+  @Test
+  void isNotComparedWithItselfForASecondSink(@TempDir Path other) throws Exception {
+    ResultFiles storing = ResultFiles.in(other).against(Baseline.in(kept));
+
+    assertOutcome(0, "PASSED", storing, ResultFiles.in(folder));
+
+    assertThat(other.resolve("comparison.json")).doesNotExist();
+  }
+
+  @Test
+  void forgetsTheBaselineOfAnEarlierRun() throws Exception {
+    ResultFiles plain = ResultFiles.in(folder);
+    assertOutcome(98, "NOT COMPARABLE", plain, IntervalSink.required(againstUnreadableBaseline()));
+
+    assertOutcome(0, "PASSED", plain);
   }
 
   @Test

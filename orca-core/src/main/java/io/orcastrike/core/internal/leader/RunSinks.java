@@ -75,6 +75,7 @@ public final class RunSinks {
         }
       }
     }
+    all.forEach(feed -> feed.joined(List.copyOf(sinks)));
   }
 
   /** Tells whether any sink needs the recorded intervals. */

@@ -84,6 +84,15 @@ final class SinkRunner {
     this.thread = Thread.ofPlatform().name("orca-sink-" + sink.name()).daemon().start(this::feed);
   }
 
+  /** Calls the sink on this thread, so that no other sink can end first. */
+  void joined(List<ResultSink> sinks) {
+    try {
+      sink.joined(sinks);
+    } catch (Exception | Error e) {
+      warnings.add("sink %s failed on join: %s".formatted(sink.name(), e));
+    }
+  }
+
   void refused(String runId, String drone, String reason) {
     calls.add(new Call("refusal", false, () -> sink.refused(runId, drone, reason)));
   }
