@@ -547,7 +547,8 @@ public final class Orca {
      *
      * <p>The class loaders of the last 16 descriptions stay open until {@link
      * Orca#closeDescribedTests}. A description with the same files, parameters and secrets uses the
-     * same classes again. A run never does. Static fields, and any secret in them, stay as long.
+     * same classes again. A run never does. Static fields, and any secret in them, stay in memory
+     * while their class loader is open.
      *
      * @throws TestNotFoundException if there is no such test
      * @throws IllegalStateException if the test's code takes more than 30 s, or this thread is

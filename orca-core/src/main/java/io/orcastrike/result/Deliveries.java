@@ -41,10 +41,11 @@ public record Deliveries(List<Delivery> sinks, List<String> failures, List<Strin
   }
 
   /**
-   * Returns how a run ended as a whole, which gives its {@linkplain Verdict#exitCode exit code}.
-   * That is the report's verdict, but if a delivery {@link #failed}, {@link Verdict#NOT_COMPLETED}
-   * takes the place of PASSED, FAILED, INCONCLUSIVE and INVALID.
+   * Returns the report's verdict, but if a delivery {@link #failed}, {@link Verdict#NOT_COMPLETED}
+   * takes the place of PASSED, FAILED, INCONCLUSIVE and INVALID. This ignores any baseline: to learn
+   * whether a run passed, use {@link io.orcastrike.core.Run#outcome}.
    */
+  @Experimental
   public Verdict outcome(RunReport report) {
     return failed() && JUDGED.contains(report.verdict()) ? Verdict.NOT_COMPLETED : report.verdict();
   }

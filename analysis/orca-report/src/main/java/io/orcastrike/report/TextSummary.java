@@ -54,7 +54,10 @@ public final class TextSummary {
     this.details = details;
   }
 
-  /** Like {@link #of(Conclusion)}, for a run without deliveries or a baseline. */
+  /**
+   * Like {@link #of(Conclusion)}, but about the load alone: it can say PASSED although a required
+   * sink or a baseline failed the run.
+   */
   public static TextSummary of(RunReport report) {
     return of(Conclusion.of(report, Deliveries.NONE));
   }

@@ -2,7 +2,9 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import java.util.Optional;
 
 /** The entry point for assertions on run reports. Import {@code assertThat} from here. */
 @Experimental
@@ -11,14 +13,16 @@ public final class OrcaAssertions {
 
   /** Begins assertions on a report, which is about the load alone. */
   public static RunReportAssert assertThat(RunReport report) {
-    return assertThat(report, Deliveries.NONE);
+    return new RunReportAssert(report, Deliveries.NONE, Optional.empty());
   }
 
   /**
-   * Begins assertions on a report and its deliveries. Those on the verdict check the {@linkplain
-   * Deliveries#outcome outcome}, and those on reasons and warnings include the sinks'.
+   * Begins assertions on a run as a whole. It has {@linkplain RunReportAssert#passed passed} only
+   * if its required sinks and any baseline agree. Reasons and warnings include the sinks'.
    */
-  public static RunReportAssert assertThat(RunReport report, Deliveries deliveries) {
-    return new RunReportAssert(report, deliveries);
+  public static RunReportAssert assertThat(RunOutcome outcome) {
+    Optional<String> failure =
+        outcome.passed() ? Optional.empty() : Optional.of(outcome.answer().firstLine());
+    return new RunReportAssert(outcome.report(), outcome.deliveries(), failure);
   }
 }

@@ -10,6 +10,7 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.assertj.core.api.AbstractAssert;
@@ -29,9 +30,13 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   private final Deliveries deliveries;
 
-  RunReportAssert(RunReport actual, Deliveries deliveries) {
+  /** The first line of an outcome that is no pass, whatever the report says. */
+  private final Optional<String> failedOutcome;
+
+  RunReportAssert(RunReport actual, Deliveries deliveries, Optional<String> failedOutcome) {
     super(actual, RunReportAssert.class);
     this.deliveries = deliveries;
+    this.failedOutcome = failedOutcome;
   }
 
   /** Verifies that the verdict is {@link Verdict#PASSED}. */
@@ -41,12 +46,12 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /** Verifies the verdict. */
   public RunReportAssert hasVerdict(Verdict expected) {
-    return rule(outcome() == expected, "the verdict to be " + expected);
+    return rule(endedAs(expected), "the verdict to be " + expected);
   }
 
   /** Verifies that the verdict is not the given one. */
   public RunReportAssert doesNotHaveVerdict(Verdict unexpected) {
-    return rule(outcome() != unexpected, "the verdict not to be " + unexpected);
+    return rule(!endedAs(unexpected), "the verdict not to be " + unexpected);
   }
 
   /**
@@ -263,10 +268,17 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     if (!kept) {
       failWithMessage(
           "%s",
-          "expected %s in%n%s"
-              .formatted(expected, ReportDescription.of(nonNullReport(), deliveries)));
+          "expected %s in%n%s%s"
+              .formatted(
+                  expected,
+                  ReportDescription.of(nonNullReport(), deliveries),
+                  failedOutcome.map(line -> "\n  outcome: " + line).orElse("")));
     }
     return this;
+  }
+
+  private boolean endedAs(Verdict verdict) {
+    return outcome() == verdict && (verdict != Verdict.PASSED || failedOutcome.isEmpty());
   }
 
   private Verdict outcome() {

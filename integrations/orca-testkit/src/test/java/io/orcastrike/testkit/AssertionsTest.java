@@ -4,7 +4,9 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.result.Answer;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
@@ -42,12 +44,27 @@ class AssertionsTest {
     Deliveries lost =
         new Deliveries(List.of(), List.of("es is missing data"), List.of("es is slow"));
 
-    assertThat(passed, lost)
+    assertThat(outcome(5, "NOT COMPLETED", lost))
         .hasVerdict(Verdict.NOT_COMPLETED)
         .hasReason("missing")
         .hasWarning("slow");
-    assertThatThrownBy(() -> assertThat(passed, lost).passed())
+    assertThatThrownBy(() -> assertThat(outcome(5, "NOT COMPLETED", lost)).passed())
         .hasMessageContaining("because: es is missing data");
+  }
+
+  @Test
+  void includeTheBaseline() {
+    RunOutcome worse = outcome(99, "WORSE", Deliveries.NONE);
+
+    assertThat(outcome(0, "BETTER", Deliveries.NONE)).passed();
+    assertThat(worse).doesNotHaveVerdict(Verdict.PASSED);
+    assertThatThrownBy(() -> assertThat(worse).passed()).hasMessageContaining("outcome: WORSE");
+  }
+
+  private RunOutcome outcome(int exitCode, String words, Deliveries deliveries) {
+    Answer answer =
+        new Answer(words, "", List.of(), List.of(), List.of(), Answer.Trust.ROUGH, "", List.of());
+    return new RunOutcome(exitCode, answer, passed, deliveries);
   }
 
   @Test

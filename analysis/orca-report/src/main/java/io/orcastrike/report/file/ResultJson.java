@@ -62,7 +62,10 @@ public final class ResultJson implements OutcomeSink {
   private final Path folder;
   private volatile boolean saved;
 
-  /** Creates a sink that writes into a folder, creating the folder if needed. */
+  /**
+   * Creates a sink that writes into a folder, creating the folder if needed. Unlike {@link
+   * io.orcastrike.report.ResultFiles}, it ignores any baseline.
+   */
   @Experimental
   public ResultJson(Path folder) {
     this.folder = folder;
@@ -74,7 +77,10 @@ public final class ResultJson implements OutcomeSink {
     return SCHEMA;
   }
 
-  /** Like {@link #text(Conclusion)}, for a run without deliveries or a baseline. */
+  /**
+   * Like {@link #text(Conclusion)}, but about the load alone: it can say PASSED although a required
+   * sink or a baseline failed the run.
+   */
   @Experimental
   public static String text(RunReport report) {
     return text(Conclusion.of(report, Deliveries.NONE));
@@ -99,7 +105,7 @@ public final class ResultJson implements OutcomeSink {
     ((ObjectNode) document.get(tree)).setAll((ObjectNode) ReportMapper.tree(StatsIndex.of(run)));
   }
 
-  /** Writes the document to a file atomically, without deliveries. */
+  /** Writes {@link #text(RunReport)}, which ignores sinks and baselines, to a file atomically. */
   @Experimental
   public static void write(Path file, RunReport report) throws IOException {
     AtomicFile.write(file, text(report));
@@ -118,7 +124,7 @@ public final class ResultJson implements OutcomeSink {
   }
 
   /**
-   * Like {@link #read}, but returns the details of the baseline's result.
+   * Like {@link #read}, but returns the {@link Conclusion}, which includes the comparison.
    *
    * @throws IOException as {@link #read} does
    */
