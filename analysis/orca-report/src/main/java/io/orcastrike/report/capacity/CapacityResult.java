@@ -27,6 +27,12 @@ public interface CapacityResult {
   /** Returns the run at the highest passing load, or the last trial if none passed. */
   Optional<RunReport> best();
 
+  /** Returns the last failed run at the lowest load that ever failed. */
+  Optional<RunReport> lowestFailure();
+
+  /** Returns the run that did not count as a trial, and so ended the search. */
+  Optional<EarlyEnd> earlyEnd();
+
   /** Returns the files of the search that were written, without those of its trials. */
   List<Path> files();
 

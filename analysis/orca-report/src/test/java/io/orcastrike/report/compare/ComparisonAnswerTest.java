@@ -3,10 +3,10 @@ package io.orcastrike.report.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.report.ResultFormats;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.report.internal.format.Subjects;
-import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
@@ -155,10 +155,10 @@ class ComparisonAnswerTest {
   }
 
   private static List<String> outputs(RunReport before, RunReport after, Comparison comparison) {
-    String page = ReportPage.of(after).against(before, comparison).html();
+    String page = ResultFormats.html(before, after, comparison);
     return Stream.of(
             TextSummary.of(before, after, comparison).unicode(true).brief(),
-            SummaryMarkdown.text(before, after, comparison).split("<details>", -1)[0],
+            ResultFormats.markdown(before, after, comparison).split("<details>", -1)[0],
             page.substring(page.indexOf("id=\"verdict\""), page.indexOf("</header>"))
                 .replace("&quot;", "\""))
         .map(output -> output.replaceAll("\\s+", " "))

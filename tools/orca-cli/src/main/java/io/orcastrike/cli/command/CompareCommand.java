@@ -5,12 +5,12 @@ import io.orcastrike.cli.option.CompareOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.report.ResultFormats;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
-import io.orcastrike.report.internal.file.ComparisonJson;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
@@ -106,7 +106,7 @@ public final class CompareCommand implements Callable<Integer> {
           out);
     }
     if (json) {
-      console.print(ComparisonJson.text(first, second, comparison));
+      console.print(ResultFormats.json(first, second, comparison));
     } else {
       TextSummary summary =
           TextSummary.of(first, second, comparison).files(out == null ? List.of() : List.of(out));

@@ -32,11 +32,10 @@ import io.orcastrike.otlp.OtlpSink;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.InvalidSearchException;
 import io.orcastrike.report.ProgressLog;
+import io.orcastrike.report.ResultFormats;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacityResult;
-import io.orcastrike.report.internal.capacity.FinishedSearch;
-import io.orcastrike.report.internal.file.CapacityJson;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
@@ -300,9 +299,8 @@ public final class FindCommand implements Callable<Integer> {
     TextSummary summary =
         TextSummary.of(found).files(found.files().stream().map(this::shown).toList());
     if (output.json) {
-      FinishedSearch finished = (FinishedSearch) found;
-      console.print(CapacityJson.text(finished.search()));
-      finished.runs().earlyEnd().map(CapacityText::endedBy).ifPresent(console.screen()::line);
+      console.print(ResultFormats.json(found));
+      found.earlyEnd().map(CapacityText::endedBy).ifPresent(console.screen()::line);
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
       console.printAnswer(summary, common.verbose);

@@ -3,7 +3,7 @@ package io.orcastrike.cli.command;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.internal.html.LivePage;
+import io.orcastrike.report.LivePage;
 import java.io.IOException;
 import java.util.Optional;
 

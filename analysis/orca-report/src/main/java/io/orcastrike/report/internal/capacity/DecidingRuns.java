@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.capacity;
 
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.result.RunReport;
 import java.util.Optional;
 

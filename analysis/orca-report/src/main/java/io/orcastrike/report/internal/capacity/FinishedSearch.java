@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.capacity;
 
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacityResult;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.nio.file.Path;
@@ -34,5 +35,15 @@ public record FinishedSearch(
   @Override
   public Optional<RunReport> best() {
     return runs.best().map(DecidingRuns.TrialRun::report);
+  }
+
+  @Override
+  public Optional<RunReport> lowestFailure() {
+    return runs.lowestFailure().map(DecidingRuns.TrialRun::report);
+  }
+
+  @Override
+  public Optional<EarlyEnd> earlyEnd() {
+    return runs.earlyEnd();
   }
 }

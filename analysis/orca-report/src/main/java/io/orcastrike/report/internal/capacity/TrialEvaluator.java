@@ -12,6 +12,7 @@ import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.format.LoadScale;
 import io.orcastrike.result.Distribution;

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  *
  * <p>Safe for use by many threads.
  */
-final class LiveServer implements AutoCloseable {
+public final class LiveServer implements AutoCloseable {
   private static final int MAX_PAGES = 20;
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(5);
   private static final Duration HAND_OVER = Duration.ofSeconds(2);
@@ -38,7 +38,7 @@ final class LiveServer implements AutoCloseable {
 
   private record Buttons(Consumer<String> stop, Consumer<String> abort) {}
 
-  LiveServer(int port, LiveState state) throws IOException {
+  public LiveServer(int port, LiveState state) throws IOException {
     this.state = state;
     server =
         HttpServer.create(
@@ -51,11 +51,11 @@ final class LiveServer implements AutoCloseable {
   }
 
   /** Returns the URL. The token is in the fragment, which browsers do not send to servers. */
-  String address() {
+  public String address() {
     return "http://127.0.0.1:%s/#%s".formatted(server.getAddress().getPort(), access.token());
   }
 
-  void attach(Consumer<String> stop, Consumer<String> abort) {
+  public void attach(Consumer<String> stop, Consumer<String> abort) {
     buttons = Optional.of(new Buttons(stop, abort));
   }
 

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads.
  */
-final class LiveState {
+public final class LiveState {
   private static final int MAX_MOMENTS = 600;
 
   /** The CPU budget for rendering. The same process may be generating the load. */
-  static final double SHARE_OF_A_PROCESSOR = 0.05;
+  public static final double SHARE_OF_A_PROCESSOR = 0.05;
 
   /** Limits the rest after a rendering, which seems costly if the JVM paused during it. */
   private static final Duration MAX_REST = Duration.ofSeconds(10);
@@ -50,15 +50,15 @@ final class LiveState {
    *
    * @param share of a processor that may be spent on rendering
    */
-  LiveState(double share) {
+  public LiveState(double share) {
     this.share = share;
   }
 
-  void started(RunInfo begun) {
+  public void started(RunInfo begun) {
     change(() -> info = begun);
   }
 
-  void progressed(Progress now) {
+  public void progressed(Progress now) {
     change(
         () -> {
           progress = now;
@@ -67,7 +67,7 @@ final class LiveState {
         });
   }
 
-  void ended(RunReport whole, Deliveries delivered) {
+  public void ended(RunReport whole, Deliveries delivered) {
     change(
         () -> {
           report = whole;

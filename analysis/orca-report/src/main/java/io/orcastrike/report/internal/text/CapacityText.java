@@ -1,11 +1,11 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.answer.TrialFigures;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.capacity.DecidingRuns;
-import io.orcastrike.report.internal.capacity.EarlyEnd;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.Answer.Line;
 import java.util.List;

@@ -16,6 +16,7 @@ import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.report.Gallery;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
@@ -145,6 +146,7 @@ class SearchGalleryTest {
     probes = report -> RunReportData.toBuilder(report).findings(List.of(LOCK)).build();
     FinishedSearch found = find();
     TrialRun failure = found.runs().lowestFailure().orElseThrow();
+    assertThat(found.lowestFailure()).containsSame(failure.report());
     RunReport withinLimits =
         RunReportData.toBuilder(failure.report()).verdict(Verdict.PASSED).faults(List.of()).build();
 

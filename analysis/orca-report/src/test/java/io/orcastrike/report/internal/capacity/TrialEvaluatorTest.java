@@ -11,6 +11,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;

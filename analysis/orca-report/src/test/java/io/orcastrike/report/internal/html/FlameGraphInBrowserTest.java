@@ -3,6 +3,7 @@ package io.orcastrike.report.internal.html;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.report.LivePage;
 import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
 import io.orcastrike.result.RunReport;

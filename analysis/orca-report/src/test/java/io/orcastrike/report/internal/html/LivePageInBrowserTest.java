@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.fixtures.FakeRun;
+import io.orcastrike.report.LivePage;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ProgressDataBuilder;

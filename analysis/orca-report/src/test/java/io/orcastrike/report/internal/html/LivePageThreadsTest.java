@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.LivePage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -3,7 +3,7 @@ package io.orcastrike.report.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
-import io.orcastrike.report.internal.capacity.EarlyEnd;
+import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;

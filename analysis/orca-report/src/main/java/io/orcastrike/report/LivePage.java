@@ -1,5 +1,8 @@
-package io.orcastrike.report.internal.html;
+package io.orcastrike.report;
 
+import io.orcastrike.api.Experimental;
+import io.orcastrike.report.internal.html.LiveServer;
+import io.orcastrike.report.internal.html.LiveState;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
@@ -11,10 +14,11 @@ import java.util.function.Consumer;
 
 /**
  * Shows a run live in a browser on this machine. Anyone with the page's address can stop the run.
- * When the run ends, the page becomes its report and the server stops.
+ * When the run ends, the page becomes its report, without any baseline, and the server stops.
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class LivePage implements OutcomeSink {
   private final LiveState state = new LiveState(LiveState.SHARE_OF_A_PROCESSOR);
   private final LiveServer server;

@@ -1,5 +1,6 @@
-package io.orcastrike.report.internal.capacity;
+package io.orcastrike.report.capacity;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.util.Optional;
@@ -13,4 +14,5 @@ import java.util.Optional;
  * @param verdict the verdict that the search gets from it
  * @param reason why the run did not count
  */
+@Experimental
 public record EarlyEnd(RunReport run, Verdict verdict, Optional<String> reason) {}
