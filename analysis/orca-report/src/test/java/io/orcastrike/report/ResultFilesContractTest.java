@@ -1,0 +1,79 @@
+package io.orcastrike.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.report.internal.html.ReportPage;
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.ResultSink;
+import io.orcastrike.testkit.ResultSinkContract;
+import io.orcastrike.testkit.SampleReports;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Element;
+
+class ResultFilesContractTest extends ResultSinkContract {
+  @TempDir Path folder;
+
+  @Override
+  protected ResultSink sink() {
+    return ResultFiles.in(folder.resolve("results"));
+  }
+
+  @Override
+  protected ResultSink brokenSink() throws IOException {
+    return ResultFiles.in(Files.writeString(folder.resolve("file"), "no folder"));
+  }
+
+  @Override
+  protected void assertReported(RunReport report) throws Exception {
+    assertJUnitXml(report);
+    assertSummary(report);
+    assertThat(Files.readString(folder.resolve("results/report.html")))
+        .isEqualTo(ResultFormats.html(Conclusion.of(report, Deliveries.NONE)));
+  }
+
+  private void assertJUnitXml(RunReport report) throws Exception {
+    Element suite =
+        DocumentBuilderFactory.newInstance()
+            .newDocumentBuilder()
+            .parse(folder.resolve("results/junit.xml").toFile())
+            .getDocumentElement();
+    int cases = report.thresholds().size() + 1;
+    assertThat(suite.getAttribute("tests")).isEqualTo(String.valueOf(cases));
+    assertThat(suite.getElementsByTagName("testcase").getLength()).isEqualTo(cases);
+    int problems =
+        suite.getElementsByTagName("failure").getLength()
+            + suite.getElementsByTagName("error").getLength();
+    assertThat(problems == 0).isEqualTo(report.verdict() == Verdict.PASSED);
+  }
+
+  private void assertSummary(RunReport report) throws IOException {
+    String text = Files.readString(folder.resolve("results/summary.md"));
+    assertThat(text)
+        .containsPattern("\\A## \\S+ " + report.verdict().name().replace('_', ' ') + "[:,] ")
+        .contains(report.info().runId());
+    long requests = report.measured().count();
+    if (requests > 0) {
+      assertThat(text).contains(String.format(Locale.ROOT, "| %,d |", requests));
+    }
+    assertThat(text.lines().filter(line -> !line.startsWith("Run `"))) // code shows markup as it is
+        .noneMatch(line -> line.contains("<script"));
+    assertThat(text.lines().filter(line -> line.startsWith("|")))
+        .allMatch(line -> line.endsWith("|"));
+  }
+
+  @Test
+  void limitsPageSizeForLargeRun() {
+    String page = ReportPage.of(SampleReports.big()).html();
+    assertThat(page.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(1_500_000);
+  }
+}
