@@ -1,7 +1,6 @@
 package io.orcastrike.samples.embedded;
 
 import io.orcastrike.core.Run;
-import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Progress;
@@ -33,6 +32,9 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 final class RunsController {
   private static final String BY = "http";
 
+  /** Matches only a run's id, which becomes part of a file's path. */
+  private static final String STORED_RUN = "/{id:\\d{8}-\\d{6}-[0-9a-f]{4}}";
+
   private final OrcaRuns runs;
   private final Path folder;
 
@@ -42,7 +44,8 @@ final class RunsController {
   }
 
   @PostMapping
-  ResponseEntity<RunView> start(@RequestBody RunRequest asked) throws TestNotFoundException {
+  ResponseEntity<RunView> start(@RequestBody RunRequest asked)
+      throws TestNotFoundException, InterruptedException {
     Run run =
         runs.start(
             asked.test(),
@@ -56,18 +59,8 @@ final class RunsController {
   }
 
   @GetMapping("/{id}")
-  RunView show(@PathVariable String id) {
+  RunView show(@PathVariable String id) throws InterruptedException {
     return RunView.of(run(id));
-  }
-
-  @GetMapping(path = "/{id}/result.json", produces = "application/json")
-  ResponseEntity<String> result(@PathVariable String id) {
-    return ResponseEntity.of(
-        runs.find(id)
-            .flatMap(
-                run ->
-                    run.report()
-                        .map(report -> ResultJson.text(Conclusion.of(report, run.deliveries())))));
   }
 
   /** Sends the totals once a second, and then the outcome. */
@@ -82,7 +75,7 @@ final class RunsController {
               events.send(
                   run.progress().map(Progress::iterationTotals).orElse(IterationTotals.ZERO));
             } while (run.await(Duration.ofSeconds(1)).isEmpty());
-            events.send(run.deliveries().outcome(run.await()));
+            events.send(RunView.Outcome.of(run.outcome()));
             events.complete();
           } catch (IOException | InterruptedException | IllegalStateException e) {
             events.completeWithError(e);
@@ -92,29 +85,37 @@ final class RunsController {
   }
 
   @PostMapping("/{id}/stop")
-  ResponseEntity<RunView> stop(@PathVariable String id) {
+  ResponseEntity<RunView> stop(@PathVariable String id) throws InterruptedException {
     Run run = run(id);
     run.stop("stopped by " + BY);
     return ResponseEntity.accepted().body(RunView.of(run));
   }
 
   @PostMapping("/{id}/abort")
-  ResponseEntity<RunView> abort(@PathVariable String id) {
+  ResponseEntity<RunView> abort(@PathVariable String id) throws InterruptedException {
     Run run = run(id);
     run.abort("aborted by " + BY);
     return ResponseEntity.accepted().body(RunView.of(run));
   }
 
-  /** Returns the HTML report, even of a run from before the application was restarted. */
-  @GetMapping("/{id:\\d{8}-\\d{6}-[0-9a-f]{4}}/report")
+  @GetMapping(STORED_RUN + "/report")
   ResponseEntity<Resource> report(@PathVariable String id) {
-    Path page = folder.resolve(id).resolve("report.html");
-    FileSystemResource file = new FileSystemResource(page);
+    return stored(id, "report.html", MediaType.TEXT_HTML);
+  }
+
+  @GetMapping(STORED_RUN + "/result.json")
+  ResponseEntity<Resource> result(@PathVariable String id) {
+    return stored(id, ResultJson.NAME, MediaType.APPLICATION_JSON);
+  }
+
+  /** Returns a result file, even of a run from before the application was restarted. */
+  private ResponseEntity<Resource> stored(String id, String name, MediaType type) {
+    FileSystemResource file = new FileSystemResource(folder.resolve(id).resolve(name));
     if (!file.exists()) {
       throw new ResponseStatusException(
           HttpStatus.NOT_FOUND, "run %s has no report yet".formatted(id));
     }
-    return ResponseEntity.ok().contentType(MediaType.TEXT_HTML).body(file);
+    return ResponseEntity.ok().contentType(type).body(file);
   }
 
   private Run run(String id) {

@@ -106,7 +106,9 @@ class EmbeddedLeaderTest {
     assertThat(application.post("/runs/" + id + "/stop", "").statusCode()).isEqualTo(202);
     JsonNode ended = application.await(id, run -> run.hasNonNull("report"));
     assertThat(ended.at("/report/verdict").asText()).isEqualTo("INTERRUPTED");
-    assertThat(ended.get("outcome").asText()).isEqualTo("INTERRUPTED");
+    assertThat(ended.at("/outcome/passed").asText()).isEqualTo("false");
+    assertThat(ended.at("/outcome/exitCode").asInt()).isEqualTo(130);
+    assertThat(ended.at("/outcome/answer").asText()).startsWith("INTERRUPTED");
     assertThat(ended.get("deliveries").get("failures")).isEmpty();
     assertThat(ended.at("/report/reasons/0").asText()).isEqualTo("stopped by http");
     HttpResponse<String> report = application.get("/runs/" + id + "/report");
@@ -155,6 +157,7 @@ class EmbeddedLeaderTest {
         .contains("INTERRUPTED", "the application is shutting down");
     try (Application again = start()) {
       assertThat(again.get("/runs/" + id + "/report").body()).contains(id);
+      assertThat(again.get("/runs/" + id + "/result.json").body()).contains("INTERRUPTED");
     }
   }
 }
