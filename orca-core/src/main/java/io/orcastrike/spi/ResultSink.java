@@ -6,6 +6,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,6 +33,13 @@ public interface ResultSink extends AutoCloseable {
   }
 
   /**
+   * Receives all sinks of the run, before any of them receives an event. The thread that starts the
+   * run calls this method, so it must not block.
+   */
+  @Experimental
+  default void joined(List<ResultSink> sinks) {}
+
+  /**
    * Receives the reason why a drone does not take part, as soon as the leader knows it. This can
    * happen at any time before {@link #ended}, for up to 1,000 drones. Name and reason come from the
    * drone and may contain control characters.
@@ -56,7 +64,8 @@ public interface ResultSink extends AutoCloseable {
   /**
    * Returns the run's outcome if this sink has a say in it, as one with a baseline has; empty by
    * default. The leader asks on its own thread, after it has closed all sinks, so this method must
-   * not block or throw. The outcome with the highest exit code counts.
+   * not block. If it throws, the run does not pass. The outcome with the highest exit code counts,
+   * but a run that has already failed keeps its code.
    */
   @Experimental
   default Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
