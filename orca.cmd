@@ -20,7 +20,7 @@ set "_lib=%_root%\lib"
 if not exist "%_root%\pom.xml" goto start
 set "_lib=%_root%\distribution\target\lib"
 if exist "%_lib%\.built" goto start
-echo orca: building once with Maven (about a minute) ...>&2
+echo orca: building once with Maven (one to three minutes) ...>&2
 setlocal
 set "JAVA_HOME=%_jdk%"
 set "_maven=%_root%\mvnw.cmd"
