@@ -86,29 +86,34 @@ class SchemaTest {
     }
   }
 
-  @Test
-  void matchesCapacitySchema() throws IOException {
-    check(
-        "capacity.schema.json",
-        SchemaOfRecords.of(
+  static ObjectNode capacitySchema() throws IOException {
+    return SchemaOfRecords.of(
             CapacityJson.SCHEMA,
             "The highest load at which a load test passed its thresholds",
             CapacitySearchResult.class,
-            Map.of()));
+            Map.of());
+  }
+
+  @Test
+  void matchesCapacitySchema() throws IOException {
+    check("capacity.schema.json", capacitySchema());
     String text = CapacityJson.text(CapacityJsonTest.result());
     assertThat(schema("capacity.schema.json").validate(ReportMapper.JSON.readTree(text))).isEmpty();
   }
 
   @Test
   void matchesComparisonSchema() throws IOException {
+    check("comparison.schema.json", comparisonSchema());
+  }
+
+  static ObjectNode comparisonSchema() throws IOException {
     Map<String, Class<?>> others = new LinkedHashMap<>();
     others.put("exitCode", int.class);
     others.put("headline", String.class);
     others.put("before", RunInfo.class);
     others.put("after", RunInfo.class);
-    check(
-        "comparison.schema.json",
+    return
         SchemaOfRecords.of(
-            ComparisonJson.SCHEMA, "What changed between two runs", Comparison.class, others));
+            ComparisonJson.SCHEMA, "What changed between two runs", Comparison.class, others);
   }
 }

@@ -26,10 +26,12 @@ class StoredNamesTest {
 
   @Test
   void keepsEveryStoredName() throws IOException {
-    JsonNode result = SchemaTest.resultSchema();
-    JsonNode history = SchemaOfRecords.of("", "", RunRecord.class, Map.of());
-    addNames("result", result, result, List.of());
-    addNames("history", history, history, List.of());
+    Map.of(
+            "result", SchemaTest.resultSchema(),
+            "capacity", SchemaTest.capacitySchema(),
+            "comparison", SchemaTest.comparisonSchema(),
+            "history", SchemaOfRecords.of("", "", RunRecord.class, Map.of()))
+        .forEach((file, schema) -> addNames(file, schema, schema, List.of()));
     Stream.of(Cost.values()).forEach(cost -> names.add("result.costs[].name = " + cost.id()));
     List<String> frozen = Files.readAllLines(FILE);
 

@@ -24,6 +24,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -97,6 +98,29 @@ class EarlierReleasesTest {
         .contains(ResultJson.read(result("failed")).report().info().runId());
   }
 
+  /** The history joins the figures of its runs by these names. */
+  @ParameterizedTest
+  @MethodSource("releases")
+  void keepsTheNamesInABaseline(Path release) throws IOException {
+    unpack(release);
+    RunReport passed = ResultJson.read(result("passed")).report();
+    Path fresh = folder.resolve("fresh");
+
+    ResultFiles.in(folder.resolve("next")).against(Baseline.in(fresh).accepting()).ended(passed);
+
+    assertThat(fresh.resolve("shop--" + passed.info().runId() + ".accepted.json")).exists();
+    assertThat(namesInHistory(fresh)).containsAll(namesInHistory(folder.resolve("baseline")));
+  }
+
+  private static List<String> namesInHistory(Path baseline) throws IOException {
+    try (Stream<Path> runs = Files.list(baseline.resolve("history/shop"))) {
+      JsonNode first = JSON.readTree(runs.sorted().findFirst().orElseThrow().toFile());
+      List<String> names = new ArrayList<>(first.findValuesAsText("subject"));
+      first.get("labels").fieldNames().forEachRemaining(names::add);
+      return names;
+    }
+  }
+
   /** The reader ignores unknown fields, so a renamed one would be lost without an error. */
   @ParameterizedTest
   @MethodSource("releases")
@@ -134,7 +158,7 @@ class EarlierReleasesTest {
     }
     JSON.writeValue(result("failed").toFile(), stored);
 
-    JsonNode read = JSON.readTree(ResultJson.text(ResultJson.read(result("failed"))));
+    JsonNode read = JSON.readTree(ResultJson.text(ResultJson.readConclusion(result("failed"))));
 
     assertKept("", stored.retain("faults", "thresholds"), read);
     assertHasExamples(Fault.class, kinds.get("faults").findValuesAsText("kind"));
