@@ -17,4 +17,10 @@ record CapacityData(
     thresholds = List.copyOf(thresholds);
     trials = List.copyOf(trials);
   }
+
+  @Override
+  public OptionalDouble outOfReach() {
+    TrialsByLoad tried = new TrialsByLoad(trials);
+    return tried.isLimited() ? tried.outOfReach() : OptionalDouble.empty();
+  }
 }
