@@ -22,8 +22,7 @@ public interface RunReport {
   RunInfo info();
 
   /**
-   * Returns the verdict on the load alone. A required sink or a baseline can still fail the run, so
-   * ask {@link RunOutcome#passed} whether it passed.
+   * Returns the verdict on the load alone. A required sink or a baseline can still fail the run.
    */
   Verdict verdict();
 
@@ -60,14 +59,14 @@ public interface RunReport {
 
   /**
    * Returns all reasons why the run did not pass, each with any advice; empty if it passed. The
-   * {@link #loadAnswer} spreads them over its parts. The wording may change.
+   * answer spreads them over its parts. The wording may change.
    */
   @Experimental
   List<String> reasons();
 
   /**
-   * Returns all else that went wrong, each with any advice, even if the run passed. The {@link
-   * #loadAnswer} has only those that bear on the verdict. The wording may change.
+   * Returns all else that went wrong, each with any advice, even if the run passed. The
+   * answer has only those that bear on the verdict. The wording may change.
    */
   @Experimental
   List<String> warnings();
