@@ -18,8 +18,8 @@
  * }</pre>
  *
  * <p>From any thread, {@link io.orcastrike.core.Run#stop} ends a run early, with a full report up
- * to that point. A run's outcome is a value, not an exception. If a run cannot start at all,
- * {@code start} throws.
+ * to that point. A run's outcome is a value, not an exception. If a run cannot start at all, {@code
+ * start} throws.
  *
  * <p>Runs and drones in one JVM share no state. All threads are daemon or virtual threads, and end
  * with their run or drone. To keep the JVM alive during a run, await the run. Nothing exits the

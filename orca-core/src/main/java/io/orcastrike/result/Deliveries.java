@@ -42,8 +42,8 @@ public record Deliveries(List<Delivery> sinks, List<String> failures, List<Strin
 
   /**
    * Returns the report's verdict, but if a delivery {@link #failed}, {@link Verdict#NOT_COMPLETED}
-   * takes the place of PASSED, FAILED, INCONCLUSIVE and INVALID. This ignores any baseline: to learn
-   * whether a run passed, use {@link io.orcastrike.core.Run#outcome}.
+   * takes the place of PASSED, FAILED, INCONCLUSIVE and INVALID. This ignores any baseline: to
+   * learn whether a run passed, use {@link io.orcastrike.core.Run#outcome}.
    */
   @Experimental
   public Verdict outcome(RunReport report) {

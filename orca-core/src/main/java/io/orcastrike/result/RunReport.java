@@ -65,8 +65,8 @@ public interface RunReport {
   List<String> reasons();
 
   /**
-   * Returns all else that went wrong, each with any advice, even if the run passed. The
-   * answer has only those that bear on the verdict. The wording may change.
+   * Returns all else that went wrong, each with any advice, even if the run passed. The answer has
+   * only those that bear on the verdict. The wording may change.
    */
   @Experimental
   List<String> warnings();

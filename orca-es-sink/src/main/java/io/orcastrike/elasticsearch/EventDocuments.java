@@ -122,7 +122,8 @@ final class EventDocuments {
   }
 
   private Document end(RunReport report) {
-    String message = "run %s ended: %s".formatted(run.info().runId(), report.loadAnswer().firstLine());
+    String message =
+        "run %s ended: %s".formatted(run.info().runId(), report.loadAnswer().firstLine());
     Instant at = run.info().startedAt().plus(report.elapsed());
     DocumentBuilder body =
         begin("run-ended", "info", message, at)

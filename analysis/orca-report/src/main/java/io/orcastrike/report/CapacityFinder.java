@@ -108,7 +108,8 @@ public final class CapacityFinder {
     }
   }
 
-  private CapacityResult search(Listener listener) throws TestNotFoundException, InterruptedException {
+  private CapacityResult search(Listener listener)
+      throws TestNotFoundException, InterruptedException {
     trials.run(listener);
     SearchSettings settings = trials.settings();
     CapacitySearch search = settings.search();

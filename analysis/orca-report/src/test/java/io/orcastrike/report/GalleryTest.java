@@ -1262,7 +1262,9 @@ class GalleryTest {
     plan.load("clerks", users(5).hold(ofSeconds(30)))
         .scenario("work", it -> call(it, "search", 200));
 
-    assertThat(report().build().loadAnswer().trustText()).contains("suspended").doesNotContain("busy");
+    assertThat(report().build().loadAnswer().trustText())
+        .contains("suspended")
+        .doesNotContain("busy");
   }
 
   @ParameterizedTest

@@ -38,8 +38,8 @@ public final class LoadTestRunner {
    * the run first ends as {@link Verdict#TERMINATED}.
    *
    * @return the report, even if the load never started
-   * @throws AssertionError if there is no such test, a baseline rejects the run, or its deliveries {@linkplain
-   *     Deliveries#failed failed} in a way that its verdict does not show
+   * @throws AssertionError if there is no such test, a baseline rejects the run, or its deliveries
+   *     {@linkplain Deliveries#failed failed} in a way that its verdict does not show
    * @throws InterruptedException if the calling thread is interrupted, as JUnit's time-outs do; the
    *     run is aborted and over by then, so that its load does not overlap the next test
    */

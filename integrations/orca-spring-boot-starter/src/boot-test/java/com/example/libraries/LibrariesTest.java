@@ -79,7 +79,8 @@ class LibrariesTest {
       assertThat(server.documents()).isNotEmpty();
     }
     assertThat(meters.getMeters()).isNotEmpty();
-    assertThat(ResultJson.read(folder.resolve("result.json")).report().iterationTotals().succeeded())
+    assertThat(
+            ResultJson.read(folder.resolve("result.json")).report().iterationTotals().succeeded())
         .isEqualTo(3);
   }
 

@@ -47,8 +47,8 @@ class HowToTest {
   void showsCodeThatIsTested() throws Exception {
     String code =
         Files.readString(
-                Checkout.file(
-                    "integrations/orca-spring-boot-starter/src/test/java/com/example/portal/Portal.java"));
+            Checkout.file(
+                "integrations/orca-spring-boot-starter/src/test/java/com/example/portal/Portal.java"));
     String page = Files.readString(Checkout.file("docs/guides/embed.md"));
     List<MatchResult> blocks = BLOCK.matcher(page).results().toList();
 

@@ -476,7 +476,14 @@ class ArchitectureTest {
         .filteredOn(type -> isStable(type) && !type.isInterface() && !type.isEnum())
         .extracting(JavaClass::getSimpleName)
         .containsOnly(
-            "Answer", "Bucket", "Deliveries", "Delivery", "Distribution", "LockedFile", "Point", "RunOutcome");
+            "Answer",
+            "Bucket",
+            "Deliveries",
+            "Delivery",
+            "Distribution",
+            "LockedFile",
+            "Point",
+            "RunOutcome");
   }
 
   @Test

@@ -19,7 +19,6 @@ import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
-import io.orcastrike.spi.Clock;
 import io.orcastrike.fixtures.Await;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.RunningServer;
@@ -27,6 +26,7 @@ import io.orcastrike.redis.RedisServer;
 import io.orcastrike.redis.RedisTransport;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +113,8 @@ class TwentyDronesTest {
               .drones(DRONES)
               .parameters(Map.of("server", nginx.url()))
               .maxLag(Duration.ofHours(1))
-              .clock(clock).start();
+              .clock(clock)
+              .start();
       if (restartsRedis) {
         Await.until(() -> iterations.get() >= 3 * RATE);
         redis.kill();

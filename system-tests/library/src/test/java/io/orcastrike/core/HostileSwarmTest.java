@@ -9,7 +9,6 @@ import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
-import io.orcastrike.spi.Clock;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.core.transport.SigningKeys;
 import io.orcastrike.core.transport.SigningTransport;
@@ -17,6 +16,7 @@ import io.orcastrike.core.transport.VerifyingTransport;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -93,7 +93,8 @@ class HostileSwarmTest {
         .drones(quorum)
         .onLoss(CARRY_ON)
         .maxLag(Duration.ofHours(1))
-        .clock(clock).start()
+        .clock(clock)
+        .start()
         .await();
   }
 
@@ -131,7 +132,9 @@ class HostileSwarmTest {
         .matches(loss -> loss.reason().contains(rule), rule);
     DroneResult honest = report.drones().getFirst();
     assertThat(honest.state()).isEqualTo(DroneResult.State.COMPLETE);
-    assertThat(honest.iterationTotals().succeeded()).as("%s", honest.iterationTotals()).isEqualTo(10);
+    assertThat(honest.iterationTotals().succeeded())
+        .as("%s", honest.iterationTotals())
+        .isEqualTo(10);
   }
 
   @Test

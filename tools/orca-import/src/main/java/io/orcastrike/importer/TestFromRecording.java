@@ -75,8 +75,8 @@ public final class TestFromRecording {
   }
 
   /**
-   * Generates a test from one or more curl commands, quoted for bash. Like curl, it
-   * reads any file that a command names, also outside the directory, and may copy it into the test.
+   * Generates a test from one or more curl commands, quoted for bash. Like curl, it reads any file
+   * that a command names, also outside the directory, and may copy it into the test.
    *
    * @param type the simple name of the test's class
    * @param directory where the files are that the commands name, as in {@code -d @cart.json}

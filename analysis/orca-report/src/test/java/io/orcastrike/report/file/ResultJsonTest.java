@@ -43,7 +43,8 @@ class ResultJsonTest {
 
   private RunReport read(String text) throws IOException {
     return ResultJson.read(
-        Files.write(folder.resolve("result.json"), text.getBytes(StandardCharsets.UTF_8))).report();
+            Files.write(folder.resolve("result.json"), text.getBytes(StandardCharsets.UTF_8)))
+        .report();
   }
 
   private static ObjectNode document() throws IOException {

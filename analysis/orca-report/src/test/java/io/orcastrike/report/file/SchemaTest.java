@@ -88,10 +88,10 @@ class SchemaTest {
 
   static ObjectNode capacitySchema() throws IOException {
     return SchemaOfRecords.of(
-            CapacityJson.SCHEMA,
-            "The highest load at which a load test passed its thresholds",
-            CapacitySearchResult.class,
-            Map.of());
+        CapacityJson.SCHEMA,
+        "The highest load at which a load test passed its thresholds",
+        CapacitySearchResult.class,
+        Map.of());
   }
 
   @Test
@@ -112,8 +112,7 @@ class SchemaTest {
     others.put("headline", String.class);
     others.put("before", RunInfo.class);
     others.put("after", RunInfo.class);
-    return
-        SchemaOfRecords.of(
-            ComparisonJson.SCHEMA, "What changed between two runs", Comparison.class, others);
+    return SchemaOfRecords.of(
+        ComparisonJson.SCHEMA, "What changed between two runs", Comparison.class, others);
   }
 }

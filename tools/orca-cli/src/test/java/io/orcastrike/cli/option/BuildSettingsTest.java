@@ -187,10 +187,14 @@ class BuildSettingsTest {
         .forEach(it -> lead.addMixin(it.getClass().getName(), CommandSpec.forAnnotatedObject(it)));
     Map<String, String> environment =
         Map.of(
-            "ORCA_LAUNCH_HANDLED", HANDLED,
-            "ORCA_LAUNCH_SETTINGS", encode(settings),
-            "ORCA_LAUNCH_RUN", "run",
-            "ORCA_LAUNCH_CHECK", "check");
+            "ORCA_LAUNCH_HANDLED",
+            HANDLED,
+            "ORCA_LAUNCH_SETTINGS",
+            encode(settings),
+            "ORCA_LAUNCH_RUN",
+            "run",
+            "ORCA_LAUNCH_CHECK",
+            "check");
     return new BuildSettings(environment, lead).arguments(List.of());
   }
 

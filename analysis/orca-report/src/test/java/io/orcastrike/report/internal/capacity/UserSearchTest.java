@@ -80,8 +80,7 @@ class UserSearchTest {
           it.step("page", () -> {});
           it.pause(Duration.ofMillis(100));
         };
-    CapacityResult result =
-        search(2, body, FEW_ERRORS).maxTrials(1).folder(out).build().find();
+    CapacityResult result = search(2, body, FEW_ERRORS).maxTrials(1).folder(out).build().find();
 
     assertThat(TextSummary.of(result).brief()).containsOnlyOnce("no latency threshold");
     assertThat(result.files())

@@ -188,7 +188,8 @@ class ProfileReportTest {
     assertThat(files.written()).contains(slow, fast);
     assertThat(slow).hasContent("a.Server.run;b.Cart.add:12;waiting for a_b_c 7\nother 1\n");
     assertThat(fast).hasContent("other 2\n");
-    assertThat(ResultJson.read(folder.resolve("result.json")).report().profiles()).containsExactly(shop);
+    assertThat(ResultJson.read(folder.resolve("result.json")).report().profiles())
+        .containsExactly(shop);
 
     Profile bank = ProfiledRun.profile("bank", 1, stacks);
     ResultFiles.in(folder).ended(ProfiledRun.of(List.of(shop, bank)));
