@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -88,7 +89,7 @@ public final class ResultFiles implements OutcomeSink {
    * Returns a new sink that {@linkplain Baseline#check(RunReport, Deliveries) checks} the run
    * against a baseline before it writes the files. It also writes {@code history.html} and, if
    * anything was compared, {@code comparison.json}. The run's other {@code ResultFiles} show the
-   * result too; of several baselines, all show the worst.
+   * result too; of several baselines, all show the worst, but each baseline decides alone whether to store the run.
    */
   @Experimental
   public ResultFiles against(Baseline stored) {
@@ -141,7 +142,7 @@ public final class ResultFiles implements OutcomeSink {
     this.disk = disk;
     isDelivered = deliveries.sinks().stream().allMatch(Delivery::complete);
     written.clear(); // an early save is no result: it may lack the comparison
-    compared = worst(files -> files.check(report, deliveries));
+    compared = worst(files -> files.check(report, deliveries, this));
     writeAll(report, deliveries);
   }
 
@@ -153,13 +154,14 @@ public final class ResultFiles implements OutcomeSink {
         .flatMap(Conclusion::baseline);
   }
 
-  /** Checks a run only once, for whichever sink ends first, since a check may store it. */
-  private synchronized Optional<Conclusion> check(RunReport report, Deliveries deliveries) {
+  /** Checks a run only once, for whichever sink ends first, since a check may store it. It is stored only if that sink can save the result too. */
+  private synchronized Optional<Conclusion> check(RunReport report, Deliveries deliveries, ResultFiles first) {
     if (checked.filter(run -> run.report().info().equals(report.info())).isEmpty()) {
       Path folder = folder(report.info().runId());
+      Predicate<Conclusion> save = run -> Stream.of(first, this).distinct().allMatch(files -> files.saveDraft(run));
       checked =
           baseline.map(
-              it -> it.writeHistory(it.check(report, deliveries, this::saveDraft), folder));
+              it -> it.writeHistory(it.check(report, deliveries, save), folder));
     }
     return checked;
   }

@@ -87,6 +87,15 @@ class RunOutcomeTest {
   }
 
   @Test
+  void storesNoRunThatAnEarlierSinkCannotSave(@TempDir Path other) throws Exception {
+    ResultFiles unwritable = ResultFiles.in(Files.createFile(other.resolve("file")));
+
+    assertOutcome(5, "NOT COMPLETED", ResultFiles.in(folder).against(Baseline.in(kept)), unwritable);
+
+    assertThat(kept).isDirectoryNotContaining(Files::isRegularFile);
+  }
+
+  @Test
   void forgetsTheBaselineOfAnEarlierRun() throws Exception {
     ResultFiles plain = ResultFiles.in(folder);
     assertOutcome(98, "NOT COMPARABLE", plain, IntervalSink.required(againstUnreadableBaseline()));
