@@ -90,10 +90,14 @@ record ExtensionSettings(
     Map<String, String> variables = environment.named("");
     for (String key : BASELINE_KEYS) {
       String variable = key.replaceAll("\\.|(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
-      given
-          .apply(key)
+      List<String> values = List.of(given.apply(key).orElse(""), variables.getOrDefault(variable, ""));
+      boolean isOnlyInFile =
+          !ParameterNames.find(key, inFile).isEmpty()
+              && ParameterNames.find(key, System.getProperties().stringPropertyNames()).isEmpty();
+      List<String> byPrecedence = isOnlyInFile ? values.reversed() : values;
+      byPrecedence.stream()
           .filter(text -> !text.isEmpty())
-          .or(() -> Optional.ofNullable(variables.get(variable)).filter(text -> !text.isEmpty()))
+          .findFirst()
           .ifPresent(text -> texts.put(key, text));
     }
     // An empty value hides the one in junit-platform.properties, so either load could be meant.

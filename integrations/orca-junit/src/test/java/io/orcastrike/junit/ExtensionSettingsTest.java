@@ -10,6 +10,8 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import io.orcastrike.testkit.SampleReports;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ExtensionSettingsTest {
+  private final Map<String, String> variables = new HashMap<>(Map.of("ORCA_PARAM_CITY", "Bonn"));
   @TempDir Path folder;
 
   @Test
@@ -58,6 +61,16 @@ class ExtensionSettingsTest {
   }
 
   @Test
+  void variablesOverrideTheFile(@TempDir Path kept) throws IOException {
+    variables.put("ORCA_BASELINE", kept.toString());
+    variables.put("ORCA_BASELINE_READ_ONLY", "true");
+
+    read(ExtensionSettings::baseline, "orca.baselineReadOnly=false").orElseThrow().check(SampleReports.passed());
+
+    assertThat(kept).isEmptyDirectory();
+  }
+
+  @Test
   void warnsOfAParameterInTheFile() throws IOException {
     Map<String, String> parameters = read(ExtensionSettings::parameters, "orca.param.rate=5");
     List<String> warnings = read(ExtensionSettings::warnings, "orca.param.rate=5");
@@ -72,7 +85,7 @@ class ExtensionSettingsTest {
     Files.write(folder.resolve("junit-platform.properties"), List.of(lines));
     Properties file = new Properties();
     file.load(new StringReader(String.join("\n", lines)));
-    TestEnvironment environment = new TestEnvironment(Map.of("ORCA_PARAM_CITY", "Bonn"));
+    TestEnvironment environment = new TestEnvironment(variables);
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, null)) {
       Thread.currentThread().setContextClassLoader(loader);

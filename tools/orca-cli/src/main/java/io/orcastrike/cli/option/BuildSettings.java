@@ -111,7 +111,6 @@ public final class BuildSettings {
     }
     List<String> flags = arguments.stream().map(word -> word.split("=", 2)[0]).toList();
     return option(name)
-        .filter(it -> !it.typeInfo().isMap()) // a POM's orca.repository is where Orca comes from
         .filter(it -> isUnset(Configuration.variable(Configuration.key(it))))
         .filter(it -> Collections.disjoint(flags, List.of(it.names())))
         .isPresent();

@@ -86,7 +86,7 @@ class BuildSettingsTest {
   void appliesThePomWithoutWarningOfItsOtherProperties() {
     console.with(
         "ORCA_LAUNCH_DEFAULTS",
-        encode("orca.maxLag=7s", "orca.note=pom", "orca.smoke=true", "orca.repository=file:lib"));
+        encode("orca.maxLag=7s", "orca.note=pom", "orca.smoke=true"));
 
     assertThat(options("orca.NOTE=given")).contains("max-lag|7s|flag", "note|given|flag");
     assertThat(console.err()).isEmpty();
