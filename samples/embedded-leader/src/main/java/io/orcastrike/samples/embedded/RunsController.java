@@ -111,7 +111,8 @@ final class RunsController {
   /** Returns a result file, even of a run from before the application was restarted. */
   private ResponseEntity<Resource> stored(String id, String name, MediaType type) {
     FileSystemResource file = new FileSystemResource(folder.resolve(id).resolve(name));
-    if (!file.exists()) {
+    boolean isProvisional = runs.find(id).filter(run -> run.report().isEmpty()).isPresent();
+    if (isProvisional || !file.exists()) {
       throw new ResponseStatusException(
           HttpStatus.NOT_FOUND, "run %s has no report yet".formatted(id));
     }
