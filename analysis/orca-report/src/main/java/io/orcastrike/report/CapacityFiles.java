@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.capacity.DecidingRuns;
@@ -116,7 +117,7 @@ final class CapacityFiles {
     public void ended(RunReport report, Deliveries deliveries) {
       Path folder = folder(report.info().runId());
       try {
-        new ResultJson(folder).ended(report, deliveries);
+        ResultJson.write(folder.resolve(ResultJson.NAME), Conclusion.of(report, deliveries));
         saved = true;
         CollapsedStacks.write(folder, report);
       } catch (IOException e) {

@@ -195,12 +195,12 @@ class EmbeddingTest {
         .clock(new FreezeProofClock())
         .jvmWarmUp(JvmWarmUp.NONE)
         .folder(folder)
-        .sink(new ResultJson(folder))
+        .sink(ResultFiles.in(folder))
         .start()
         .await();
     PrivateFolder.makeIn(folder);
     Files.move(copy, journal);
-    return Orca.recover(loader, folder).sink(new ResultJson(folder));
+    return Orca.recover(loader, folder).sink(ResultFiles.in(folder));
   }
 
   @Test

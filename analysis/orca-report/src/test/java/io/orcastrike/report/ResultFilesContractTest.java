@@ -2,6 +2,8 @@ package io.orcastrike.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
@@ -35,10 +37,21 @@ class ResultFilesContractTest extends ResultSinkContract {
 
   @Override
   protected void assertReported(RunReport report) throws Exception {
+    assertJson(report);
     assertJUnitXml(report);
     assertSummary(report);
     assertThat(Files.readString(folder.resolve("results/report.html")))
         .isEqualTo(ResultFormats.html(Conclusion.of(report, Deliveries.NONE)));
+  }
+
+  private void assertJson(RunReport report) throws IOException {
+    JsonNode json = new ObjectMapper().readTree(folder.resolve("results/result.json").toFile());
+    assertThat(json.get("verdict").asText()).isEqualTo(report.verdict().name());
+    assertThat(json.at("/info/runId").asText()).isEqualTo(report.info().runId());
+    assertThat(json.at("/totals/planned").asLong()).isEqualTo(report.iterationTotals().planned());
+    assertThat(json.at("/measured/count").asLong()).isEqualTo(report.measured().count());
+    assertThat(json.get("errors")).hasSize(report.errors().size());
+    assertThat(json.get("timeline")).hasSize(report.timeline().size());
   }
 
   private void assertJUnitXml(RunReport report) throws Exception {

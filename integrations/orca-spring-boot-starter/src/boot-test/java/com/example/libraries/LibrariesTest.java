@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.report.ResultFiles;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
@@ -64,7 +65,7 @@ class LibrariesTest {
               .jvmWarmUp(JvmWarmUp.NONE)
               .maxLag(Duration.ofMinutes(1))
               .folder(folder)
-              .sink(new ResultJson(folder))
+              .sink(ResultFiles.in(folder))
               .sink(ElasticsearchSink.to(address).build())
               .sink(MicrometerSink.to(meters))
               .start()) {

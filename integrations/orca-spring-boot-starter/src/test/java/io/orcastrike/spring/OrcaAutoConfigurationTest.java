@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.fixtures.BrokenSink;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -163,14 +164,7 @@ class OrcaAutoConfigurationTest {
         own,
         ResultFiles.under(Path.of("runs")),
         new ProgressLog(line -> {}),
-        IntervalSink.required(new ResultJson(Path.of("runs"))));
-  }
-
-  @Test
-  void acceptsSingletonOfABuiltInSinkWithoutRunState() {
-    application
-        .withBean(ResultSink.class, () -> new ResultJson(Path.of("latest")))
-        .run(context -> assertThat(context).hasNotFailed());
+        IntervalSink.required(new BrokenSink()));
   }
 
   @ParameterizedTest

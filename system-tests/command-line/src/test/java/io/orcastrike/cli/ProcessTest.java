@@ -2,6 +2,7 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
@@ -153,7 +154,7 @@ class ProcessTest {
                       System.out.println("tearDown");
                     }
                   });
-      LoadTestRunner.run(run.sink(new ResultJson(Path.of("."))));
+      LoadTestRunner.run(run.sink(ResultFiles.in(Path.of("."))));
     }
   }
 

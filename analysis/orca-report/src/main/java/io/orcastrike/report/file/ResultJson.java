@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * Writes {@code result.json}, a run's whole {@link Conclusion} for machines, and reads it back.
  * docs/reference/result.md describes it.
  *
- * <p>Used by one thread at a time.
+ * <p>Safe for use by many threads.
  */
-public final class ResultJson implements OutcomeSink {
+public final class ResultJson {
   /**
    * Every release reads the files of all earlier ones. So whoever raises this version must convert
    * older documents when they are read, here and in a baseline's history.
@@ -59,17 +59,7 @@ public final class ResultJson implements OutcomeSink {
   /** How many characters of a value an error shows. */
   private static final int MAX_SHOWN = 80;
 
-  private final Path folder;
-  private volatile boolean saved;
-
-  /**
-   * Creates a sink that writes into a folder, creating the folder if needed. Unlike {@link
-   * io.orcastrike.report.ResultFiles}, it ignores any baseline.
-   */
-  @Experimental
-  public ResultJson(Path folder) {
-    this.folder = folder;
-  }
+  private ResultJson() {}
 
   /** Returns the version of the document's schema. */
   @Experimental
@@ -103,6 +93,12 @@ public final class ResultJson implements OutcomeSink {
 
   private static void addIndex(ObjectNode document, String tree, Stats run) {
     ((ObjectNode) document.get(tree)).setAll((ObjectNode) ReportMapper.tree(StatsIndex.of(run)));
+  }
+
+  /** Writes the document to a file atomically, creating its folder if needed. */
+  @Experimental
+  public static void write(Path file, Conclusion run) throws IOException {
+    AtomicFile.write(file, text(run));
   }
 
   /** Writes {@link #text(RunReport)}, which ignores sinks and baselines, to a file atomically. */
@@ -227,23 +223,5 @@ public final class ResultJson implements OutcomeSink {
 
   private static String place(@Nullable JsonLocation at) {
     return at == null ? "" : " at line %s, column %s".formatted(at.getLineNr(), at.getColumnNr());
-  }
-
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public void ended(RunReport report, Deliveries deliveries) throws IOException {
-    saved = false;
-    AtomicFile.write(folder.resolve(NAME), text(Conclusion.of(report, deliveries)));
-    saved = true;
-  }
-
-  @Override
-  @Experimental
-  public boolean isResultUnsaved() {
-    return !saved;
   }
 }

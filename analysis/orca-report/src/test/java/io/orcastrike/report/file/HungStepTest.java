@@ -112,7 +112,7 @@ class HungStepTest {
 
   @Test
   void replaysTheSameIntervals() throws Exception {
-    new ResultJson(folder).ended(report);
+    ResultJson.write(folder.resolve(ResultJson.NAME), report);
     NotedRecordSink later = new NotedRecordSink();
 
     Replay.of(folder).into(later);

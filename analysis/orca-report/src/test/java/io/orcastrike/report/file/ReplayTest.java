@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
@@ -42,7 +43,7 @@ class ReplayTest {
         .run()
         .drones(2)
         .folder(folder)
-        .sink(new ResultJson(folder))
+        .sink(ResultFiles.in(folder))
         .sink(live)
         .start()
         .await();
@@ -106,7 +107,7 @@ class ReplayTest {
                 parameters -> {
                   throw new IllegalStateException("no target");
                 });
-    script.run().folder(folder).sink(new ResultJson(folder)).start().await();
+    script.run().folder(folder).sink(ResultFiles.in(folder)).start().await();
     NotedRecordSink later = new NotedRecordSink();
     Replay.of(folder).into(later);
     assertThat(later.order()).containsExactly("ended", "closed");

@@ -255,10 +255,8 @@ class ResultJsonTest {
   @Test
   void writesFileAtomically() throws Exception {
     Path made = folder.resolve("a/b");
-    try (ResultJson sink = new ResultJson(made)) {
-      sink.ended(Reports.full());
-      sink.ended(Reports.full());
-    }
+    ResultJson.write(made.resolve(ResultJson.NAME), Reports.full());
+    ResultJson.write(made.resolve(ResultJson.NAME), Reports.full());
     try (var files = Files.list(made)) {
       assertThat(files.map(file -> file.getFileName().toString())).containsExactly("result.json");
     }

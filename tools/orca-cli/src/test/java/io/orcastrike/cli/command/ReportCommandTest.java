@@ -19,7 +19,7 @@ class ReportCommandTest {
   @BeforeEach
   void leaveAResult() throws Exception {
     console = new TestConsole().in(folder);
-    new ResultJson(folder.resolve("orca-out/run")).ended(SampleReports.failed());
+    ResultJson.write(folder.resolve("orca-out/run/result.json"), SampleReports.failed());
   }
 
   @Test
