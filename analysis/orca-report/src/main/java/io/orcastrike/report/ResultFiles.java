@@ -61,7 +61,7 @@ public final class ResultFiles implements OutcomeSink {
   private volatile Optional<String> deletion = Optional.empty();
   private volatile boolean isDelivered;
 
-  /** The run's other sinks that have a baseline. */
+  /** The run's other result files, which must show the same outcome. */
   private final List<ResultFiles> peers = new CopyOnWriteArrayList<>();
 
   /** The result of this sink's own baseline. Guarded by this. */
@@ -116,7 +116,7 @@ public final class ResultFiles implements OutcomeSink {
   @Experimental
   public void joined(List<ResultSink> sinks) {
     for (ResultSink sink : sinks) {
-      if (baseline.isPresent() && sink instanceof ResultFiles other && !other.equals(this)) {
+      if (sink instanceof ResultFiles other && !other.equals(this)) {
         other.peers.add(this);
       }
     }
@@ -143,7 +143,25 @@ public final class ResultFiles implements OutcomeSink {
     isDelivered = deliveries.sinks().stream().allMatch(Delivery::complete);
     written.clear(); // an early save is no result: it may lack the comparison
     compared = worst(files -> files.check(report, deliveries, this));
-    writeAll(report, deliveries);
+    try {
+      writeAll(report, deliveries);
+    } catch (IOException e) {
+      if (isResultUnsaved()) {
+        peers.forEach(peer -> peer.rewrite(report, deliveries.withResultUnsaved(), e));
+      }
+      throw e;
+    }
+  }
+
+  /** Corrects files that were written before another sink's failure. */
+  private void rewrite(RunReport report, Deliveries deliveries, IOException failure) {
+    try {
+      if (!isResultUnsaved()) {
+        writeAll(report, deliveries);
+      }
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
   }
 
   /** Returns the worst result among the run's baselines; in a tie, this sink's own. */

@@ -96,6 +96,16 @@ class RunOutcomeTest {
   }
 
   @Test
+  void correctsTheFilesWhenALaterSinkCannotSave(@TempDir Path other) throws Exception {
+    ResultFiles unwritable = ResultFiles.in(Files.createFile(other.resolve("file")));
+
+    RunOutcome outcome = test().sink(unwritable).sink(ResultFiles.in(folder)).start().outcome();
+
+    assertThat(outcome.exitCode()).isEqualTo(5);
+    assertThat(ResultJson.read(folder.resolve(ResultJson.NAME))).hasToString(outcome.toString());
+  }
+
+  @Test
   void forgetsTheBaselineOfAnEarlierRun() throws Exception {
     ResultFiles plain = ResultFiles.in(folder);
     assertOutcome(98, "NOT COMPARABLE", plain, IntervalSink.required(againstUnreadableBaseline()));
