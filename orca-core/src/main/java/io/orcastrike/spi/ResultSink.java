@@ -65,7 +65,9 @@ public interface ResultSink extends AutoCloseable {
    * Returns the run's outcome if this sink has a say in it, as one with a baseline has; empty by
    * default. The leader asks on its own thread, after it has closed all sinks, so this method must
    * not block. If it throws, the run does not pass. The outcome with the highest exit code counts,
-   * but a run that has already failed keeps its code. The result files have been written by then, so to fail a run from a sink of your own, make it {@linkplain IntervalSink#required required} and throw from {@link #ended}.
+   * but a run that has already failed keeps its code. The result files have been written by then,
+   * so to fail a run from a sink of your own, make it {@linkplain IntervalSink#required required}
+   * and throw from {@link #ended}.
    */
   @Experimental
   default Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {

@@ -89,7 +89,8 @@ public final class ResultFiles implements OutcomeSink {
    * Returns a new sink that {@linkplain Baseline#check(RunReport, Deliveries) checks} the run
    * against a baseline before it writes the files. It also writes {@code history.html} and, if
    * anything was compared, {@code comparison.json}. The run's other {@code ResultFiles} show the
-   * result too; of several baselines, all show the worst, but each baseline decides alone whether to store the run.
+   * result too; of several baselines, all show the worst, but each baseline decides alone whether
+   * to store the run.
    */
   @Experimental
   public ResultFiles against(Baseline stored) {
@@ -172,14 +173,17 @@ public final class ResultFiles implements OutcomeSink {
         .flatMap(Conclusion::baseline);
   }
 
-  /** Checks a run only once, for whichever sink ends first, since a check may store it. It is stored only if that sink can save the result too. */
-  private synchronized Optional<Conclusion> check(RunReport report, Deliveries deliveries, ResultFiles first) {
+  /**
+   * Checks a run only once, for whichever sink ends first, since a check may store it. It is stored
+   * only if that sink can save the result too.
+   */
+  private synchronized Optional<Conclusion> check(
+      RunReport report, Deliveries deliveries, ResultFiles first) {
     if (checked.filter(run -> run.report().info().equals(report.info())).isEmpty()) {
       Path folder = folder(report.info().runId());
-      Predicate<Conclusion> save = run -> Stream.of(first, this).distinct().allMatch(files -> files.saveDraft(run));
-      checked =
-          baseline.map(
-              it -> it.writeHistory(it.check(report, deliveries, save), folder));
+      Predicate<Conclusion> save =
+          run -> Stream.of(first, this).distinct().allMatch(files -> files.saveDraft(run));
+      checked = baseline.map(it -> it.writeHistory(it.check(report, deliveries, save), folder));
     }
     return checked;
   }

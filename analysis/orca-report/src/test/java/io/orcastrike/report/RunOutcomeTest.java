@@ -90,7 +90,8 @@ class RunOutcomeTest {
   void storesNoRunThatAnEarlierSinkCannotSave(@TempDir Path other) throws Exception {
     ResultFiles unwritable = ResultFiles.in(Files.createFile(other.resolve("file")));
 
-    assertOutcome(5, "NOT COMPLETED", ResultFiles.in(folder).against(Baseline.in(kept)), unwritable);
+    assertOutcome(
+        5, "NOT COMPLETED", ResultFiles.in(folder).against(Baseline.in(kept)), unwritable);
 
     assertThat(kept).isDirectoryNotContaining(Files::isRegularFile);
   }

@@ -90,7 +90,8 @@ record ExtensionSettings(
     Map<String, String> variables = environment.named("");
     for (String key : BASELINE_KEYS) {
       String variable = key.replaceAll("\\.|(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
-      List<String> values = List.of(given.apply(key).orElse(""), variables.getOrDefault(variable, ""));
+      List<String> values =
+          List.of(given.apply(key).orElse(""), variables.getOrDefault(variable, ""));
       boolean isOnlyInFile =
           !ParameterNames.find(key, inFile).isEmpty()
               && ParameterNames.find(key, System.getProperties().stringPropertyNames()).isEmpty();

@@ -3,6 +3,7 @@ package io.orcastrike.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.bundle.TestEnvironment;
+import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URL;
@@ -10,7 +11,6 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import io.orcastrike.testkit.SampleReports;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,9 @@ class ExtensionSettingsTest {
     variables.put("ORCA_BASELINE", kept.toString());
     variables.put("ORCA_BASELINE_READ_ONLY", "true");
 
-    read(ExtensionSettings::baseline, "orca.baselineReadOnly=false").orElseThrow().check(SampleReports.passed());
+    read(ExtensionSettings::baseline, "orca.baselineReadOnly=false")
+        .orElseThrow()
+        .check(SampleReports.passed());
 
     assertThat(kept).isEmptyDirectory();
   }

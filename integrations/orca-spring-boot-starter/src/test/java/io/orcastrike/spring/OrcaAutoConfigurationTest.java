@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.orcastrike.fixtures.BrokenSink;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.fixtures.BrokenSink;
 import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.redis.RedisTransport;
 import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.ResultFiles;
-import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;

@@ -2,7 +2,6 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.ResultFiles;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
@@ -10,7 +9,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Script;
 import io.orcastrike.junit.LoadTestRunner;
-import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.ResultFiles;
 import java.io.BufferedReader;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -20,7 +20,6 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.spi.OutcomeSink;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.report.ResultFiles;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.leader.NotedRecordSink;
 import io.orcastrike.core.internal.protocol.IntervalReader;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Deliveries;
@@ -82,7 +82,9 @@ class CompareCommandTest {
   @Test
   void neverPassesRunWhoseResultsWereNotDelivered() throws Exception {
     Deliveries lost = new Deliveries(List.of(), List.of("es is missing data"), List.of());
-    ResultJson.write(folder.resolve("lost/result.json"), Conclusion.of(new SimulatedRun(2).steps(1).report(), lost));
+    ResultJson.write(
+        folder.resolve("lost/result.json"),
+        Conclusion.of(new SimulatedRun(2).steps(1).report(), lost));
 
     assertThat(console.run("compare", "a", "lost", "--out", "change.html")).isEqualTo(98);
     assertThat(console.out())

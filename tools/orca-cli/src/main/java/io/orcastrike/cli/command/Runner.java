@@ -136,11 +136,12 @@ final class Runner {
         RunReport report = await(run);
         Deliveries deliveries = run.deliveries();
         String runId = report.info().runId();
-        int exitCode = finish(
-            files.conclusion(report, deliveries),
-            files,
-            beforeAnswer.andThen(
-                (ended, summary) -> offerRecovery(summary, deliveries, files, runId)));
+        int exitCode =
+            finish(
+                files.conclusion(report, deliveries),
+                files,
+                beforeAnswer.andThen(
+                    (ended, summary) -> offerRecovery(summary, deliveries, files, runId)));
         RunOutcome outcome = run.outcome();
         if (exitCode == 0 && !outcome.passed()) { // a plug-in's sink has rejected the run
           console.screen().line("a sink has failed the run: " + outcome);

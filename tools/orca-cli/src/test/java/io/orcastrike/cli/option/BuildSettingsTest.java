@@ -85,8 +85,7 @@ class BuildSettingsTest {
   @Test
   void appliesThePomWithoutWarningOfItsOtherProperties() {
     console.with(
-        "ORCA_LAUNCH_DEFAULTS",
-        encode("orca.maxLag=7s", "orca.note=pom", "orca.smoke=true"));
+        "ORCA_LAUNCH_DEFAULTS", encode("orca.maxLag=7s", "orca.note=pom", "orca.smoke=true"));
 
     assertThat(options("orca.NOTE=given")).contains("max-lag|7s|flag", "note|given|flag");
     assertThat(console.err()).isEmpty();
