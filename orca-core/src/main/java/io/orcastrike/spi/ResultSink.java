@@ -62,12 +62,12 @@ public interface ResultSink extends AutoCloseable {
   void ended(RunReport report) throws Exception;
 
   /**
-   * Returns the run's outcome if this sink has a say in it, as one with a baseline has; empty by
-   * default. The leader asks on its own thread, after it has closed all sinks, so this method must
-   * not block. If it throws, the run does not pass. The outcome with the highest exit code counts,
-   * but a run that has already failed keeps its code. The result files have been written by then,
-   * so to fail a run from a sink of your own, make it {@linkplain IntervalSink#required required}
-   * and throw from {@link #ended}.
+   * Lets Orca's result files add their baseline to {@code Run.outcome()}; empty by default. Other
+   * sinks only pass this call on. To fail a run from a sink of your own, make it {@linkplain
+   * IntervalSink#required required} and throw from {@link #ended}.
+   *
+   * <p>The leader asks on its own thread, after it has closed all sinks. The outcome with the
+   * highest exit code counts, but a run that has already failed keeps its code.
    */
   @Experimental
   default Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {

@@ -34,7 +34,7 @@ class PluginCommandsTest {
   private static final String PROVIDER =
       """
       package acme;
-      import io.orcastrike.result.*;
+      import io.orcastrike.result.RunReport;
       import io.orcastrike.spi.*;
       import java.nio.file.*;
       public class Notes implements SinkProvider {
@@ -43,11 +43,6 @@ class PluginCommandsTest {
           String library = picocli.CommandLine.own();
           return new ResultSink() {
             public String name() { return "notes"; }
-            public java.util.Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
-              return settings.text("notes-broken").map(any -> {
-                throw new IllegalStateException("no outcome from " + address);
-              });
-            }
             public void ended(RunReport report) throws Exception {
               Path file = Path.of(settings.text("notes-file")
                   .orElseThrow(() -> new java.io.IOException("403 for " + address)));
@@ -150,14 +145,6 @@ class PluginCommandsTest {
     assertThat(folder.resolve("again.html"))
         .content(StandardCharsets.UTF_8)
         .contains("NOT COMPLETED", "report not delivered");
-  }
-
-  @Test
-  void failsRunWhenSinkCannotTellItsOutcome() {
-    console.with("ORCA_NOTES_BROKEN", "true");
-
-    assertThat(ends(5, "run test.jar --max-lag 1h --plugins plugins --sink " + ADDRESS))
-        .contains("a sink has failed the run: NOT COMPLETED");
   }
 
   @Test

@@ -25,7 +25,6 @@ import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
-import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.Commands;
 import io.orcastrike.spi.TestNotFoundException;
@@ -136,18 +135,11 @@ final class Runner {
         RunReport report = await(run);
         Deliveries deliveries = run.deliveries();
         String runId = report.info().runId();
-        int exitCode =
-            finish(
-                files.conclusion(report, deliveries),
-                files,
-                beforeAnswer.andThen(
-                    (ended, summary) -> offerRecovery(summary, deliveries, files, runId)));
-        RunOutcome outcome = run.outcome();
-        if (exitCode == 0 && !outcome.passed()) { // a plug-in's sink has rejected the run
-          console.screen().line("a sink has failed the run: " + outcome);
-          return outcome.exitCode();
-        }
-        return exitCode;
+        return finish(
+            files.conclusion(report, deliveries),
+            files,
+            beforeAnswer.andThen(
+                (ended, summary) -> offerRecovery(summary, deliveries, files, runId)));
       }
     }
   }
