@@ -32,7 +32,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -143,12 +142,15 @@ public final class ResultFiles implements OutcomeSink {
     this.disk = disk;
     isDelivered = deliveries.sinks().stream().allMatch(Delivery::complete);
     written.clear(); // an early save is no result: it may lack the comparison
-    compared = worst(files -> files.check(report, deliveries, this));
+    compared = worst(files -> files.check(report, deliveries));
     try {
       writeAll(report, deliveries);
     } catch (IOException e) {
       if (isResultUnsaved()) {
-        peers.forEach(peer -> peer.rewrite(report, deliveries.withResultUnsaved(), e));
+        List<String> why =
+            Stream.concat(deliveries.warnings().stream(), warnings.stream()).toList();
+        Deliveries failed = new Deliveries(deliveries.sinks(), deliveries.failures(), why);
+        peers.forEach(peer -> peer.rewrite(report, failed.withResultUnsaved(), e));
       }
       throw e;
     }
@@ -175,15 +177,14 @@ public final class ResultFiles implements OutcomeSink {
 
   /**
    * Checks a run only once, for whichever sink ends first, since a check may store it. It is stored
-   * only if that sink can save the result too.
+   * only if all sinks can save the result.
    */
-  private synchronized Optional<Conclusion> check(
-      RunReport report, Deliveries deliveries, ResultFiles first) {
+  private synchronized Optional<Conclusion> check(RunReport report, Deliveries deliveries) {
     if (checked.filter(run -> run.report().info().equals(report.info())).isEmpty()) {
       Path folder = folder(report.info().runId());
-      Predicate<Conclusion> save =
-          run -> Stream.of(first, this).distinct().allMatch(files -> files.saveDraft(run));
-      checked = baseline.map(it -> it.writeHistory(it.check(report, deliveries, save), folder));
+      checked =
+          baseline.map(
+              it -> it.writeHistory(it.check(report, deliveries, this::saveDrafts), folder));
     }
     return checked;
   }
@@ -210,6 +211,13 @@ public final class ResultFiles implements OutcomeSink {
       }
     }
     AtomicFile.write(file, text);
+  }
+
+  private boolean saveDrafts(Conclusion run) {
+    return saveDraft(run)
+        && peers.stream()
+            .filter(ResultFiles::isResultUnsaved)
+            .allMatch(peer -> peer.saveDraft(run));
   }
 
   /** Tries {@code result.json}, since a run that fails for lack of it must not be stored. */

@@ -100,10 +100,18 @@ class RunOutcomeTest {
   void correctsTheFilesWhenALaterSinkCannotSave(@TempDir Path other) throws Exception {
     ResultFiles unwritable = ResultFiles.in(Files.createFile(other.resolve("file")));
 
-    RunOutcome outcome = test().sink(unwritable).sink(ResultFiles.in(folder)).start().outcome();
+    RunOutcome outcome =
+        test()
+            .sink(unwritable)
+            .sink(ResultFiles.in(folder).against(Baseline.in(kept)))
+            .start()
+            .outcome();
 
     assertThat(outcome.exitCode()).isEqualTo(5);
-    assertThat(ResultJson.read(folder.resolve(ResultJson.NAME))).hasToString(outcome.toString());
+    RunOutcome read = ResultJson.read(folder.resolve(ResultJson.NAME));
+    assertThat(read).hasToString(outcome.toString());
+    assertThat(read.deliveries().warnings()).anyMatch(it -> it.contains("cannot write " + other));
+    assertThat(kept).isDirectoryNotContaining(Files::isRegularFile);
   }
 
   @Test
