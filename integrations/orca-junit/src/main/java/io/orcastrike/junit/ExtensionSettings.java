@@ -108,7 +108,8 @@ record ExtensionSettings(
     // A bare flag is safe to read as true here, but not for accepting.
     given
         .apply("orca.baselineReadOnly")
-        .ifPresent(bare -> texts.putIfAbsent("orca.baselineReadOnly", "true"));
+        .filter(String::isEmpty)
+        .ifPresent(bare -> texts.put("orca.baselineReadOnly", "true"));
     Parameters read = Parameters.of(texts);
     return new ExtensionSettings(
         read.flag("orca.smoke", false),

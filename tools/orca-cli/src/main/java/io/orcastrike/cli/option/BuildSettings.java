@@ -112,7 +112,7 @@ public final class BuildSettings {
     List<String> flags = arguments.stream().map(word -> word.split("=", 2)[0]).toList();
     return option(name)
         .filter(it -> isUnset(Configuration.variable(Configuration.key(it))))
-        .filter(it -> Collections.disjoint(flags, List.of(it.names())))
+        .filter(it -> it.typeInfo().isMap() || Collections.disjoint(flags, List.of(it.names())))
         .isPresent();
   }
 

@@ -108,6 +108,14 @@ class BuildSettingsTest {
   }
 
   @Test
+  void addsAnEntryOfThePomToThoseOfTheArguments() {
+    console.with("ORCA_LAUNCH_DEFAULTS", encode("orca.tag=team=shop"));
+
+    assertThat(console.run("run", "x.jar", "--tag", "build=7", "--show-config")).isZero();
+    assertThat(console.out()).containsPattern("tag team +shop").containsPattern("tag build +7");
+  }
+
+  @Test
   void readsABareReadOnlySwitchAsTrue() {
     assertThat(options("orca.baseline=kept", "orca.baselineReadOnly="))
         .contains("baseline-read-only|true|flag");
