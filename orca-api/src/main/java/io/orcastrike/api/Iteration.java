@@ -220,8 +220,9 @@ public interface Iteration {
       throws Exception;
 
   /**
-   * Counts an assertion, which does not fail the iteration. By default, the run fails if over 30%
-   * of the checks with one name fail; a threshold on {@link Metric#checkRate} replaces that limit.
+   * Counts an assertion, which does not fail the iteration. By default, the run fails if over 5% of
+   * the checks with one name fail; a threshold on {@link Metric#checkRate} replaces that limit. The
+   * default leaves out a check that fails directly after a failed request.
    *
    * @return {@code passed}
    */

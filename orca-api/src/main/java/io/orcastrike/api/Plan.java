@@ -217,7 +217,7 @@ public final class Plan {
 
     /**
      * Adds a threshold. It replaces only a default threshold on the same figure, and only for the
-     * requests that it covers.
+     * requests that it covers. A limit of 5% or less on the errors of the whole run replaces none.
      */
     public Builder threshold(Threshold threshold) {
       thresholds.add(threshold);

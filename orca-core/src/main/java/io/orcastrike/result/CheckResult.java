@@ -11,6 +11,9 @@ import io.orcastrike.api.Experimental;
  * @param name the check's name
  * @param passed how often it passed
  * @param failed how often it did not
+ * @param failedWithRequest how many of those failures belong to a request that failed too. The
+ *     default threshold on checks leaves them out, since the error rate counts that request
  */
 @Experimental
-public record CheckResult(String scenario, String name, long passed, long failed) {}
+public record CheckResult(
+    String scenario, String name, long passed, long failed, long failedWithRequest) {}

@@ -58,19 +58,14 @@ public sealed interface Fault {
   @Experimental
   record Mistake(String line, String message) implements Decisive {}
 
-  /** The run could not start, or its leader could not bring it to its end. */
+  /** The run could not start or reach its end, for example because too many drones were lost. */
   @Experimental
   record RunFailed(String message) implements Decisive {}
 
-  /** The drones could not go on with the load, for example because too many were lost. */
-  @Experimental
-  record LoadFailed(String message) implements Decisive {}
-
-  /** The run's maximum duration was over before a workload could start. */
-  @Experimental
-  record WorkloadNotStarted(String workload) implements Decisive {}
-
-  /** Only some of a fixed number of iterations started in time. The counts include the warm-up. */
+  /**
+   * Only some of a fixed number of iterations started in time, or the run's maximum duration was
+   * over before the workload could start any. The counts include the warm-up.
+   */
   @Experimental
   record OutOfTime(String workload, long started, long planned) implements Decisive {}
 
@@ -81,10 +76,6 @@ public sealed interface Fault {
   /** Not all data of all drones has arrived. */
   @Experimental
   record DataMissing() implements Decisive {}
-
-  /** The counts of the iterations do not balance. */
-  @Experimental
-  record Unbalanced() implements Decisive {}
 
   /**
    * The run continued without some drones.
@@ -155,31 +146,9 @@ public sealed interface Fault {
       Optional<Duration> since)
       implements Fault {}
 
-  /**
-   * A check failed.
-   *
-   * @param hasOtherScenarios whether the run has other scenarios too
-   */
+  /** A check failed. */
   @Experimental
-  record CheckFailed(
-      String scenario, String check, long failed, long total, boolean hasOtherScenarios)
-      implements Fault {}
-
-  /**
-   * Many checks never passed, but each ran too rarely to fail the run.
-   *
-   * @param example the name of one of them
-   */
-  @Experimental
-  record RareChecksFailed(long count, String example) implements Fault {}
-
-  /**
-   * A threshold on time failed.
-   *
-   * @param observed the figure that it judged
-   */
-  @Experimental
-  record TooSlow(Duration observed) implements Fault {}
+  record CheckFailed(String scenario, String check, long failed, long total) implements Fault {}
 
   /**
    * A step became slower during the run.
@@ -309,22 +278,6 @@ public sealed interface Fault {
   }
 
   /**
-   * A few users had most of a workload's errors.
-   *
-   * @param users their numbers, the worst first
-   * @param errors how many errors they had
-   */
-  @Experimental
-  record FewUsersFailed(
-      String workload, List<Long> users, long allUsers, long errors, long allErrors)
-      implements Fault {
-    /** Copies the list. */
-    public FewUsersFailed {
-      users = List.copyOf(users);
-    }
-  }
-
-  /**
    * A threshold on time failed only because its requests spent a share of their time waiting for
    * one of the test's own connections.
    *
@@ -397,15 +350,7 @@ public sealed interface Fault {
 
   /** Orca could not generate the planned load. */
   @Experimental
-  sealed interface LoadNotGenerated extends Decisive {
-    /**
-     * Returns how long a drone stood still without a break, if that explains most of this fault and
-     * the drones were otherwise on time.
-     */
-    default Optional<Duration> suspension() {
-      return Optional.empty();
-    }
-  }
+  sealed interface LoadNotGenerated extends Decisive {}
 
   /**
    * Late drones dropped iterations.
@@ -414,43 +359,24 @@ public sealed interface Fault {
    * @param droppedByDrone how many it dropped
    */
   @Experimental
-  record DronesLate(
-      long dropped, long planned, String drone, long droppedByDrone, Optional<Duration> suspension)
+  record DronesLate(long dropped, long planned, String drone, long droppedByDrone)
       implements LoadNotGenerated {}
 
-  /** A drone stood still for some time, which is a share of the run. */
+  /** A drone stood still for a long time without a break, as when a laptop sleeps. */
   @Experimental
-  record DroneFrozen(String drone, Duration time, double share, Optional<Duration> suspension)
-      implements LoadNotGenerated {}
+  record DroneSuspended(Duration length) implements LoadNotGenerated {}
 
   /** Users lost up to a share of their time because the drones were late. */
   @Experimental
-  record UsersDelayed(String workload, double share, Optional<Duration> suspension)
-      implements LoadNotGenerated {}
+  record UsersDelayed(String workload, double share) implements LoadNotGenerated {}
 
   /** A drone lacked a resource several times. The count includes the warm-up. */
   @Experimental
   record DroneShortage(String drone, Resource resource, long count) implements LoadNotGenerated {}
 
-  /** The load was generated, but the drones' lag could explain why a threshold failed. */
+  /** The drones' lag could explain why a threshold failed, or left them hardly any time to run. */
   @Experimental
-  record ThresholdsUndecided() implements Decisive {}
-
-  /** The drones were late, which did not change the verdict but makes the figures less exact. */
-  @Experimental
-  sealed interface Lag extends Fault {}
-
-  /** The run would have been invalid, if it had not been told to ignore some lag. */
-  @Experimental
-  record LagIgnored(LoadNotGenerated fault) implements Lag {}
-
-  /**
-   * A notable part of a scenario's p95 may be the drones' lag.
-   *
-   * @param bestCase what the p95 might have been without lag
-   */
-  @Experimental
-  record TimesInflated(String scenario, Duration p95, Duration bestCase) implements Lag {}
+  record DronesTooBusy() implements Decisive {}
 
   /**
    * A drone of an invalid run used up to a share of its container's CPU limit.
@@ -460,25 +386,24 @@ public sealed interface Fault {
   @Experimental
   record CpuLimited(String drone, double share, double processors) implements Decisive {}
 
-  /**
-   * Nearly all failed iterations ran on one drone.
-   *
-   * @param total the failed iterations of all drones
-   */
-  @Experimental
-  record OneDroneFailed(String drone, long failed, long total) implements Fault {}
-
-  /** Something slowed the service down from outside, so the times may be too high. */
+  /** Something slowed Orca or the service down from outside, so the times may be too high. */
   @Experimental
   sealed interface Disturbance extends Fault {}
 
   /**
-   * The service ran on the machine of a drone, whose processors were fully busy.
+   * A drone was over 100 ms late for a share of the run, which is more than a tenth. Such a run is
+   * not compared with others.
+   */
+  @Experimental
+  record DroneFrozen(String drone, double share) implements Disturbance {}
+
+  /**
+   * The processors of a drone's machine were fully busy.
    *
    * @param share how busy they were on average in the measured load, or in its fully busy seconds
    */
   @Experimental
-  record SharedMachineBusy(double share) implements Disturbance {}
+  record MachineBusy(double share) implements Disturbance {}
 
   /**
    * In the slow seconds, other processes used a share of the CPU of the service's machine. They

@@ -7,7 +7,7 @@ import io.orcastrike.api.Experimental;
 public enum Validity {
   /** All load was generated on time. */
   AS_PLANNED("load generated as planned"),
-  /** All load was generated, but some timings include drone delays. A warning says how much. */
+  /** All load was generated, but some timings include drone delays. */
   LATE("load generated, but on a busy machine"),
   /** All load was generated, but too late to decide a threshold. */
   UNDECIDED("Orca's machine was too busy"),

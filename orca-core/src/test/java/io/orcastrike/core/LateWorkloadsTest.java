@@ -153,7 +153,7 @@ class LateWorkloadsTest {
     RunReport report = run(plan).start().await();
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.faults(Fault.LoadFailed.class)).singleElement().asString().contains("rows");
+    assertThat(report.faults(Fault.RunFailed.class)).singleElement().asString().contains("rows");
     assertThat(report.faults()).contains(new Fault.EndedWithoutUsers());
   }
 }

@@ -57,7 +57,9 @@ class LocalRunTest {
                   numbers.add(it.number());
                   it.step("ask", () -> it.check("mostly", it.number() % 4 > 0));
                 });
-    RunReport report = script.run().drones(3).start().await();
+    RunReport report =
+        script.run().threshold(Metric.checkRate("mostly").atLeast(0.7)).drones(3).start().await();
+
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.hasAllData()).isTrue();
     assertThat(report.iterationTotals())

@@ -25,7 +25,8 @@ public final class ReportFaults {
                 each ->
                     each.faults().stream()
                         .noneMatch(
-                            it -> it instanceof Fault.Lag || it instanceof Fault.SharedMachineBusy))
+                            it ->
+                                it instanceof Fault.DroneFrozen || it instanceof Fault.MachineBusy))
             .toList();
   }
 }

@@ -16,7 +16,6 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
-import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
@@ -278,7 +277,7 @@ class GalleryTest {
         .scenario("buy", it -> call(it, "article", 19_000))
         .threshold(p95().eachRequest().below(ofSeconds(1)));
 
-    assertAnswer("failed-slow-on-busy-machine", with(new Fault.SharedMachineBusy(0.98), report()));
+    assertAnswer("failed-slow-on-busy-machine", with(new Fault.MachineBusy(0.98), report()));
   }
 
   @Test
@@ -287,8 +286,7 @@ class GalleryTest {
         .scenario("buy", it -> call(it, "pay", run.millis() < 15_000 ? 50 : 2_000))
         .threshold(p95().below(ofMillis(500)));
 
-    assertAnswer(
-        "failed-suddenly-on-busy-machine", with(new Fault.SharedMachineBusy(0.98), report()));
+    assertAnswer("failed-suddenly-on-busy-machine", with(new Fault.MachineBusy(0.98), report()));
   }
 
   @Test
@@ -297,7 +295,7 @@ class GalleryTest {
         .scenario("read", it -> call(it, "article", 80))
         .threshold(throughput().above(Rate.perHour(3_000)));
 
-    assertAnswer("failed-too-few-arrivals", with(new Fault.SharedMachineBusy(0.98), report()));
+    assertAnswer("failed-too-few-arrivals", with(new Fault.MachineBusy(0.98), report()));
   }
 
   @Test
@@ -341,7 +339,7 @@ class GalleryTest {
   void passesOnABusyMachine() throws Exception {
     buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
 
-    assertAnswer("passed-on-busy-machine", with(new Fault.SharedMachineBusy(0.98), report()));
+    assertAnswer("passed-on-busy-machine", with(new Fault.MachineBusy(0.98), report()));
   }
 
   private static RunReportDataBuilder with(Fault fault, RunReportDataBuilder report) {
@@ -369,14 +367,6 @@ class GalleryTest {
 
     RunReportDataBuilder report = report();
     assertAnswer("failed-hang", report);
-    assertThat(
-            with(new Fault.SharedMachineBusy(0.98), report)
-                .build()
-                .loadAnswer()
-                .next()
-                .getLast()
-                .text())
-        .contains("--jvm");
   }
 
   @Test
@@ -429,14 +419,14 @@ class GalleryTest {
   }
 
   @Test
-  void isInvalidWithABrokenLimit() throws Exception {
+  void failsAlthoughOrcaWasFrozen() throws Exception {
     run.throttle(ofMillis(900), ofMillis(2_150), ofSeconds(30));
     buyers()
         .scenario("buy", it -> call(it, "pay", 1_500, it.number() % 3 == 0 ? 500 : 200))
         .threshold(QUICK)
         .threshold(FEW_ERRORS);
 
-    assertAnswer("invalid-with-broken-limits", report());
+    assertAnswer("failed-frozen", report());
   }
 
   @Test
@@ -472,7 +462,8 @@ class GalleryTest {
                 .loadAnswer()
                 .next()
                 .toString())
-        .containsSubsequence("warmUp(", "If it is not", "locked block");
+        .contains("warmUp(")
+        .doesNotContain("locked block");
   }
 
   @Test
@@ -927,7 +918,7 @@ class GalleryTest {
   @CsvSource({
     "backlog, let Orca watch its threads, true",
     "stuck, let Orca watch its threads, true",
-    "silent, answers in time without load, false"
+    "silent, fails without load too, false"
   })
   void callsMissingMessagesSlowOnlyWithEvidence(String listener, String next, boolean isSlow)
       throws Exception {
@@ -1013,11 +1004,11 @@ class GalleryTest {
   }
 
   @Test
-  void isInvalid() throws Exception {
+  void passesAlthoughOrcaWasFrozen() throws Exception {
     run.throttle(ofMillis(900), ofMillis(2_150), ofSeconds(30));
     buyers().scenario("buy", this::buy).threshold(FEW_ERRORS);
 
-    assertAnswer("invalid-frozen", report());
+    assertAnswer("passed-frozen", report());
   }
 
   @Test
@@ -1106,15 +1097,14 @@ class GalleryTest {
                   (Iteration.Action)
                       () -> {
                         run.sleep(900);
-                        it.check("log in: redirected", false); // as an HTTP client does
-                        throw new RequirementException("redirected, expected /, was status 200");
+                        it.require("log in: redirected", false);
                       });
             })
         .threshold(FEW_ERRORS);
     RunReportDataBuilder report = report();
 
     assertAnswer(name, report);
-    assertThat(TextSummary.of(report.build()).text()).contains("pass rate of \"log");
+    assertThat(TextSummary.of(report.build()).text()).doesNotContain("pass rate of \"log");
   }
 
   @Test

@@ -189,7 +189,7 @@ class HttpRunTest {
         return Plan.named("pages")
             .load("many", iterations(20))
             .scenario("good", it -> http.user(it).get("/good"))
-            .load("few", iterations(3))
+            .load("few", iterations(2))
             .scenario("bad", it -> http.user(it).get("/bad"))
             .build();
       }
@@ -354,6 +354,25 @@ class HttpRunTest {
       assertThat(report.warnings())
           .anySatisfy(warning -> assertThat(warning).contains("1 not deleted"));
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void leavesTheChecksOfRejectedRequestsToTheLimitOnErrors() throws Exception {
+    AtomicLong attempts = new AtomicLong();
+    target.on(
+        "/orders",
+        exchange -> {
+          boolean isServed = attempts.incrementAndGet() % 2 == 0;
+          Target.answer(exchange, isServed ? 201 : 429, isServed ? "ordered" : "slow down");
+        });
+    Body body =
+        it -> http.user(it).step("order").check(HttpCheck.bodyContains("ordered")).post("/orders");
+
+    RunReport report = run(iterations(10), body, errorRate().below(0.7));
+
+    assertThat(report.loadAnswer().outcome()).isEqualTo("PASSED");
+    assertThat(report.checks()).singleElement().returns(5L, CheckResult::failedWithRequest);
   }
 
   @Test

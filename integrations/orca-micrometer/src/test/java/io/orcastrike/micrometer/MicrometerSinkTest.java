@@ -128,7 +128,7 @@ class MicrometerSinkTest extends ResultSinkContract {
   void countsWarningsOfDefaultThresholdsBesideVerdict() {
     ThresholdResultData exceeded =
         ThresholdResultData.toBuilder(SampleReports.failed().thresholds().getFirst())
-            .faults(List.of(new Fault.CheckFailed("buy", "ok", 8, 100, false)))
+            .faults(List.of(new Fault.CheckFailed("buy", "ok", 8, 100)))
             .build();
 
     MicrometerSink.to(registry)
@@ -188,7 +188,7 @@ class MicrometerSinkTest extends ResultSinkContract {
     DoubleStream.of(1, 2, 9).mapToLong(CustomValuesData::scale).forEach(sizes::record);
     RunReport report =
         RunReportData.toBuilder(SampleReports.failed())
-            .checks(List.of(new CheckResult("buy", "has total", 7, 2)))
+            .checks(List.of(new CheckResult("buy", "has total", 7, 2, 0)))
             .counters(Map.of("balance", 12L))
             .distributions(Map.of("cart size", new CustomValuesData(false, sizes.build())))
             .build();
@@ -206,7 +206,7 @@ class MicrometerSinkTest extends ResultSinkContract {
 
     sink.ended(
         RunReportData.toBuilder(report)
-            .checks(List.of(new CheckResult("buy", "has total", 7, 3)))
+            .checks(List.of(new CheckResult("buy", "has total", 7, 3, 0)))
             .counters(Map.of("balance", -5L))
             .build());
     assertThat(count("orca.checks", failed)).isEqualTo(3);

@@ -198,7 +198,7 @@ class OtlpSinkTest extends ResultSinkContract {
     Request request =
         export(
             RunReportData.toBuilder(REPORT)
-                .checks(List.of(new CheckResult("buy", "has total", 7, 2)))
+                .checks(List.of(new CheckResult("buy", "has total", 7, 2, 0)))
                 .connections(
                     List.of(
                         new ConnectionResultData(

@@ -113,8 +113,8 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
             .allMatch(
                 each ->
                     each instanceof Fault.Decisive
-                        || each instanceof Fault.Lag
-                        || each instanceof Fault.SharedMachineBusy);
+                        || each instanceof Fault.DroneFrozen
+                        || each instanceof Fault.MachineBusy);
     return rule(hasNone && deliveries.warnings().isEmpty(), "no warnings");
   }
 

@@ -192,7 +192,7 @@ public final class SampleReports {
           .thresholds(began ? thresholds(verdict) : List.of())
           .errors(IntStream.range(0, errors).mapToObj(this::error).toList())
           .slowest(IntStream.range(0, scenarios).mapToObj(this::slow).toList())
-          .checks(began ? List.of(new CheckResult(name, name, 2_000, 3)) : List.of())
+          .checks(began ? List.of(new CheckResult(name, name, 2_000, 3, 0)) : List.of())
           .counters(began ? Map.of(name, 1_000L) : Map.of())
           .distributions(began ? distributions() : Map.of())
           .drones(IntStream.range(0, drones).mapToObj(this::drone).toList())

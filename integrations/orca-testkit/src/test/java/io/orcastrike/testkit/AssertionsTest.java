@@ -162,7 +162,7 @@ class AssertionsTest {
     fails(() -> assertThat(failed).passed())
         .hasMessageContaining("expected the verdict to be PASSED")
         .hasMessageContaining("plan \"shop\": FAILED")
-        .hasMessageContaining("because: overall, p95 of \"shop\" was 9.75 ms, limit 5 ms")
+        .hasMessageContaining("because: p95 of \"shop\" was 9.75 ms, limit 5 ms")
         .hasMessageContaining(failed.loadAnswer().headline())
         .hasMessageContaining("iterations: 2,006 planned, 2,003 started, 2,000 succeeded, 3 failed")
         .hasMessageContaining("error: once in shop-0/shop: shop 0")

@@ -12,7 +12,6 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SampleReportBuilderTest {
@@ -72,7 +71,7 @@ class SampleReportBuilderTest {
   void buildsEqualReportsThatLaterCallsDoNotChange() {
     RunReport first = builder.succeeded("buy", 1, FAST).build();
     RunReport same = SampleReports.builder("shop").succeeded("buy", 1, FAST).build();
-    Fault late = new Fault.UsersDelayed("load", 0.5, Optional.empty());
+    Fault late = new Fault.UsersDelayed("load", 0.5);
 
     RunReport second =
         builder

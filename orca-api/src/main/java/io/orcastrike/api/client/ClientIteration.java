@@ -73,9 +73,11 @@ public interface ClientIteration {
    * Counts a check, as {@link Iteration#check} does, with a note that {@code orca check --once}
    * shows beside it, such as the expected and the actual value.
    *
+   * @param withRequest whether it is the check of a request that has failed, or that fails if the
+   *     check does. The default threshold on checks leaves out such failures
    * @param note called only outside of a run
    */
-  void check(String name, boolean passed, Supplier<String> note);
+  void check(String name, boolean passed, boolean withRequest, Supplier<String> note);
 
   /**
    * Runs an action when the scenario's body has returned or thrown, so that a client can finish

@@ -56,10 +56,8 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
       case Fault.Slowdown it -> slowdown(it);
       case Fault.Stall it -> stall(it);
       case Fault.Hang it -> hang(it);
-      case Fault.TooSlow it ->
-          List.of(); // has the figures of its threshold, and is checked with it
-      case Fault.ThresholdsUndecided it -> List.of(); // has no figures
-      case Fault.TimesInflated it -> inflated(it);
+      case Fault.DronesTooBusy it -> List.of(); // has no figures
+      case Fault.DroneSuspended it -> List.of(time(it.length(), Range.around(drawn.frozen, 100)));
       case Fault.UsersDelayed it -> {
         Load load = drawn.loads.get(it.workload());
         yield List.of(
@@ -87,14 +85,6 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
         it.cause(),
         it.since(),
         counts(it.failed(), untimed.count(Row::failed), it.total(), endedAfterWarmUp(scenario)));
-  }
-
-  /** The best case allows for a late start and two late wake-ups. */
-  private List<String> inflated(Fault.TimesInflated it) {
-    double p95 = it.p95().toNanos() / 1e6;
-    time(it.p95(), scenario(it.scenario()).percentile(95).orElseThrow());
-    time(it.bestCase(), new Range(p95 - 3.0 * drawn.frozen, p95));
-    return List.of(Formats.time(it.p95().minus(it.bestCase())));
   }
 
   private List<String> failures(
@@ -225,7 +215,6 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
                 .mapToDouble(row -> row.end().high())
                 .reduce(load.end() + TroubledPlan.GRACE, Math::max);
     return List.of(
-        time(it.time(), time),
         share(
             it.share(),
             new Range(time.low() / end, time.high() / (load.end() - load.warmUpEnd()))));

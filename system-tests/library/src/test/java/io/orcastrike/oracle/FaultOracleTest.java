@@ -174,18 +174,13 @@ class FaultOracleTest {
       int end = (int) result.windowEnd().get().toSeconds();
       assertThat(result.windowStart()).contains(ofSeconds(end - WINDOW));
       period = log.period(end - WINDOW, end);
-      shown = " (worst %s s)".formatted(WINDOW) + shown;
+      shown = " (worst %s s window)".formatted(WINDOW) + shown;
     }
     check(shown, result.observed(), rule.figure.apply(period));
     for (ReportedFault notice : notices) {
       if (notice.fault().equals(new Fault.ThresholdNotPassed(result))
           && result.observed().isPresent()) {
         assertThat(notice.toString()).contains(result.description() + shown);
-      }
-    }
-    for (Fault fault : result.faults()) {
-      if (fault instanceof Fault.TooSlow slow) {
-        assertThat(result.observedTime()).contains(slow.observed());
       }
     }
   }

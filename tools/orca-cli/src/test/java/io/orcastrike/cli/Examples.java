@@ -329,7 +329,7 @@ public final class Examples {
         .thresholds(THRESHOLDS)
         .errors(ERRORS)
         .slowest(SLOWEST)
-        .checks(List.of(new CheckResult("browse", "has items", 100, 2)))
+        .checks(List.of(new CheckResult("browse", "has items", 100, 2, 0)))
         .counters(Map.of("orders", 1_234L))
         .drones(
             List.of(

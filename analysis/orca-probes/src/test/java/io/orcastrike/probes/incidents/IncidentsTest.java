@@ -159,11 +159,10 @@ class IncidentsTest {
   }
 
   @Test
-  void namesContentionAndThenTheCode() throws Exception {
+  void namesTheCodeOnABusyMachine() throws Exception {
     assertThat(cause("petclinic-busy"))
-        .containsSubsequence(
-            "other processes", "ResourceUrlEncodingFilter", "OwnerController", "last_name like");
-    assertThat(next("petclinic-busy")).containsSubsequence("another machine", "a setting");
+        .containsSubsequence("ResourceUrlEncodingFilter", "OwnerController", "last_name like");
+    assertThat(next("petclinic-busy")).contains("a setting").doesNotContain("another machine");
   }
 
   @Test

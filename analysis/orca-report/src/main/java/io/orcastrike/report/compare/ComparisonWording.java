@@ -32,6 +32,10 @@ final class ComparisonWording {
     return "run %s was %s%s".formatted(run.info().runId(), Formats.words(run.verdict()), why);
   }
 
+  static String frozen(RunReport run) {
+    return "Orca was late too often in run " + run.info().runId();
+  }
+
   static String incomplete(RunReport run) {
     return "run %s is incomplete: data is missing".formatted(run.info().runId());
   }

@@ -274,6 +274,9 @@ public final class RunComparer {
     if (verdict != Verdict.PASSED && verdict != Verdict.FAILED) {
       return Stream.of(ComparisonWording.noVerdict(run));
     }
+    if (!run.faults(Fault.DroneFrozen.class).isEmpty()) {
+      return Stream.of(ComparisonWording.frozen(run));
+    }
     return run.hasAllData() ? Stream.of() : Stream.of(ComparisonWording.incomplete(run));
   }
 

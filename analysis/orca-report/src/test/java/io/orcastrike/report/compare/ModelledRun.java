@@ -224,7 +224,7 @@ final class ModelledRun {
         .rates(rates)
         .measured(measured.build(seconds, workloads.keySet()))
         .warmUp(warm.build(warmUp, workloads.keySet()))
-        .checks(checks == 0 ? List.of() : List.of(new CheckResult("visit", "paid", checks, 0)))
+        .checks(checks == 0 ? List.of() : List.of(new CheckResult("visit", "paid", checks, 0, 0)))
         .build();
   }
 }

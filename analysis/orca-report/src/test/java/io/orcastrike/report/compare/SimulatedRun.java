@@ -307,7 +307,7 @@ public final class SimulatedRun {
 
   private CheckResult check() {
     long failed = Math.round(failedChecks * rate * seconds);
-    return new CheckResult("browse", "has items", (long) rate * seconds - failed, failed);
+    return new CheckResult("browse", "has items", (long) rate * seconds - failed, failed, 0);
   }
 
   private DroneResult drone() {

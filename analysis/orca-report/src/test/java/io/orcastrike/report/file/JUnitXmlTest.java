@@ -38,7 +38,7 @@ class JUnitXmlTest {
     Element failure = (Element) document().getElementsByTagName("failure").item(0);
     assertThat(failure.getAttribute("message"))
         .isEqualTo(
-            "overall, p95 of scenario \"pay\" was 9 ms, limit 5 ms; it failed from 00:03 (120"
+            "p95 of scenario \"pay\" was 9 ms, limit 5 ms; it failed from 00:03 (120"
                 + " arrivals a second) to 00:05, and then recovered");
   }
 

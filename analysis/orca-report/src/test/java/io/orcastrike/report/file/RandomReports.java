@@ -132,7 +132,7 @@ final class RandomReports {
                         whole(),
                         whole(),
                         list(() -> new RedirectResult.Destination(text(), whole(), whole())))))
-        .checks(list(() -> new CheckResult(text(), text(), whole(), whole())))
+        .checks(list(() -> new CheckResult(text(), text(), whole(), whole(), whole())))
         .counters(map(random::nextLong))
         .distributions(map(() -> new CustomValuesData(random.nextBoolean(), distribution())))
         .drones(drones)
@@ -305,7 +305,7 @@ final class RandomReports {
   /** Returns a fault that a threshold can have, since it holds none itself. */
   private Fault cause() {
     return any(
-        any(new Class<?>[] {Fault.StepFailed.class, Fault.TooSlow.class, Fault.Slowdown.class})
+        any(new Class<?>[] {Fault.StepFailed.class, Fault.CheckFailed.class, Fault.Slowdown.class})
             .asSubclass(Fault.class));
   }
 

@@ -46,7 +46,7 @@ class StoredNamesTest {
 
   /**
    * Adds a line for each name within a type, such as {@code result.verdict = PASSED}. The lines of
-   * a kind begin with its name, wherever it occurs: {@code (TooSlow).observedSeconds}.
+   * a kind begin with its name, wherever it occurs: {@code (Stall).lengthSeconds}.
    *
    * @param outer the references that led to the type, which may contain itself
    */

@@ -52,7 +52,7 @@ class SummaryMarkdownTest {
             "- **Tested:** shop",
             "10 users for 20 seconds",
             "| request | count | failed |",
-            "| ❌ | p95 of scenario \"pay\" | 9 ms overall | 5 ms | from 00:03 to 00:05 |",
+            "| ❌ | p95 of scenario \"pay\" | 9 ms | 5 ms | from 00:03 to 00:05 |",
             "| ✅ | failed requests | 0% | 1% |",
             "- **Trust:** ",
             "- **Next:** ",

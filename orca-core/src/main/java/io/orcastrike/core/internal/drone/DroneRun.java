@@ -46,7 +46,7 @@ final class DroneRun {
   private final MetricsRecorder recorder;
   private final DroneLoad load;
   private final HealthSampler health;
-  private final SharedMachine machine;
+  private final BusyMachine machine;
   private final CountAggregator sums = new CountAggregator();
   private final long startSkewMicros;
   private @Nullable FutureTask<List<String>> cleanup;
@@ -74,7 +74,7 @@ final class DroneRun {
             t0, test.plan().thresholdNames(), test.errors(), test.writeRecorder(begin.number()));
     this.load = TestCodeRunner.here(test.loaded().classLoader(), () -> start(begin));
     this.health = new HealthSampler(clock.nanos());
-    this.machine = SharedMachine.of(clock);
+    this.machine = BusyMachine.of(clock);
     this.startSkewMicros = Math.max(0, clock.nanos() - t0) / 1_000;
   }
 
@@ -187,7 +187,7 @@ final class DroneRun {
       return Optional.empty();
     }
     long start = t0 + cut * SECOND;
-    machine.sample(load.isMeasured(start) && load.hasStartsAfter(start), test::targetAddresses);
+    machine.sample(load.isMeasured(start) && load.hasStartsAfter(start));
     cut = second;
 
     MetricsSnapshot snapshot =
@@ -246,7 +246,7 @@ final class DroneRun {
         .endless(load.endless())
         .setup(test.setup())
         .targets(test.targets())
-        .sharedMachineBusy(machine.busyShare())
+        .machineBusy(machine.busyShare())
         .results(test.results())
         .warnings(warnings)
         .asked(List.copyOf(test.parameters().asked()))

@@ -133,10 +133,6 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     return targets.names(mask);
   }
 
-  List<Target> targetAddresses() {
-    return targets.addresses();
-  }
-
   EventLoops eventLoops() {
     return eventLoops;
   }

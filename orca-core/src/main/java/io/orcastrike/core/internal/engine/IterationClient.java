@@ -71,10 +71,10 @@ final class IterationClient implements ClientIteration {
   }
 
   @Override
-  public void check(String name, boolean passed, Supplier<String> note) {
+  public void check(String name, boolean passed, boolean withRequest, Supplier<String> note) {
     checkName("check", name);
-    if (!state.hasEnded()) {
-      steps.recorder().check(name, passed, workload.isWarmingUp());
+    if (!state.hasEnded() && !workload.isWarmingUp()) {
+      steps.recorder().check(name, passed, withRequest);
     }
     listener.checked(name, passed, note);
   }

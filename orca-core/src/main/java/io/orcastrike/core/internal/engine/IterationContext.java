@@ -7,6 +7,7 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Iteration.WriteFunction;
 import io.orcastrike.api.Ledger;
+import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.internal.UserLeftException;
@@ -188,8 +189,16 @@ final class IterationContext implements Iteration {
 
   @Override
   public boolean check(String name, boolean passed) {
-    client.check(name, passed, () -> "");
+    client.check(name, passed, steps.hasLatestRequestFailed(), () -> "");
     return passed;
+  }
+
+  @Override
+  public void require(String name, boolean passed) {
+    client.check(name, passed, /* withRequest= */ true, () -> "");
+    if (!passed) {
+      throw new RequirementException(name);
+    }
   }
 
   @Override

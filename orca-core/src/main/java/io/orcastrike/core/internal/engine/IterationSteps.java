@@ -62,6 +62,7 @@ final class IterationSteps {
   private volatile boolean hasMeasuredRequest;
   private volatile boolean hasWarmUpRequest;
   private volatile boolean hasFailedRequest;
+  private volatile boolean hasLatestRequestFailed;
   private volatile boolean hasConnection;
 
   /** The trace id; empty if the iteration is not traced, and null until a client has asked. */
@@ -104,6 +105,11 @@ final class IterationSteps {
     return hasFailedSincePause;
   }
 
+  /** Tells whether a request has failed, and no step has begun or succeeded since. */
+  boolean hasLatestRequestFailed() {
+    return hasLatestRequestFailed;
+  }
+
   OptionalLong failedAt() {
     return failedAt;
   }
@@ -124,6 +130,7 @@ final class IterationSteps {
     checkName("step", name);
     requireNotKept(name);
     state.beforeStep();
+    forgetLatestFailure();
     return trail.begin(name, kind, report, now());
   }
 
@@ -408,9 +415,18 @@ final class IterationSteps {
     Throwable failure = call.failure();
     if (failure != null && call.outcome() == IterationOutcome.FAILED) {
       hasFailedRequest = true;
+      hasLatestRequestFailed = true;
       if (group != null) {
         group.failedInside(failure);
       }
+    } else {
+      forgetLatestFailure();
+    }
+  }
+
+  private void forgetLatestFailure() {
+    if (hasLatestRequestFailed) { // reading is cheaper than writing
+      hasLatestRequestFailed = false;
     }
   }
 
@@ -470,9 +486,7 @@ final class IterationSteps {
       return;
     }
     hasFailedSincePause = true;
-    if (!workload.schedule().hasArrivals()) {
-      workload.counts().error(state.user().number());
-    }
+
     recorder.error(
         step, failure, trace(), state.number(), state.user().number(), state.user().tokens());
     // A user who leaves after a failed request would repeat its entry.

@@ -10,7 +10,6 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
-import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
@@ -107,6 +106,7 @@ final class MessageLimits {
       names.requireScenario(check.scenario());
       text("check name", check.name(), MAX_NAME_LENGTH);
       count("check count", check.passed(), check.failed());
+      part("checks of failed requests", check.failedWithRequest(), check.failed());
     }
     for (MetricsSnapshot.Connections connections : snapshot.connections()) {
       names.requireScenario(connections.scenario());
@@ -250,14 +250,6 @@ final class MessageLimits {
     micros("tookMicros", Durations.micros(iteration.took()));
   }
 
-  private void check(String workload, UserErrors errors) {
-    names.requireWorkload(workload);
-    int users = errors.worst().size();
-    rule(users <= UserErrors.MAX_USERS, "users with errors", UserErrors.MAX_USERS, users);
-    sum("sum of errors", errors.all());
-    errors.worst().forEach(each -> sum("errors of a user", each.user(), each.errors()));
-  }
-
   private void check(String workload, Departures departures) {
     names.requireWorkload(workload);
     count("users who left", departures.users());
@@ -271,7 +263,7 @@ final class MessageLimits {
     count("iterations in flight", generator.inFlight(), generator.users());
     part("merged names", generator.mergedNames().size(), MetricLimits.MAX_EXAMPLES);
     generator.mergedNames().forEach(name -> text("merged name", name, MAX_NAME_LENGTH));
-    generator.userErrors().forEach(this::check);
+
     generator.departures().forEach(this::check);
     generator.looped().forEach(names::requireScenario);
     generator.stoppedMicros().keySet().forEach(names::requireWorkload);
@@ -302,7 +294,7 @@ final class MessageLimits {
     last.unsent().forEach(step -> text("step name", step, MAX_NAME_LENGTH));
     rule(last.targets().size() <= FEW, "targets", FEW, last.targets().size());
     last.targets().forEach(target -> text("target", target, MAX_NAME_LENGTH));
-    last.sharedMachineBusy().ifPresent(it -> rule(it >= 0 && it <= 1, "sharedMachineBusy", 1, it));
+    last.machineBusy().ifPresent(it -> rule(it >= 0 && it <= 1, "machineBusy", 1, it));
     check(last.sums());
     counts(last.notReached().values());
     counts(last.endless().values());

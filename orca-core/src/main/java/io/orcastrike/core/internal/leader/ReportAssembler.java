@@ -227,9 +227,9 @@ final class ReportAssembler {
       warnings.add(UnsentSteps.fault(unsent));
     }
     lasts.values().stream()
-        .flatMapToDouble(last -> last.sharedMachineBusy().stream())
+        .flatMapToDouble(last -> last.machineBusy().stream())
         .max()
-        .ifPresent(share -> warnings.add(new Fault.SharedMachineBusy(share)));
+        .ifPresent(share -> warnings.add(new Fault.MachineBusy(share)));
     Map<String, IterationTotals> workloads = balance.workloads();
     RunEnd end =
         RunEndBuilder.builder()

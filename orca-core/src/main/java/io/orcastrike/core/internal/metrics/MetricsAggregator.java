@@ -80,13 +80,7 @@ public final class MetricsAggregator {
 
   private void addRest(MetricsSnapshot snapshot) {
     sums.add(snapshot);
-    snapshot
-        .checks()
-        .forEach(
-            check ->
-                add(
-                    new CheckResult(
-                        check.scenario(), check.name(), check.passed(), check.failed())));
+    snapshot.checks().forEach(this::add);
     snapshot
         .counters()
         .forEach(counter -> counters.merge(counter.name(), counter.amount(), Long::sum));
@@ -167,13 +161,7 @@ public final class MetricsAggregator {
         .to(to)
         .workloads(sums.loads())
         .series(series(key -> true))
-        .checks(
-            checks.values().stream()
-                .map(
-                    check ->
-                        new CheckResult(
-                            check.scenario(), check.name(), check.passed(), check.failed()))
-                .toList())
+        .checks(List.copyOf(checks.values()))
         .counters(
             counters.entrySet().stream()
                 .map(counter -> new MetricsSnapshot.Counter(counter.getKey(), counter.getValue()))
@@ -270,15 +258,9 @@ public final class MetricsAggregator {
 
   /** Returns a check's results over all scenarios. */
   public CheckResult check(String name) {
-    long passed = 0;
-    long failed = 0;
-    for (CheckResult check : checks.values()) {
-      if (check.name().equals(name)) {
-        passed += check.passed();
-        failed += check.failed();
-      }
-    }
-    return new CheckResult("", name, passed, failed);
+    return checks.values().stream()
+        .filter(each -> each.name().equals(name))
+        .reduce(new CheckResult("", name, 0, 0, 0), MetricsAggregator::plus);
   }
 
   /** Returns a check's results in one scenario, if it ran there. */
@@ -350,12 +332,16 @@ public final class MetricsAggregator {
   }
 
   private void add(CheckResult check) {
-    checks.merge(
-        new CheckKey(check.scenario(), check.name()),
-        check,
-        (a, b) ->
-            new CheckResult(
-                a.scenario(), a.name(), a.passed() + b.passed(), a.failed() + b.failed()));
+    checks.merge(new CheckKey(check.scenario(), check.name()), check, MetricsAggregator::plus);
+  }
+
+  private static CheckResult plus(CheckResult sum, CheckResult more) {
+    return new CheckResult(
+        sum.scenario(),
+        sum.name(),
+        sum.passed() + more.passed(),
+        sum.failed() + more.failed(),
+        sum.failedWithRequest() + more.failedWithRequest());
   }
 
   private SeriesAggregator sum(SeriesKey key) {

@@ -181,7 +181,6 @@ public record MetricsSnapshot(
    *     drone
    * @param pauses by workload, up to then
    * @param stoppedMicros when each workload that has stopped starting iterations did so
-   * @param userErrors by workload, only once the load is over
    * @param departures by workload, up to then
    * @param looped the scenarios in which a loop has completed a lap, up to then
    * @param mergedNames a few of the names that the drone could not keep apart so far
@@ -197,7 +196,6 @@ public record MetricsSnapshot(
       Map<Shortage, Long> shortages,
       Map<String, PauseSums> pauses,
       Map<String, Long> stoppedMicros,
-      Map<String, UserErrors> userErrors,
       Map<String, Departures> departures,
       List<String> looped,
       List<String> mergedNames) {
@@ -209,7 +207,7 @@ public record MetricsSnapshot(
       shortages = Map.copyOf(shortages);
       pauses = Map.copyOf(pauses);
       stoppedMicros = Map.copyOf(stoppedMicros);
-      userErrors = Map.copyOf(userErrors);
+
       departures = Map.copyOf(departures);
       looped = looped.stream().distinct().toList();
       mergedNames = List.copyOf(mergedNames);

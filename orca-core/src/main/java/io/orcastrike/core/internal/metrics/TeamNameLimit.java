@@ -97,7 +97,8 @@ final class TeamNameLimit {
                             check.scenario(),
                             checks.admit(drone, check.name()),
                             check.passed(),
-                            check.failed()))
+                            check.failed(),
+                            check.failedWithRequest()))
                 .toList())
         .counters(
             snapshot.counters().stream()

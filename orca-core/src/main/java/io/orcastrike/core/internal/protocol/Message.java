@@ -367,8 +367,7 @@ public sealed interface Message {
    * @param asked the parameters its code has asked for
    * @param unsent a few steps whose calls were built but never sent
    * @param targets the first few services that its clients called
-   * @param sharedMachineBusy how busy its machine's processors were, 0 to 1, if they were fully
-   *     busy and one of those services runs there too
+   * @param machineBusy how busy its machine's processors were, 0 to 1, if they were fully busy
    * @param startSkewMicros how long after T0 its load began, by the leader's clock
    * @param startSkewBoundMicros the skew's error bound, in either direction
    * @param loadMicros how long after T0 its last iteration ended
@@ -386,7 +385,7 @@ public sealed interface Message {
       List<String> asked,
       List<String> unsent,
       List<String> targets,
-      OptionalDouble sharedMachineBusy,
+      OptionalDouble machineBusy,
       long startSkewMicros,
       long startSkewBoundMicros,
       long loadMicros) {

@@ -19,7 +19,6 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.StepNameLimit;
-import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
@@ -83,7 +82,7 @@ public final class MetricsRecorder {
 
   private record CheckKey(String scenario, String name) {}
 
-  private record CheckCell(LongAdder passed, LongAdder failed) {}
+  private record CheckCell(LongAdder passed, LongAdder failedAlone, LongAdder failedWithRequest) {}
 
   /**
    * Creates a recorder for code without a test class, such as a warm-up. It logs no exchanges: they
@@ -259,7 +258,6 @@ public final class MetricsRecorder {
                     .shortages(shortages())
                     .pauses(pauses())
                     .stoppedMicros(stoppedMicros)
-                    .userErrors(all ? userErrors() : Map.of())
                     .departures(departures())
                     .looped(cut(ScenarioRecorder::looped))
                     .mergedNames(mergedNames())
@@ -295,13 +293,6 @@ public final class MetricsRecorder {
     return departures;
   }
 
-  private Map<String, UserErrors> userErrors() {
-    Map<String, UserErrors> errors = new HashMap<>();
-    workloads.forEach((name, workload) -> errors.put(name, workload.userErrors()));
-    errors.values().removeIf(each -> each.all() == 0);
-    return errors;
-  }
-
   /** Returns how many iterations have failed because of each shortage. */
   public Map<Shortage, Long> shortages() {
     Map<Shortage, Long> shortages = new EnumMap<>(Shortage.class);
@@ -334,12 +325,13 @@ public final class MetricsRecorder {
     return stepNames;
   }
 
-  void check(String scenario, String name, boolean passed) {
+  void check(String scenario, String name, boolean passed, boolean withRequest) {
     CheckCell cell =
         checks.computeIfAbsent(
             new CheckKey(scenario, checkNames.admit(name(name))),
-            key -> new CheckCell(new LongAdder(), new LongAdder()));
-    (passed ? cell.passed : cell.failed).increment();
+            key -> new CheckCell(new LongAdder(), new LongAdder(), new LongAdder()));
+    LongAdder failures = withRequest ? cell.failedWithRequest : cell.failedAlone;
+    (passed ? cell.passed : failures).increment();
   }
 
   void connection(String scenario, Connection event, List<String> tokens) {
@@ -392,9 +384,10 @@ public final class MetricsRecorder {
     checks.forEach(
         (key, cell) -> {
           long passed = cell.passed.sumThenReset();
-          long failed = cell.failed.sumThenReset();
+          long withRequest = cell.failedWithRequest.sumThenReset();
+          long failed = cell.failedAlone.sumThenReset() + withRequest;
           if (passed + failed > 0) {
-            result.add(new CheckResult(key.scenario, key.name, passed, failed));
+            result.add(new CheckResult(key.scenario, key.name, passed, failed, withRequest));
           }
         });
     return result;

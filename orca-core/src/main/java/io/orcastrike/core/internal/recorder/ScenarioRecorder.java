@@ -325,11 +325,13 @@ public final class ScenarioRecorder {
     return Stream.concat(slowestUntraced.cut().stream(), slowestTraced.cut().stream()).toList();
   }
 
-  /** Counts a check, except during warm-up. */
-  public void check(String name, boolean passed, boolean warm) {
-    if (!warm) {
-      recorder.check(scenario, name, passed);
-    }
+  /**
+   * Counts a check.
+   *
+   * @param withRequest whether a failure belongs to a request that fails too
+   */
+  public void check(String name, boolean passed, boolean withRequest) {
+    recorder.check(scenario, name, passed, withRequest);
   }
 
   /** Counts what happened to a socket or stream. */

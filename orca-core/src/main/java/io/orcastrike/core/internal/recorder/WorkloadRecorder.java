@@ -3,13 +3,11 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.core.internal.metrics.Departures;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.PauseSums;
-import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.IterationTotals;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -38,7 +36,6 @@ public final class WorkloadRecorder {
   private final LongAdder pauses = new LongAdder();
   private final LongAdder lateMicros = new LongAdder();
   private final LongAdder failedMicros = new LongAdder();
-  private final Map<Long, Long> errorsByUser = new ConcurrentHashMap<>();
   private final AtomicReference<Departures> departures = new AtomicReference<>(Departures.NONE);
 
   private static final class Counts {
@@ -89,11 +86,6 @@ public final class WorkloadRecorder {
     failedMicros.add(nanos / 1_000);
   }
 
-  /** Counts an error of a user who runs one iteration after another. */
-  public void error(long user) {
-    errorsByUser.merge(user, 1L, Long::sum);
-  }
-
   /** Counts a user who has left for good. */
   public void left(String reason, List<String> tokens) {
     departures.accumulateAndGet(
@@ -102,10 +94,6 @@ public final class WorkloadRecorder {
 
   Departures departures() {
     return departures.get();
-  }
-
-  UserErrors userErrors() {
-    return UserErrors.of(errorsByUser);
   }
 
   /** Returns the pauses so far. */

@@ -37,10 +37,12 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 final class DefaultThresholds {
-  /** The share of a scenario's requests, iterations or connections that may fail. */
+  /**
+   * The share of a scenario's requests, iterations or connections, or of a check, that may fail.
+   */
   static final double MAX_ERRORS = 0.05;
 
-  /** The share of the requests or checks of one name that may fail. */
+  /** The share of the requests of one name that may fail. */
   static final double MAX_ERRORS_OF_NAME = 0.3;
 
   private static final double MAX_FAILED_TIME = 0.2;
@@ -199,7 +201,8 @@ final class DefaultThresholds {
     for (CheckResult check : lag.second().counts().checks()) {
       Metric.WithMinimum rate = Metric.checkRate(check.name());
       if (check.failed() >= minFailures && watched.add(rate) && !limits(rate::equals)) {
-        inEachTime(rate.atLeast(1 - MAX_ERRORS_OF_NAME)).forEach(this::addReplaceable);
+        MetricReader reader = new ShareReader.Checks(check.name(), true);
+        inEachTime(rate.atLeast(1 - MAX_ERRORS)).forEach(it -> add(it, reader, Optional.empty()));
       }
     }
     rules.forEach(rule -> rule.evaluator.add(periods, lag));
@@ -342,9 +345,7 @@ final class DefaultThresholds {
             .observed(1)
             .period(periods.of(new Stretch((int) hang.since().toSeconds(), end), false))
             .faults(
-                failure.timedOut()
-                    ? List.of(hang)
-                    : new ThresholdFaults(run).of(threshold, reader, 1))
+                failure.timedOut() ? List.of(hang) : new ThresholdFaults(run).of(threshold, reader))
             .build();
     return new Breach(threshold, result, false);
   }
@@ -359,10 +360,5 @@ final class DefaultThresholds {
         .filter(rule -> !(limitsTime && rule.threshold.metric().kind() == Kind.SLOWDOWN))
         .allMatch(
             rule -> rule.evaluator.heldAtEnd(run) || rule.ruling(run).effect() != Effect.DECIDES);
-  }
-
-  /** Tells whether a larger share of some checks failed than the default allows. */
-  static boolean exceedsLimit(CheckResult check) {
-    return check.failed() > MAX_ERRORS_OF_NAME * (check.failed() + check.passed());
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.core.internal.verdict.DefaultThresholds.MAX_ERRORS;
+import static io.orcastrike.core.internal.verdict.DefaultThresholds.MAX_ERRORS_OF_NAME;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.Inspection;
@@ -41,6 +42,11 @@ final class ErrorLimits {
     /** A limit that aborts the run is only a safety stop. */
     boolean isTolerant() {
       return threshold.bound() > MAX_ERRORS && !threshold.aborts();
+    }
+
+    /** A limit that is no looser than the default, and judges the whole run, replaces nothing. */
+    boolean isStrict() {
+      return threshold.bound() <= MAX_ERRORS && !Selection.hasPeriod(threshold);
     }
 
     /** The step may fail at other times, and the limit itself judges it within its time. */
@@ -91,6 +97,25 @@ final class ErrorLimits {
     return JudgedTime.of(limits.stream().filter(each -> !each.namesStep()).map(Limit::threshold));
   }
 
+  /**
+   * Tells whether a limit counts the failures of a step. One on iterations misses those that the
+   * test catches, and one on all requests hardly notices a poll that times out after many of them.
+   */
+  boolean cover(String name) {
+    Stats step = scenario.step(name);
+    boolean isFailingGroup = isGroup(step) && step.errorRate().orElse(0) > MAX_ERRORS_OF_NAME;
+    return step.kind() == Stats.Kind.PHASE
+        || covering(name)
+            .anyMatch(
+                each ->
+                    switch (each.of().scope()) {
+                      case REQUESTS -> !isFailingGroup;
+                      case EACH_REQUEST -> !isGroup(step);
+                      case ITERATIONS -> scenario.iterations().failed() >= scenario.failed();
+                      case STEP -> true;
+                    });
+  }
+
   /** Returns the times in which the errors of a request are judged. */
   Set<JudgedTime> times(String request) {
     return JudgedTime.of(covering(request).map(Limit::threshold));
@@ -99,6 +124,7 @@ final class ErrorLimits {
   /** Tells whether a limit allows a request to fail, or judges its own share of errors. */
   boolean replaceDefaultOf(String request) {
     return covering(request)
+        .filter(each -> !each.isStrict())
         .anyMatch(
             each ->
                 each.allowsErrors()
@@ -122,9 +148,9 @@ final class ErrorLimits {
                 || (it.isOnStepForATime() && !JudgedTime.of(it.threshold).equals(time)));
   }
 
-  /** Leaves out the requests that may fail, or have a limit on the errors of the whole scenario. */
+  /** Leaves out the requests that may fail, or whose scenario has a limit that is not strict. */
   Rest withoutLimited() {
-    return without(each -> each.allowsErrors() || !each.namesStep());
+    return without(each -> each.allowsErrors() || !(each.namesStep() || each.isStrict()));
   }
 
   /** Tells whether a limit speaks of failed iterations, or allows the errors that end them. */

@@ -135,7 +135,7 @@ final class Judgement {
     ThresholdResultDataBuilder result =
         builder(state).remark(unknownName().or(() -> remark(figure, state == State.PASSED)));
     if (state == State.FAILED) {
-      result.faults(new ThresholdFaults(run).of(threshold, reader, figure.value()));
+      result.faults(new ThresholdFaults(run).of(threshold, reader));
       if (reader.failedOnlyBetweenRequests(run)) {
         result.words(Optional.of(MetricWords.betweenRequests(threshold, criterion.of())));
       }

@@ -16,6 +16,7 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.probe.TargetHistory;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
@@ -189,6 +190,15 @@ public record Measurements(
     return iterations == 0 || all.ended() < all.started()
         ? MIN_CASES
         : Math.min(MIN_CASES, iterations);
+  }
+
+  /**
+   * Returns a check's counts without its failures on requests that failed too. There cannot be more
+   * of those than failed requests: a test may have caught the exception of a requirement.
+   */
+  CheckResult withoutFailedRequests(CheckResult check) {
+    long failed = check.failed() - Math.min(check.failedWithRequest(), measured().failed());
+    return new CheckResult(check.scenario(), check.name(), check.passed(), failed, 0);
   }
 
   /** Returns a place in the test. A name that is empty stands for all. */

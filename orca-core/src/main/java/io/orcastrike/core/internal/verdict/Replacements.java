@@ -205,10 +205,7 @@ record Replacements(Measurements run, Threshold ofDefault) {
   private static ThresholdResultDataBuilder withFaults(
       ThresholdResult result, Predicate<String> steps) {
     List<Fault> faults =
-        result.faults().stream()
-            .filter(
-                each -> steps.test(each instanceof Fault.StepFailed it ? it.place().step() : ""))
-            .toList();
+        result.faults().stream().filter(each -> steps.test(ThresholdFaults.stepOf(each))).toList();
     return ThresholdResultData.toBuilder(result)
         .faults(faults.isEmpty() ? result.faults() : faults);
   }

@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.HungRequests.LastingFailure;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,6 @@ public final class RunEvaluator {
 
   private final StallDetector stalls = new StallDetector();
   private final HungRequests hungRequests;
-  private final InflatedTimes inflated = new InflatedTimes();
 
   /**
    * Creates the evaluator for a plan.
@@ -44,7 +44,6 @@ public final class RunEvaluator {
     thresholds.add(periods, lag);
     stalls.add(periods, lag.all());
     hungRequests.add(lag.all());
-    inflated.add(lag.all());
   }
 
   /** Returns the first threshold that demands the run to end now. */
@@ -87,6 +86,9 @@ public final class RunEvaluator {
     faults.addAll(end.reported());
     faults.addAll(rules.usersLeft());
     faults.addAll(judged.warnings());
+    if (rules.verdict() == Verdict.PASSED) {
+      faults.addAll(new Warnings(run).unjudgedFailures());
+    }
     stalls.faults(run, judged.results()).stream()
         .filter(it -> isJudged(it, run))
         .forEach(faults::add);
@@ -99,8 +101,8 @@ public final class RunEvaluator {
         .fault(mergedNames)
         .map(names -> rules.namesHideFailures() ? new Fault.FailuresHidden(names) : names)
         .ifPresent(faults::add);
-    faults.addAll(rules.ignoredLag());
-    inflated.fault(run, judged.results()).ifPresent(faults::add);
+
+    check.frozen().ifPresent(faults::add);
     return new Evaluation(rules.verdict(), rules.validity(faults), faults, judged.results());
   }
 

@@ -91,21 +91,30 @@ sealed interface ShareReader extends MetricReader {
     }
   }
 
-  /** The checks of a name that passed. */
-  record Checks(String name) implements ShareReader {
+  /**
+   * The checks of a name that passed.
+   *
+   * @param isDefault whether it leaves out the failures on requests that failed too
+   */
+  record Checks(String name, boolean isDefault) implements ShareReader {
     @Override
     public Sample sample(RunPlan plan, Second second) {
       return sample(second.counts().check(name));
     }
 
-    private static Sample sample(CheckResult check) {
-      double passed = (double) check.passed();
-      return Sample.of(passed, passed + check.failed(), (double) check.failed());
+    private Sample sample(CheckResult check) {
+      long failed = check.failed() - (isDefault ? check.failedWithRequest() : 0);
+      return Sample.of(
+          (double) check.passed(), (double) (check.passed() + failed), (double) failed);
+    }
+
+    CheckResult counted(CheckResult check, Measurements run) {
+      return isDefault ? run.withoutFailedRequests(check) : check;
     }
 
     @Override
     public Optional<Sample> whole(Measurements run) {
-      return Optional.of(sample(run.whole().check(name)));
+      return Optional.of(sample(counted(run.whole().check(name), run)));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Grace;
@@ -55,8 +57,8 @@ record ThresholdFaults(Measurements run) {
     }
   }
 
-  /** Returns the faults behind a threshold that failed with a value, the most frequent first. */
-  List<Fault> of(Threshold threshold, MetricReader reader, double observed) {
+  /** Returns the faults behind a threshold that failed, the most frequent first. */
+  List<Fault> of(Threshold threshold, MetricReader reader) {
     Stream<Fault> faults =
         switch (reader) {
           case ShareReader.Errors errors -> errors(threshold, errors.of());
@@ -67,7 +69,7 @@ record ThresholdFaults(Measurements run) {
           case ShareReader.Checks checks ->
               run.whole().checks().stream()
                   .filter(each -> each.name().equals(checks.name()))
-                  .map(this::ofCheck);
+                  .map(each -> ofCheck(checks.counted(each, run)));
           case ShareReader.LostConnections lost ->
               run.whole().connections().stream()
                   .filter(each -> lost.of().covers(each.scenario()))
@@ -77,10 +79,7 @@ record ThresholdFaults(Measurements run) {
                   .filter(each -> dropped.workloads().test(each.workload().name()))
                   .map(this::ofDrops);
           case ShareReader.Interrupted cutOff -> cutOff.unfinished(run).map(this::ofInterrupted);
-          case StatisticReader values ->
-              values.isTime()
-                  ? Stream.of(new Fault.TooSlow(Duration.ofNanos(Math.round(observed * 1e6))))
-                  : Stream.empty();
+          case StatisticReader values -> Stream.empty();
           case TotalReader total -> Stream.empty();
         };
     return sorted(faults);
@@ -103,18 +102,25 @@ record ThresholdFaults(Measurements run) {
   /**
    * Returns the failures of a step, or of a scenario's requests, when only their counts are known.
    */
-  static Fault withoutCause(Fault.Place place, Stats calls) {
+  private static Fault withoutCause(Fault.Place place, Stats calls) {
     return new Fault.StepFailed(
         place, calls.failed(), calls.count(), Optional.empty(), Optional.empty());
   }
 
-  Fault ofCheck(CheckResult check) {
+  /** Returns a fault for each step of a scenario that had errors. */
+  Stream<Fault> ofScenario(String name) {
+    Metric.ErrorRate errors = Metric.errorRate().scenario(name);
+    return errors(errors.atMost(0), Inspection.selector(errors));
+  }
+
+  /** Returns the step that a fault is about; empty if it is about none. */
+  static String stepOf(Fault fault) {
+    return fault instanceof Fault.StepFailed it ? it.place().step() : "";
+  }
+
+  static Fault ofCheck(CheckResult check) {
     return new Fault.CheckFailed(
-        check.scenario(),
-        check.name(),
-        check.failed(),
-        check.failed() + check.passed(),
-        run.measured().children().size() > 1);
+        check.scenario(), check.name(), check.failed(), check.failed() + check.passed());
   }
 
   private static Fault ofConnections(ConnectionResult connections) {

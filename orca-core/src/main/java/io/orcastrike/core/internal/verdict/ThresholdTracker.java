@@ -146,7 +146,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
       case ERROR_RATE -> new ShareReader.Errors(of, false);
       case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
       case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);
-      case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow());
+      case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow(), false);
       case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));
       case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow());
       case SLOWDOWN, TARGET, COST, LEDGER, FINAL_CHECK ->

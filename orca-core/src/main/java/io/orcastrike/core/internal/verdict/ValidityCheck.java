@@ -11,7 +11,6 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Fault.LoadNotGenerated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,10 +18,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Checks that the load was generated as planned. If not, the run is invalid whatever its threshold
- * results.
+ * Checks that the load was generated as planned. If not, the run cannot pass.
  *
  * @param maxLag delays of the drones up to this do not make the run invalid, but a fault has the
  *     figures of all delays
@@ -33,11 +32,14 @@ record ValidityCheck(Measurements run, Duration maxLag) {
 
   private static final long FEW = 2;
 
-  /**
-   * A run is invalid if a drone was frozen for more than this share of it, or if users lost more
-   * than this share of their time to lag.
-   */
+  /** The share of their time that users may lose to lag, and that a drone may be frozen. */
   private static final double MAX_DELAYED = 0.1;
+
+  /** Beyond this share of frozen time, healthy services fail even in the best case. */
+  private static final double MAX_FROZEN = 0.9;
+
+  /** Smaller delays occur on any machine. */
+  private static final long NOTABLE_LAG_MICROS = 25_000;
 
   /** A drone whose threads wake up later than this is frozen, not just busy. */
   private static final Duration FROZEN = Duration.ofMillis(100);
@@ -49,8 +51,8 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   private static final long MIN_WAKE_UPS = 100;
 
   /** Returns why the run is invalid; empty if it is valid. */
-  List<LoadNotGenerated> faults() {
-    List<LoadNotGenerated> faults = new ArrayList<>(lag().isEmpty() ? List.of() : allLag());
+  List<Fault> faults() {
+    List<Fault> faults = new ArrayList<>(lag().isEmpty() ? List.of() : allLag());
     boolean othersResolve = run.drones().stream().anyMatch(ValidityCheck::resolvesNames);
     for (int i = 0; i < run.drones().size(); i++) {
       addOfDrone(faults, run.drones().get(i), run.names().get(i), othersResolve);
@@ -59,18 +61,46 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   }
 
   /** Returns the lag that would make the run invalid if none were ignored. */
-  List<LoadNotGenerated> allLag() {
+  private List<Fault> allLag() {
     return new ValidityCheck(run, Duration.ZERO).lag();
   }
 
-  private List<LoadNotGenerated> lag() {
-    List<LoadNotGenerated> faults = new ArrayList<>(late().stream().toList());
-    Optional<Fault.DroneFrozen> frozen = frozen();
-    frozen.ifPresent(faults::add);
-    if (frozen.isEmpty() && wakeUps().count() >= MIN_WAKE_UPS) {
+  /** Tells whether any lag, even one that the run ignores, is a notable part of the times. */
+  boolean wasLate() {
+    long lag =
+        run.drones().stream()
+            .flatMap(drone -> Stream.of(drone.lag(), drone.wakeUpLag()))
+            .mapToLong(each -> each.percentile(99).orElse(0))
+            .max()
+            .orElse(0);
+    boolean isNotable =
+        run.measured().children().stream()
+            .flatMapToLong(scenario -> scenario.timesMicros().percentile(95).stream())
+            .anyMatch(p95 -> lag > Math.max(NOTABLE_LAG_MICROS, p95 / 10));
+    return isNotable || !allLag().isEmpty();
+  }
+
+  private List<Fault> lag() {
+    List<Fault> faults = new ArrayList<>(late().stream().toList());
+    if (wakeUps().count() >= MIN_WAKE_UPS) {
       run.plan().schedules().forEach(workload -> addDelayed(faults, workload));
     }
-    return faults;
+    Optional<Fault.DroneFrozen> frozen = frozen();
+    if (frozen.filter(it -> it.share() > MAX_FROZEN).isPresent()) {
+      faults.add(new Fault.DronesTooBusy());
+    }
+    return faults.isEmpty() && frozen.isEmpty()
+        ? faults
+        : suspension().map(List::of).orElse(faults);
+  }
+
+  /** Reports drone lag that reduced the users' load without causing drops. */
+  private void addDelayed(List<Fault> faults, Schedule workload) {
+    boolean isClosed = workload.profile() instanceof Users;
+    double share = Math.max(isClosed ? delayedShare(workload) : 0, run.lateShare(workload, maxLag));
+    if (share > MAX_DELAYED) {
+      faults.add(new Fault.UsersDelayed(workload.workload().name(), share));
+    }
   }
 
   /** Returns a fault for each workload that lost arrivals to Orca's default limit. */
@@ -82,9 +112,10 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   }
 
   /** Returns the drones' lag if it explains why a workload's users fell short by a share. */
-  Optional<LoadNotGenerated> explainShortfall(Schedule workload, double shortfall) {
+  Optional<Fault> explainShortfall(Schedule workload, double shortfall) {
+    double all = new ValidityCheck(run, Duration.ZERO).lostShare(workload);
     return lostShare(workload) >= shortfall
-        ? Optional.of(delayed(workload, new ValidityCheck(run, Duration.ZERO).lostShare(workload)))
+        ? Optional.of(new Fault.UsersDelayed(workload.workload().name(), all))
         : Optional.empty();
   }
 
@@ -107,7 +138,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   }
 
   /** Finds the drone that was frozen longest, if that was too long. */
-  private Optional<Fault.DroneFrozen> frozen() {
+  Optional<Fault.DroneFrozen> frozen() {
     long limit = Math.max(FROZEN.toNanos(), maxLag.toNanos()) / 1_000;
     // Otherwise a cold start would be most of a run whose users all left at once.
     double skipped =
@@ -117,32 +148,29 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       Distribution wakeUpLag = run.drones().get(i).wakeUpLag();
       long late = wakeUpLag.countFrom(limit);
       if (late > MAX_DELAYED * (wakeUpLag.count() + skipped) && wakeUpLag.count() >= MIN_WAKE_UPS) {
-        Duration time = Durations.ofMicros(late * DelayHistory.Delay.PROBE_MICROS);
-        double share = (double) late / wakeUpLag.count();
-        frozen.add(new Fault.DroneFrozen(run.names().get(i), time, share, suspension(share)));
+        frozen.add(new Fault.DroneFrozen(run.names().get(i), (double) late / wakeUpLag.count()));
       }
     }
-    return frozen.stream().max(Comparator.comparing(Fault.DroneFrozen::time));
+    return frozen.stream().max(Comparator.comparing(Fault.DroneFrozen::share));
   }
 
-  /** Returns the longest standstill, if it is a suspension that explains half of a lost share. */
-  private Optional<Duration> suspension(double lostShare) {
-    Distribution all = wakeUps();
-    long longest = all.max().orElse(0);
-    double lostMicros =
-        lostShare * all.count() * DelayHistory.Delay.PROBE_MICROS / run.drones().size();
-    boolean explains =
-        longest >= lostMicros / 2
-            && run.drones().stream().allMatch(each -> wasOtherwiseAwake(each.wakeUpLag()));
-    return Optional.of(Durations.ofMicros(longest))
-        .filter(it -> explains && it.compareTo(SUSPENDED) >= 0);
+  /** Returns the longest standstill of a drone that was suspended. */
+  private Optional<Fault> suspension() {
+    return run.drones().stream()
+        .map(DroneAggregator::wakeUpLag)
+        .filter(ValidityCheck::wasSuspended)
+        .map(each -> Durations.ofMicros(each.max().orElseThrow()))
+        .max(Duration::compareTo)
+        .map(Fault.DroneSuspended::new);
   }
 
-  /** Tells whether a drone was mostly not frozen, apart from its longest delay. */
-  private static boolean wasOtherwiseAwake(Distribution wakeUpLag) {
-    long late = wakeUpLag.countFrom(FROZEN.toNanos() / 1_000);
-    long heldUp = wakeUpLag.max().orElse(0) / DelayHistory.Delay.PROBE_MICROS;
-    return wakeUpLag.count() - late >= Math.max(MIN_WAKE_UPS, late - heldUp);
+  /** Tells whether one long standstill is most of the time in which a drone was frozen. */
+  private static boolean wasSuspended(Distribution wakeUpLag) {
+    long longest = wakeUpLag.max().orElse(0);
+    long frozen = wakeUpLag.countFrom(FROZEN.toNanos() / 1_000);
+    return longest >= SUSPENDED.toNanos() / 1_000
+        && 2 * longest >= frozen * DelayHistory.Delay.PROBE_MICROS
+        && wakeUpLag.count() - frozen >= MIN_WAKE_UPS;
   }
 
   private Distribution wakeUps() {
@@ -151,7 +179,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     return wakeUps.build();
   }
 
-  private Optional<LoadNotGenerated> late() {
+  private Optional<Fault> late() {
     long planned = run.whole().totals(workload -> true, false).planned();
     List<Long> byDrone = run.drones().stream().map(this::lost).toList();
     long lost = byDrone.stream().reduce(0L, Long::sum);
@@ -160,12 +188,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
     long most = Collections.max(byDrone);
     return Optional.of(
-        new Fault.DronesLate(
-            lost,
-            planned,
-            run.names().get(byDrone.indexOf(most)),
-            most,
-            suspension((double) lost / planned)));
+        new Fault.DronesLate(lost, planned, run.names().get(byDrone.indexOf(most)), most));
   }
 
   private static boolean isTooMuch(long lost, long planned) {
@@ -173,7 +196,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   }
 
   private void addOfDrone(
-      List<LoadNotGenerated> faults, DroneAggregator drone, String name, boolean othersResolve) {
+      List<Fault> faults, DroneAggregator drone, String name, boolean othersResolve) {
     long planned = drone.sums().totals(workload -> true, true).planned();
     for (Shortage shortage : Shortage.values()) {
       long times = drone.last().shortages().getOrDefault(shortage, 0L);
@@ -194,19 +217,6 @@ record ValidityCheck(Measurements run, Duration maxLag) {
 
   private long lost(DroneAggregator drone) {
     return GeneratorLag.lost(drone.sums().totals(workload -> true, false), maxLag);
-  }
-
-  /** Reports drone lag that reduced the users' load without causing drops. */
-  private void addDelayed(List<LoadNotGenerated> faults, Schedule workload) {
-    boolean isClosed = workload.profile() instanceof Users;
-    double share = Math.max(isClosed ? delayedShare(workload) : 0, run.lateShare(workload, maxLag));
-    if (share > MAX_DELAYED) {
-      faults.add(delayed(workload, share));
-    }
-  }
-
-  private LoadNotGenerated delayed(Schedule workload, double share) {
-    return new Fault.UsersDelayed(workload.workload().name(), share, suspension(share));
   }
 
   /**

@@ -4,15 +4,18 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Remark;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -51,7 +54,7 @@ final class VerdictRules {
     this.thresholds = thresholds;
     this.invalid = new ArrayList<>(check.faults());
     this.limited = check.dropsAtDefaultLimit();
-    end.failure().map(Fault.LoadFailed::new).ifPresent(notCompleted::add);
+    end.failure().map(Fault.RunFailed::new).ifPresent(notCompleted::add);
     if (end.isRegular()) {
       for (Schedule workload : run.plan().schedules()) {
         abandonment(workload).ifPresentOrElse(abandoned::add, () -> checkTime(workload));
@@ -66,7 +69,14 @@ final class VerdictRules {
     if (end.lost().isEmpty() && !end.complete()) {
       notCompleted.add(new Fault.DataMissing());
     } else if (end.failure().isEmpty() && end.endless().isEmpty() && !isBalanced) {
-      notCompleted.add(new Fault.Unbalanced());
+      notCompleted.add(
+          new Fault.RunFailed("the counts do not balance; see the totals in result.json"));
+    }
+    if (check.frozen().isPresent()
+        && rateLimited(run.measured()) > 0
+        && any(State.FAILED)
+        && !hasFailed(this::failsDespiteLag)) {
+      invalid.add(new Fault.DronesTooBusy());
     }
     this.verdict = decide();
   }
@@ -99,7 +109,7 @@ final class VerdictRules {
     String name = workload.workload().name();
     IterationTotals totals = totals(workload);
     if (!workload.starts()) {
-      notCompleted.add(new Fault.WorkloadNotStarted(name));
+      notCompleted.add(new Fault.OutOfTime(name, 0, totals.planned()));
     } else if (remaining(workload) > 0) {
       if (invalid.isEmpty()) {
         check
@@ -121,7 +131,7 @@ final class VerdictRules {
     if (!notCompleted.isEmpty()) {
       return Verdict.NOT_COMPLETED;
     }
-    if (hasFailed(Verified::decides) || neverSucceeded()) {
+    if (hasFailed(Verified::decides) || neverSucceeded() || hasFailed(this::failsDespiteLag)) {
       return Verdict.FAILED;
     }
     if (!invalid.isEmpty()) {
@@ -140,6 +150,41 @@ final class VerdictRules {
     return any(State.INCONCLUSIVE) || !end.lost().isEmpty() || namesHideFailures()
         ? Verdict.INCONCLUSIVE
         : Verdict.PASSED;
+  }
+
+  /**
+   * Tells whether a threshold that failed even in the best case fails the run, although the drones
+   * were late. Less load cannot make a service slow or wrong. But the burst of arrivals that
+   * follows a delay can trip a rate limiter.
+   */
+  private boolean failsDespiteLag(ThresholdResult threshold) {
+    if (invalid.stream().anyMatch(VerdictRules::spoilsBestCase)) {
+      return false;
+    }
+    long limited = rateLimited(ThresholdResults.requests(threshold, run.measured()));
+    return switch (threshold.kind()) {
+      case LATENCY -> true;
+      case ERROR_RATE -> {
+        Stats calls = ThresholdResults.select(threshold, run.measured());
+        double others = (double) (calls.failed() - limited) / Math.max(1, calls.count());
+        yield limited == 0 || !threshold.comparison().passes(others, threshold.bound());
+      }
+      case CHECK_RATE -> {
+        CheckResult counts = run.whole().check(threshold.subject().orElseThrow());
+        yield limited == 0 || counts.failed() > counts.failedWithRequest();
+      }
+      default -> false;
+    };
+  }
+
+  private static boolean spoilsBestCase(Fault fault) {
+    return fault instanceof Fault.DroneShortage
+        || fault instanceof Fault.DroneSuspended
+        || fault instanceof Fault.DronesTooBusy;
+  }
+
+  private static long rateLimited(Stats requests) {
+    return requests.statuses().getOrDefault("429", 0L);
   }
 
   /** Tells whether no request succeeded, warm-up included, and lag cannot explain the errors. */
@@ -190,7 +235,8 @@ final class VerdictRules {
       return Validity.UNDECIDED;
     }
     boolean wasLate =
-        faults.stream().anyMatch(Fault.Lag.class::isInstance)
+        check.wasLate()
+            || check.frozen().isPresent()
             || thresholds.stream().anyMatch(each -> each.bestCase().isPresent());
     return wasLate ? Validity.LATE : Validity.AS_PLANNED;
   }
@@ -214,14 +260,6 @@ final class VerdictRules {
     return run.plan().schedules().stream()
         .filter(each -> !end.isRegular() || abandonment(each).isEmpty())
         .<Fault>flatMap(each -> run.usersLeft(each).stream())
-        .toList();
-  }
-
-  /** Returns the lag that did not make the run invalid only because the run ignores it. */
-  List<Fault> ignoredLag() {
-    return check.allLag().stream()
-        .filter(each -> !invalid.contains(each))
-        .<Fault>map(Fault.LagIgnored::new)
         .toList();
   }
 
@@ -252,7 +290,7 @@ final class VerdictRules {
       faults.addAll(invalid);
       boolean isUndecided = wasMeasured() && isValid() && any(State.UNDECIDED);
       if (isUndecided) {
-        faults.add(new Fault.ThresholdsUndecided());
+        faults.add(new Fault.DronesTooBusy());
       }
       if (verdict == Verdict.INVALID
           && (isUndecided
@@ -267,8 +305,8 @@ final class VerdictRules {
   }
 
   /**
-   * Without the load, errors are still facts, but times, rates and interruptions say nothing about
-   * the target.
+   * Without the load, errors are still facts, but rates and interruptions say nothing about the
+   * target.
    */
   private boolean isReason(ThresholdResult threshold) {
     if (threshold.state() == State.PASSED) {
@@ -280,6 +318,7 @@ final class VerdictRules {
             && threshold.kind() != Threshold.Kind.INTERRUPTED;
     return Verified.decides(threshold)
         || hasErrors
+        || (threshold.state() == State.FAILED && failsDespiteLag(threshold))
         || (isValid() && (wasMeasured() || !threshold.faults().isEmpty()));
   }
 

@@ -17,15 +17,11 @@ import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Unfinished;
-import io.orcastrike.core.internal.metrics.UserErrors;
-import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RedirectResult;
 import io.orcastrike.result.RedirectResult.Destination;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,10 +34,6 @@ import java.util.stream.Stream;
 
 /** Finds what a reader of the result should know, whatever the verdict. */
 record Warnings(Measurements run) {
-  /** A drone stands out if its error rate is this many times that of the others. */
-  private static final int OUTLIER = 10;
-
-  private static final int MIN_ITERATIONS = 10;
 
   /** Now and then, a healthy server closes an idle connection just as a request arrives. */
   private static final int MIN_UNANSWERED = 5;
@@ -50,17 +42,6 @@ record Warnings(Measurements run) {
 
   /** So many starts can be missing only because of where the measured load begins and ends. */
   private static final int STARTS_BY_CHANCE = 2;
-
-  private static final int MIN_ERRORS_OF_USER = 5;
-
-  /**
-   * The warning needs at most this share of the users to have at least the remaining share of the
-   * errors: a quarter of the users with three quarters of the errors.
-   */
-  private static final double FEW_USERS = 0.25;
-
-  /** Fewer checks that never passed may simply be on rare paths of the test. */
-  private static final int MIN_RARE_CHECKS = 10;
 
   /**
    * A smaller share of redirects, such as one for each user's first visit, barely moves a figure.
@@ -77,7 +58,7 @@ record Warnings(Measurements run) {
    */
   List<Fault> all(RunEnd end, boolean isValid) {
     List<Fault> faults = new ArrayList<>(end.isRegular() && isValid ? interrupted() : List.of());
-    faults.addAll(fewUsersFail());
+
     if (end.isRegular() && end.complete()) {
       faults.addAll(missedPace());
       faults.addAll(usedUpShares());
@@ -91,13 +72,11 @@ record Warnings(Measurements run) {
     if (end.complete()) { // a request and its redirect may be in different snapshots
       someRedirected().ifPresent(faults::add);
     }
-    faults.addAll(failingGroups());
-    faults.addAll(failingChecks());
-    rareFailingChecks().ifPresent(faults::add);
+
     retries().ifPresent(faults::add);
     faults.addAll(endedHolds());
     duplicateReplies().ifPresent(faults::add);
-    oneDroneFails().ifPresent(faults::add);
+
     return faults;
   }
 
@@ -146,39 +125,6 @@ record Warnings(Measurements run) {
       if (!stopped.isEmpty()
           && run.whole().totals(name::equals, true).started() < workload.numbers()) {
         warnings.add(new Fault.RowsUsedUp(name, stopped));
-      }
-    }
-    return warnings;
-  }
-
-  /** Returns a warning for each workload in which a few users had most of the errors. */
-  private List<Fault> fewUsersFail() {
-    List<Fault> warnings = new ArrayList<>();
-    for (Schedule workload : run.plan().schedules()) {
-      String name = workload.workload().name();
-      List<UserErrors> drones =
-          run.drones().stream()
-              .flatMap(drone -> Stream.ofNullable(drone.last().userErrors().get(name)))
-              .toList();
-      long all = drones.stream().mapToLong(UserErrors::all).sum();
-      // Use the mean number of users, not the peak. If the peak is short, the few users who run all
-      // the time do most of the work, and so have most of the errors.
-      long users = Math.round(run.periods().meanTarget(workload));
-      List<UserErrors.Count> worst =
-          drones.stream()
-              .flatMap(drone -> drone.worst().stream())
-              .filter(each -> each.errors() >= Math.max(MIN_ERRORS_OF_USER, 2.0 * all / users))
-              .sorted(UserErrors.Count.ORDER)
-              .limit(Math.max(1, (long) (FEW_USERS * users)))
-              .toList();
-      long theirs = worst.stream().mapToLong(UserErrors.Count::errors).sum();
-      // If nothing succeeded, the users' data is not the cause: the fastest users just fail most
-      // often.
-      Predicate<SeriesKey> succeeded =
-          key -> key.workload().equals(name) && key.outcome() == IterationOutcome.SUCCEEDED;
-      if (run.whole().count(succeeded) > 0 && theirs > 0 && theirs >= (1 - FEW_USERS) * all) {
-        List<Long> numbers = worst.stream().map(UserErrors.Count::user).toList();
-        warnings.add(new Fault.FewUsersFailed(name, numbers, workload.users(), theirs, all));
       }
     }
     return warnings;
@@ -275,69 +221,25 @@ record Warnings(Measurements run) {
     return !Grace.isOverdue(cutOff.interruptedMicros() / cutOff.interrupted(), longest);
   }
 
-  /**
-   * Returns a warning for each check without a threshold that often failed in one scenario, but met
-   * its default because it passed in others.
-   */
-  private List<Fault> failingChecks() {
+  /** Returns the failed requests and checks that no threshold of the plan covers. */
+  List<Fault> unjudgedFailures() {
+    return ThresholdFaults.sorted(
+        run.measured().children().stream().flatMap(this::unjudgedFailures));
+  }
+
+  /** A plan that judges errors only for a time allows an outage, in which checks fail too. */
+  private Stream<Fault> unjudgedFailures(Stats scenario) {
+    ErrorLimits limits = new ErrorLimits(run, scenario);
     List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
-    return run.whole().checks().stream()
-        .filter(check -> oftenFailed(check) && !oftenFailed(run.whole().check(check.name())))
-        .filter(check -> !limited.contains(Metric.checkRate(check.name())))
-        .map(new ThresholdFaults(run)::ofCheck)
-        .toList();
-  }
-
-  private static boolean oftenFailed(CheckResult check) {
-    return check.failed() >= Measurements.MIN_CASES && DefaultThresholds.exceedsLimit(check);
-  }
-
-  /**
-   * Returns a warning if many checks never passed, but each ran too rarely to fail the run. That
-   * happens when their names contain an id.
-   */
-  private Optional<Fault> rareFailingChecks() {
-    List<CheckResult> rare =
+    return Stream.concat(
+        new ThresholdFaults(run)
+            .ofScenario(scenario.name())
+            .filter(fault -> !limits.cover(ThresholdFaults.stepOf(fault))),
         run.whole().checks().stream()
-            .map(CheckResult::name)
-            .distinct()
-            .map(run.whole()::check)
-            .filter(
-                check ->
-                    check.passed() == 0
-                        && check.failed() < run.minCases(Metric.checkRate(check.name())))
-            .toList();
-    if (rare.size() < MIN_RARE_CHECKS) {
-      return Optional.empty();
-    }
-    return Optional.of(new Fault.RareChecksFailed(rare.size(), rare.getFirst().name()));
-  }
-
-  /**
-   * Returns a warning for each group without a threshold on its errors that often failed although
-   * its iterations did not. A poll can time out every time, while all of its many requests succeed.
-   */
-  private List<Fault> failingGroups() {
-    List<String> limited =
-        run.plan().plan().thresholds().stream()
-            .map(Threshold::metric)
-            .filter(metric -> metric.kind() == Threshold.Kind.ERROR_RATE)
-            .flatMap(metric -> metric.subject().stream())
-            .toList();
-    List<Fault> warnings = new ArrayList<>();
-    for (Stats scenario : run.measured().children()) {
-      long uncaught = scenario.iterations().failed();
-      StatsData.nodes(scenario)
-          .filter(each -> each.kind() == Stats.Kind.GROUP)
-          .filter(group -> !limited.contains(group.name()))
-          .filter(group -> group.failed() >= uncaught + Measurements.MIN_CASES)
-          .filter(group -> group.errorRate().orElse(0) > DefaultThresholds.MAX_ERRORS_OF_NAME)
-          .map(
-              group ->
-                  ThresholdFaults.withoutCause(run.place(scenario.name(), group.name()), group))
-          .forEach(warnings::add);
-    }
-    return warnings;
+            .filter(check -> check.scenario().equals(scenario.name()))
+            .filter(check -> !limited.contains(Metric.checkRate(check.name())))
+            .filter(any -> limits.times().contains(JudgedTime.WHOLE_RUN))
+            .map(check -> ThresholdFaults.ofCheck(run.withoutFailedRequests(check))));
   }
 
   /**
@@ -402,24 +304,5 @@ record Warnings(Measurements run) {
 
   private static long unexpected(RedirectResult result) {
     return result.destinations().stream().mapToLong(Destination::unexpected).sum();
-  }
-
-  /** Returns a warning if one drone has nearly all the errors. */
-  private Optional<Fault> oneDroneFails() {
-    IterationTotals all = run.whole().totals(workload -> true, false);
-    for (int i = 0; i < run.drones().size(); i++) {
-      IterationTotals its = run.drones().get(i).sums().totals(workload -> true, false);
-      double othersEnded = (double) all.ended() - its.ended();
-      double othersFailed = (double) all.failed() - its.failed();
-      if (its.failed() >= Math.max(MIN_ITERATIONS, OUTLIER * othersFailed)
-          && othersEnded >= MIN_ITERATIONS
-          // With the same error rate, the others would have had many more.
-          && othersEnded * its.failed() / its.ended()
-              >= Math.max(MIN_ITERATIONS, OUTLIER * othersFailed)) {
-        return Optional.of(
-            new Fault.OneDroneFailed(run.names().get(i), its.failed(), all.failed()));
-      }
-    }
-    return Optional.empty();
   }
 }

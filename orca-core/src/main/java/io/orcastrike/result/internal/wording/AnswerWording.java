@@ -94,9 +94,6 @@ public final class AnswerWording {
     List<String> texts = new ArrayList<>(deliveries.failures());
     reasons.forEach(each -> texts.add(each.text()));
     texts.addAll(breaches.explanations());
-    if (symptoms.hasOwnLimits() && report.measured().succeeded() > 0) {
-      breaches.replacements().ifPresent(texts::add);
-    }
     return texts.stream().filter(text -> !text.isEmpty()).toList();
   }
 
@@ -139,13 +136,16 @@ public final class AnswerWording {
 
   private Headline passed() {
     String limits = symptoms.hasOwnLimits() ? "its limits" : "Orca's default limits";
-    // A server that ends a connection, even normally, may have turned its user away.
-    String lead =
-        report.connections().stream().anyMatch(each -> each.ended() + each.lost() > 0)
-            ? "%s stayed within %s at %s".formatted(plan, limits, report.info().peak())
-            : "%s served %s within %s".formatted(plan, report.info().peak(), limits);
-    Optional<String> warning = shortFirst(warningTexts());
+    String lead = "%s stayed within %s at %s".formatted(plan, limits, report.info().peak());
+    Optional<String> warning = unjudgedFailures(report).or(() -> shortFirst(warningTexts()));
     return new Headline(lead + warning.map(", but "::concat).orElse(""), warning);
+  }
+
+  /** Names the failures that the first line of a pass must name, however long that makes it. */
+  public static Optional<String> unjudgedFailures(RunReport report) {
+    return Optional.of(report.faults().stream().filter(it -> Part.of(it) == Part.UNJUDGED).toList())
+        .filter(failures -> !failures.isEmpty())
+        .map(FaultWording::briefly);
   }
 
   /** Returns the first clause, if it fits into a headline. */
@@ -160,7 +160,7 @@ public final class AnswerWording {
         switch (warning.part()) {
           case WARNING -> true;
           case DEFAULT_WARNING, SERVICE_WARNING -> trust.isUsable();
-          case LIMIT, TESTED, WHY, CAUSE, TRUST -> false;
+          case LIMIT, TESTED, WHY, CAUSE, TRUST, UNJUDGED -> false;
         };
     return bearsOnVerdict
         && !symptoms.isCause(fault)
@@ -170,6 +170,7 @@ public final class AnswerWording {
   /** Returns the warnings that bear on the verdict, with any that the headline gives. */
   public List<String> warningTexts() {
     return Stream.of(
+            unjudgedFailures(report).stream(),
             warnings.stream().map(ReportedFault::text),
             report.thresholds().stream()
                 .filter(each -> passedDespiteGap(each) || toleratesBadWrites(each))

@@ -8,7 +8,6 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -96,13 +95,6 @@ public record Breach(RunReport report, ThresholdResult result) {
     return counts + (alike == failed ? "" : ", mostly") + " with status " + status.getAsInt();
   }
 
-  /** Tells whether its {@link #clause()} has a figure that names no time of its own. */
-  boolean isOverall() {
-    return fault()
-        .map(it -> !(it instanceof Fault.Hang || it instanceof Fault.Slowdown))
-        .orElseGet(new ThresholdLabels(worst())::isOverall);
-  }
-
   /** Says all about it without the rest of the answer: its figure, its period and the details. */
   public String inFull() {
     return inFull(result.explanation());
@@ -112,12 +104,14 @@ public record Breach(RunReport report, ThresholdResult result) {
     ThresholdLabels labels = new ThresholdLabels(worst());
     boolean isAtBound =
         worst().observed().equals(OptionalDouble.of(result.bound())) && !labels.mustSucceedOnce();
-    boolean namesTime = failedInPart();
-    String overall = namesTime && labels.isOverall() ? "overall, " : "";
-    return (worst().observed().isPresent() ? doubt() + overall + labels.breach() : clause())
+
+    return (worst().observed().isPresent() ? doubt() + labels.breach() : clause())
         + (isAtBound ? " (equal to the limit)" : "")
         + period()
-            .map(it -> (namesTime ? "; it failed " : ", ") + it.textWithLoad(report.info().peak()))
+            .map(
+                it ->
+                    (failedInPart() ? "; it failed " : ", ")
+                        + it.textWithLoad(report.info().peak()))
             .orElse("")
         + (explanation.isEmpty() ? "" : ": " + explanation);
   }
@@ -152,6 +146,7 @@ public record Breach(RunReport report, ThresholdResult result) {
     if (result.state() == State.UNDECIDED
         || result.bestCase().isPresent()
         || (hasFailed() && result.kind() == Threshold.Kind.ERROR_RATE)
+        || (hasFailed() && result.kind() == Threshold.Kind.LATENCY)
         || remark instanceof Remark.FewValues
         || worst.faults().stream().limit(1).anyMatch(this::needsNoExplanation)) {
       return "";
@@ -162,10 +157,9 @@ public record Breach(RunReport report, ThresholdResult result) {
         + worst.explanation();
   }
 
-  /** The cause of the run explains errors and slowness, and the clause may say all of a fault. */
+  /** The cause of the run explains errors, and the clause may say all of a fault. */
   private boolean needsNoExplanation(Fault first) {
-    return first instanceof Fault.TooSlow
-        || first instanceof Fault.StepFailed
+    return first instanceof Fault.StepFailed
         || first instanceof Fault.IterationsFailed
         || (hasFailed()
             && ThresholdWording.leading(worst().faults()).size() == 1
@@ -212,17 +206,9 @@ public record Breach(RunReport report, ThresholdResult result) {
   }
 
   private static Stream<Fault.StepFailed> failedSteps(ThresholdResult result) {
-    return only(Fault.StepFailed.class, result.faults());
-  }
-
-  /** Returns the scenarios whose failures outside any named request broke it. */
-  public Stream<String> scenariosOutsideRequests() {
-    return only(Fault.IterationsFailed.class, hasFailed() ? result.faults() : List.of())
-        .map(each -> each.place().scenario());
-  }
-
-  private static <T> Stream<T> only(Class<T> type, List<Fault> faults) {
-    return faults.stream().filter(type::isInstance).map(type::cast);
+    return result.faults().stream()
+        .filter(Fault.StepFailed.class::isInstance)
+        .map(Fault.StepFailed.class::cast);
   }
 
   public Topic topic() {
@@ -234,7 +220,7 @@ public record Breach(RunReport report, ThresholdResult result) {
   }
 
   /** Tells whether it has a period that is shorter than the run. */
-  public boolean failedInPart() {
+  boolean failedInPart() {
     return period().filter(it -> !it.isWholeRun()).isPresent();
   }
 
@@ -243,9 +229,8 @@ public record Breach(RunReport report, ThresholdResult result) {
     return ThresholdResults.worst(result);
   }
 
-  /** Returns its first fault, unless that says no more than its figure. */
   Optional<Fault> fault() {
-    return worst().faults().stream().findFirst().filter(it -> !(it instanceof Fault.TooSlow));
+    return worst().faults().stream().findFirst();
   }
 
   boolean hasFailed() {

@@ -68,19 +68,13 @@ public final class Breaches {
   }
 
   /**
-   * Names the thresholds that would replace the defaults that failed. It leaves out a default if a
-   * limit of the plan failed on the same topic or fault, since replacing it would not change the
-   * verdict.
+   * Returns the worst default that failed, unless a limit of the plan failed too: allowing more
+   * would then not change the verdict.
    */
-  Optional<String> replacements() {
-    List<Breach> own = all.stream().filter(each -> each.result().origin() == Origin.PLAN).toList();
-    return ThresholdWording.replacements(
-        all.stream()
-            .filter(Breaches::isFailedDefault)
-            .filter(each -> own.stream().noneMatch(it -> it.hasFailed(each.topic())))
-            .filter(each -> own.stream().noneMatch(it -> repeats(each, it)))
-            .map(Breach::result)
-            .toList());
+  Optional<Breach> failedDefault() {
+    return failed().stream().allMatch(Breaches::isFailedDefault)
+        ? failed().stream().findFirst()
+        : Optional.empty();
   }
 
   /** Tells whether a breach is a failed default that has no fault but those of another. */
@@ -110,8 +104,8 @@ public final class Breaches {
   }
 
   /**
-   * A required check, a lost connection and a hang are also recorded as errors. Returns those that
-   * an error could stand for; if there are several, it is not known which.
+   * A lost connection and a hang are also recorded as errors. Returns those that an error could
+   * stand for; if there are several, it is not known which.
    */
   private List<Fault> signs(Fault error) {
     return switch (error) {
@@ -128,10 +122,6 @@ public final class Breaches {
         .filter(
             fault ->
                 switch (fault) {
-                  case Fault.CheckFailed it ->
-                      it.scenario().equals(place.scenario())
-                          && it.failed() == alike
-                          && failures.failedRequirement(place);
                   case Fault.ConnectionsLost it ->
                       it.scenario().equals(place.scenario()) && it.lost() == alike;
                   case Fault.Hang it -> failures.mostlyTimedOut() && it.place().equals(place);

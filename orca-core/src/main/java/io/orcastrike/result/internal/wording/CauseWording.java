@@ -145,12 +145,8 @@ public final class CauseWording {
     if (!pool.isEmpty()) {
       return List.of(Line.sentence(pool.getFirst().text()));
     }
-    List<Finding> findings = Remedies.causes(report);
+    List<Finding> causes = Remedies.causes(report);
     List<Line> lines = new ArrayList<>();
-    findings.stream()
-        .takeWhile(Remedies::isContention)
-        .forEach(each -> lines.add(Line.sentence(each.culprit())));
-    List<Finding> causes = findings.stream().dropWhile(Remedies::isContention).toList();
     if (causes.stream().limit(1).anyMatch(Remedies::isSmallPlace)) {
       causes.forEach(each -> lines.add(Line.sentence(each.culprit())));
     } else if (!causes.isEmpty()) {

@@ -2,6 +2,7 @@ package io.orcastrike.result.internal.wording;
 
 import static io.orcastrike.result.internal.wording.FaultWording.quote;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Load;
@@ -37,29 +38,19 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
   /** From some time on, every request failed. */
   private record Outage(Load load, Duration since) implements Situation {}
 
-  private record SlowOnBusyMachine() implements Situation {}
-
   private record LimitBroken(Topic topic) implements Situation {}
 
   String text() {
     Breach first = breaches.all().getFirst();
     Situation situation = situation(first);
-    // A figure beside a period would be taken for that of the period.
-    String overall = first.failedInPart() && !(situation instanceof Abandoned) ? "overall, " : "";
     String rest =
         second(first)
-            .map(
-                it ->
-                    ", and " + (it.isOverall() && !first.isOverall() ? overall : "") + it.clause())
+            .map(it -> ", and " + it.clause())
             .orElse(
                 situation instanceof BlameUnclear && failures.wereBetweenRequests()
                     ? ", but no request failed"
                     : "");
-    return lead(situation, when(first))
-        + ": "
-        + (first.isOverall() ? overall : "")
-        + first.clause()
-        + rest;
+    return lead(situation, when(first)) + ": " + first.clause() + rest;
   }
 
   private Situation situation(Breach first) {
@@ -91,9 +82,6 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     if (first.topic() == Topic.ERRORS && outage.isPresent()) {
       return outage.get();
     }
-    if (first.topic() == Topic.SPEED && !report.faults(Fault.SharedMachineBusy.class).isEmpty()) {
-      return new SlowOnBusyMachine();
-    }
     return new LimitBroken(first.topic());
   }
 
@@ -123,7 +111,6 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
       case Outage(Load load, Duration since) ->
           "%s had errors%s, and no request succeeded after %s"
               .formatted(plan, load.equals(Load.NONE) ? "" : " at " + load, Period.clock(since));
-      case SlowOnBusyMachine() -> "%s, on a busy machine, was too slow %s".formatted(plan, when);
       case LimitBroken(Topic topic) -> "%s %s %s".formatted(plan, verb(topic), when);
     };
   }
@@ -155,9 +142,9 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
 
   /** Only the time of requests is examined for a wait for the test's own connections. */
   private boolean waitedForPool(Breach breach) {
+    Threshold.Kind kind = breach.result().kind();
     Stats.Kind judged = ThresholdResults.select(breach.worst(), report.measured()).kind();
-    return breach.worst().faults().stream()
-            .anyMatch(it -> it instanceof Fault.TooSlow || it instanceof Fault.Slowdown)
+    return (kind == Threshold.Kind.LATENCY || kind == Threshold.Kind.SLOWDOWN)
         && judged != Stats.Kind.GROUP
         && judged != Stats.Kind.ITERATIONS
         && !report.faults(Fault.PoolWait.class).isEmpty();

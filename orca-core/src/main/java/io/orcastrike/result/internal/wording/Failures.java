@@ -1,6 +1,5 @@
 package io.orcastrike.result.internal.wording;
 
-import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.UserLeftException;
@@ -47,6 +46,11 @@ public record Failures(RunReport report) {
         && it.check().equals(BuiltInCounters.RESOURCES_CHECK);
   }
 
+  /** Unless the server or the network failed, one iteration shows what is wrong. */
+  static boolean isRepeatable(ErrorGroup error) {
+    return error.key().status() / 100 != 5 && !couldNotConnect(error);
+  }
+
   /** Tells whether the test made a user leave. */
   static boolean isDeparture(ErrorGroup error) {
     return error.key().type().equals(UserLeftException.class.getName());
@@ -79,21 +83,11 @@ public record Failures(RunReport report) {
         && report.connections().stream().allMatch(each -> each.lost() == 0);
   }
 
-  /** Tells whether a required check failed at a place. Clients have subclasses of the exception. */
-  boolean failedRequirement(Fault.Place place) {
-    return report.errors().stream()
-        .map(ErrorGroup::key)
-        .anyMatch(
-            key ->
-                isIn(key, place)
-                    && key.type().endsWith(RequirementException.class.getSimpleName()));
-  }
-
   boolean isGroup(String step) {
     return report.measured().step(step).kind() == Stats.Kind.GROUP;
   }
 
-  Stream<ErrorGroup> afterWarmUp() {
+  public Stream<ErrorGroup> afterWarmUp() {
     long start = Period.loadStart(report).toSeconds();
     return report.errors().stream().filter(each -> each.lastAt().toSeconds() >= start);
   }

@@ -10,6 +10,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Fault.Journey;
 import io.orcastrike.result.Fault.Place;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,15 +28,13 @@ public record FaultWording(int drones) {
   /** For the faults that name no drone. */
   public static final FaultWording ALONE = new FaultWording(1);
 
-  private static final String TOO_BUSY = "Orca's machine was too busy";
   static final String STAY_AWAKE = "run the test again, without suspending Orca";
-  private static final String AS_SUSPENDED = "as when a process is suspended or a laptop sleeps";
-  private static final String REMEDY = "give Orca more free CPU, or lower the load";
   private static final String NO_IDS = "keep ids out of names, as in get(\"/items/{id}\", id)";
   private static final String MORE_CONNECTIONS =
       "if real callers have more connections, raise sharedConnections or connectionsPerUser, or"
           + " channels(...) for gRPC";
   private static final int MAX_NAMED = 5;
+  private static final int MAX_IN_FIRST_LINE = 3;
 
   /**
    * What happened, and what to do about it.
@@ -65,7 +64,7 @@ public record FaultWording(int drones) {
   /** Describes the faults of a threshold that have the same cause. */
   static String text(List<Fault> alike) {
     List<String> texts = alike.stream().map(each -> ALONE.sentence(each).text()).toList();
-    if (alike.size() == 1 || alike.getFirst() instanceof Fault.TooSlow) {
+    if (alike.size() == 1) {
       return texts.getFirst();
     }
     return switch (alike.get(1)) {
@@ -76,6 +75,19 @@ public record FaultWording(int drones) {
           soDid(texts, scenario(it.scenario()), of(it.lost(), it.total()));
       default -> list(texts, "; ", MAX_NAMED);
     };
+  }
+
+  /** Names failed requests and checks in a first line. The table of failures has the details. */
+  static String briefly(List<Fault> failures) {
+    List<String> texts = new ArrayList<>();
+    for (Fault each : failures) {
+      Words words = ALONE.sentence(each);
+      boolean hasStatus =
+          each instanceof Fault.StepFailed it
+              && it.cause().filter(cause -> cause.status().isPresent()).isPresent();
+      texts.add(hasStatus ? words.text() : words.brief());
+    }
+    return list(texts, "; ", MAX_IN_FIRST_LINE);
   }
 
   private static String soDid(List<String> texts, String second, String counts) {
@@ -95,8 +107,8 @@ public record FaultWording(int drones) {
               it.line().isEmpty() ? "" : " at " + it.line(),
               it.message().isEmpty() ? "see the errors" : it.message());
       case Fault.RunFailed it -> say("%s", it.message());
-      case Fault.LoadFailed it -> say("%s", it.message());
-      case Fault.WorkloadNotStarted it ->
+
+      case Fault.OutOfTime it when it.started() == 0 ->
           say("%s did not start within the run's maximum duration", workload(it.workload()));
       case Fault.OutOfTime it ->
           say(
@@ -108,8 +120,6 @@ public record FaultWording(int drones) {
               "%s of %s did not stop when interrupted",
               plural(it.count(), "iteration"), workload(it.workload()));
       case Fault.DataMissing it -> say("data from a drone is missing");
-      case Fault.Unbalanced it ->
-          say("the counts do not balance").advising("see the totals in result.json");
       case Fault.DronesLost it -> lostDrones(it);
       case Fault.ThresholdNotPassed it ->
           say("threshold %s did not pass", it.threshold().expression());
@@ -132,18 +142,7 @@ public record FaultWording(int drones) {
                   cause(it.cause(), it.failed())
                       + (it.line().isEmpty() ? "" : " (" + it.line() + ")"));
       case Fault.CheckFailed it ->
-          say(
-              "check \"%s\"%s failed %s times",
-              it.check(),
-              it.hasOtherScenarios() ? " of " + quote(it.scenario()) : "",
-              of(it.failed(), it.total()));
-      case Fault.RareChecksFailed it ->
-          say(
-                  "%,d checks, such as \"%s\", never passed, but each ran too rarely to fail the"
-                      + " run",
-                  it.count(), it.example())
-              .advising(NO_IDS);
-      case Fault.TooSlow it -> say("responses were too slow");
+          say("check %s failed %s times", quote(it.check()), of(it.failed(), it.total()));
       case Fault.Slowdown it ->
           say(
               "%s became slower from %s on: its mean time rose from %s to %s",
@@ -201,16 +200,6 @@ public record FaultWording(int drones) {
                       + " other drones had rows left",
                   workload(it.workload()), list(it.drones(), ", ", MAX_NAMED))
               .advising("add rows to the feeder");
-      case Fault.FewUsersFailed it ->
-          say(
-                  "%,d of the %,d users of %s had %,d of its %,d errors (user %s)",
-                  it.users().size(),
-                  it.allUsers(),
-                  workload(it.workload()),
-                  it.errors(),
-                  it.allErrors(),
-                  list(it.users().stream().map(String::valueOf).toList(), ", user ", MAX_NAMED))
-              .advising("check the data of the users who failed, such as their passwords");
       case Fault.PoolWait it ->
           say(
                   "%s of the time was spent waiting for one of the test's own connections; the"
@@ -245,8 +234,7 @@ public record FaultWording(int drones) {
       case Fault.TooManyNames it -> tooManyNames(it);
       case Fault.FailuresHidden it -> tooManyNames(it.names());
       case Fault.DronesLate it ->
-          late(
-              it,
+          tooBusy(
               "%s iterations never started%s"
                   .formatted(
                       of(it.dropped(), it.planned()),
@@ -254,40 +242,28 @@ public record FaultWording(int drones) {
                           ? ""
                           : ", %s of them on %s"
                               .formatted(count(it.droppedByDrone()), it.drone())));
-      case Fault.DroneFrozen it when it.suspension().isPresent() ->
-          say(
-                  "%s stood still for %s, or %s of the time, %s",
-                  drone(it.drone()), time(it.time()), percent(it.share()), AS_SUSPENDED)
-              .advising(STAY_AWAKE);
-      case Fault.DroneFrozen it ->
-          late(
-              it,
-              "%s stood still for %s, or %s of the time"
-                  .formatted(drone(it.drone()), time(it.time()), percent(it.share())));
       case Fault.UsersDelayed it ->
-          late(
-              it,
-              "the users of %s lost up to %s of their time waiting for it"
+          tooBusy(
+              "the users of %s lost up to %s of their time to Orca's delays"
                   .formatted(workload(it.workload()), percent(it.share())));
-      case Fault.DroneShortage it -> shortage(it);
-      case Fault.ThresholdsUndecided it -> say(TOO_BUSY).advising(REMEDY);
-      case Fault.LagIgnored it -> sentence(it.fault());
-      case Fault.TimesInflated it ->
+      case Fault.DroneSuspended it ->
           say(
-                  "Orca's machine was busy, which may have added up to %s to the p95 of %s",
-                  time(it.p95().minus(it.bestCase())), scenario(it.scenario()))
-              .advising("for exact times, give Orca more free CPU");
+                  "Orca did not run for %s, as when a process is suspended or a laptop sleeps",
+                  time(it.length()))
+              .advising(STAY_AWAKE);
+      case Fault.DroneShortage it -> shortage(it);
+      case Fault.DronesTooBusy it -> tooBusy("Orca's machine was too busy");
+      case Fault.DroneFrozen it ->
+          say("%s was over 100 ms late for %s of the time", drone(it.drone()), percent(it.share()));
       case Fault.CpuLimited it ->
           say(
                   "%s used up to %s of its container's CPU limit of %s",
                   drone(it.drone()), percent(it.share()), Formats.exact(it.processors()))
               .advising("raise the container's CPU limit");
-      case Fault.OneDroneFailed it ->
-          say("%s failed iterations ran on %s", of(it.failed(), it.total()), it.drone())
-              .advising("check the network and the configuration of " + it.drone());
-      case Fault.SharedMachineBusy it ->
-          say("Orca and the service shared a machine whose processors were fully busy")
-              .advising("stop other programs on that machine, or run Orca on another one");
+      case Fault.MachineBusy it ->
+          say(
+              "the processors of %s machine were %s busy",
+              drones == 1 ? "Orca's" : "a drone's", percent(it.share()));
       case Fault.TargetMachineBusy it ->
           say("other programs used %s of the CPU of the target's machine", percent(it.share()));
       case Fault.TargetPausedByDumps it ->
@@ -460,15 +436,8 @@ public record FaultWording(int drones) {
     return Formats.clock(since.toSeconds());
   }
 
-  private static Words late(Fault.LoadNotGenerated fault, String effect) {
-    return fault
-        .suspension()
-        .map(length -> say("%s: %s", suspended(length), effect).advising(STAY_AWAKE))
-        .orElseGet(() -> say("%s: %s", TOO_BUSY, effect).advising(REMEDY));
-  }
-
-  static String suspended(Duration length) {
-    return "Orca stood still for %s without a break, %s".formatted(time(length), AS_SUSPENDED);
+  private static Words tooBusy(String effect) {
+    return say("%s", effect).advising("give Orca more free CPU, or lower the load");
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // that annotation would be a dependency
@@ -481,7 +450,7 @@ public record FaultWording(int drones) {
     return '"' + name + '"';
   }
 
-  static String list(List<String> items, String separator, int max) {
+  public static String list(List<String> items, String separator, int max) {
     return items.size() <= max
         ? String.join(separator, items)
         : "%s and %s more"

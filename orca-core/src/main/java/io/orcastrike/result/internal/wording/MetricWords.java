@@ -64,7 +64,7 @@ public final class MetricWords {
       case THROUGHPUT -> "throughput" + calls;
       case COUNT -> "number of " + noun + where;
       case ERROR_RATE -> "failed " + noun + where;
-      case SLOWDOWN -> "slowdown factor" + where + " (times under 500 ms count as 500 ms)";
+      case SLOWDOWN -> "slowdown factor" + where;
       case INTERRUPTED -> "cut-off share" + where;
       case LOST_CONNECTIONS -> "lost connections" + where;
       case DROPPED -> "dropped arrivals" + (metric.subject().isEmpty() ? "" : " of " + name);

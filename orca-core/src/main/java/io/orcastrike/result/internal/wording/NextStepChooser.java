@@ -10,18 +10,24 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Breach.Topic;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Chooses what to do after a run: the first step whose condition holds. */
+/** Chooses what to do after a run. docs/reference/answer.md has the table for a failed one. */
 public final class NextStepChooser {
-  /** After a longer slow start, a measured cause is likelier than a cold service. */
+  /** A service that is slow for longer than this is hardly just cold. */
   private static final Duration MAX_COLD_START = Duration.ofMinutes(1);
 
   private static final List<Line> CHANGE_CLIENT =
       say("the test's own client reached a limit. Change the test as the error says");
+
+  private static final List<Line> RAISE_LOAD =
+      say("the planned load cannot reach this minimum. Raise the load, or lower the minimum");
 
   private final Symptoms symptoms;
   private final RunReport report;
@@ -39,8 +45,8 @@ public final class NextStepChooser {
   List<Line> afterRun(List<ReportedFault> warnings) {
     return switch (report.verdict()) {
       case PASSED -> afterPass(warnings);
-      case FAILED -> afterFailure();
-      case INVALID -> symptoms.trust().remedy().orElse(NextSteps.SOLVE_IT);
+      case FAILED -> join(afterFailure(), howToAllow());
+      case INVALID -> symptoms.trust().remedy();
       case INCONCLUSIVE, NOT_COMPLETED -> adviceOfReasons();
       case USAGE, NOT_PREPARED -> steps.checkTest();
       case NO_QUORUM -> say("start enough drones that accept this test, on the same server");
@@ -55,22 +61,22 @@ public final class NextStepChooser {
       return Optional.of(afterFailure());
     }
     return againstMeasuredCause()
-        .or(this::againstBusyMachine)
         .or(() -> report.probes().isEmpty() ? Optional.of(steps.probe()) : Optional.empty());
   }
 
   private List<Line> afterPass(List<ReportedFault> warnings) {
-    boolean wasDisturbed = !report.faults(Fault.Disturbance.class).isEmpty();
-    return warnings.stream()
-        .flatMap(each -> each.faults().stream().flatMap(fault -> since(fault).stream()))
-        .min(Duration::compareTo)
-        .map(steps::readLog)
-        .or(this::againstDepartures)
+    Stream<Fault> unjudged = report.faults().stream().filter(it -> Part.of(it) == Part.UNJUDGED);
+    Optional<Duration> began =
+        Stream.concat(unjudged, warnings.stream().flatMap(each -> each.faults().stream()))
+            .flatMap(fault -> since(fault).stream())
+            .min(Duration::compareTo);
+    return againstDepartures()
+        .or(() -> began.map(steps::readLog))
         .or(() -> NextSteps.firstAdvice(warnings))
-        .or(() -> wasDisturbed ? symptoms.trust().remedy() : Optional.empty())
         .orElseGet(() -> symptoms.hasOwnLimits() ? steps.search() : NextSteps.ADD_LIMITS);
   }
 
+  /** Returns the step of the first row that applies to the worst breach. */
   private List<Line> afterFailure() {
     Breach worst = symptoms.breaches().worst().orElse(null);
     if (worst == null || symptoms.wasOnlyAbandoned()) {
@@ -78,119 +84,88 @@ public final class NextStepChooser {
     }
     Kind kind = worst.result().kind();
     boolean isOfErrors = kind == Kind.ERROR_RATE || kind == Kind.FAILED_TIME;
+    boolean isOfTime = worst.topic() == Topic.SPEED || worst.topic() == Topic.OTHER;
+    Optional<ErrorGroup> error = symptoms.errors().stream().findFirst().filter(any -> isOfErrors);
+    int status = error.map(it -> it.key().status()).orElse(0);
     boolean timedOut = isOfErrors && failures.mostlyTimedOut();
-    boolean isOfSlowness =
-        symptoms.isSlow()
-            && (timedOut
-                ? !failures.neverSucceeded()
-                : worst.topic() == Topic.SPEED || worst.topic() == Topic.OTHER);
-    Optional<List<Line>> measured = againstMeasuredCause();
-    Optional<Duration> coldStart = coldStart(worst);
-    Optional<List<Line>> busy = againstBusyMachine();
+    boolean neverWorked =
+        kind == Kind.CHECK_RATE
+            ? worst.result().observed().orElse(1) == 0
+            : timedOut
+                && error.stream().allMatch(it -> failures.requestOf(it).succeeded() == 0)
+                && !failures.wereBetweenRequests();
+    List<Line> log = steps.readLog(since(worst));
+    return Stream.of(
+            row(
+                !worst.hasFailed(),
+                say("make sure that the test or a probe records what this limit names")),
+            row(
+                failures.wasUnreachable(),
+                say("check the address in the test, and that the service is running")),
+            coldStart(worst).map(NextSteps::warmUp),
+            againstMeasuredCause(),
+            row(symptoms.needsMoreArrivals(worst.worst()), RAISE_LOAD),
+            row(isOfTime && symptoms.isSlow(), againstSlowness(worst, log)),
+            row(neverWorked, steps.once("see whether it fails without load too")),
+            row(
+                timedOut && symptoms.isSlow() && report.probes().isEmpty(),
+                join(log, steps.probe())),
+            row(
+                status == 429,
+                say("the service limits the rate of requests. Allow more for the test")),
+            row(status == 401 || status == 403, say(NextSteps.CHECK_LOGIN)),
+            error.filter(it -> !timedOut && Failures.isRepeatable(it)).flatMap(this::repeat),
+            row(kind == Kind.LEDGER, say("look for those ids in the service's log")),
+            row(worst.topic() == Topic.ERRORS || kind == Kind.CHECK_RATE, log))
+        .flatMap(Optional::stream)
+        .findFirst()
+        .orElseGet(this::adviceOfReasons);
+  }
+
+  private static Optional<List<Line>> row(boolean applies, List<Line> step) {
+    return applies ? Optional.of(step) : Optional.empty();
+  }
+
+  private static List<Line> join(List<Line> first, List<Line> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  /** If the service had coped with the same load before, something else has changed. */
+  private List<Line> againstSlowness(Breach worst, List<Line> log) {
+    if (report.probes().isEmpty()) {
+      return steps.probe();
+    }
+    if (report.probes().stream().noneMatch(ProbeResult::hasData)) {
+      return say("correct the probe, which recorded nothing, and run the test again");
+    }
     boolean beganSuddenly =
         worst.period().flatMap(Period::from).isPresent()
             && worst.result().period().filter(FailurePeriod::beganInSteadyLoad).isPresent();
-    Optional<ErrorGroup> error = symptoms.errors().stream().findFirst();
-    int status = error.map(it -> it.key().status()).orElse(0);
-
-    // A limit without data
-    if (!worst.hasFailed() && (kind == Kind.COST || kind == Kind.TARGET)) {
-      return say(
-          "make sure that a probe measures what this limit names, in every replica and for the"
-              + " whole run");
-    }
-    if (!worst.hasFailed()) {
-      return say("make sure that the test records what this limit names");
-    }
-
-    // A known cause. What the probes see in a cold service may be gone once it is warm.
-    if (measured.isPresent()) {
-      return coldStart
-          .filter(end -> end.compareTo(MAX_COLD_START) <= 0)
-          .map(end -> NextSteps.either(NextSteps.warmUp(end), "If it is not", measured.get()))
-          .orElse(measured.get());
-    }
-    if (symptoms.needsMoreArrivals(worst.worst())) {
-      return say(
-          "the planned load cannot reach this minimum. Raise the load, or lower the minimum");
-    }
-
-    // Slowness. If the service had coped with the same load before, something else has changed.
-    if (isOfSlowness && coldStart.isPresent()) {
-      return NextSteps.warmUp(coldStart.get());
-    }
-    if (isOfSlowness && beganSuddenly && (busy.isPresent() || !report.probes().isEmpty())) {
-      return steps.readLog(since(worst));
-    }
-    if (isOfSlowness && busy.isPresent()) {
-      return busy.get();
-    }
-    if (isOfSlowness && worst.period().flatMap(Period::stall).isPresent()) {
-      return steps.readLog(since(worst));
-    }
-    if (isOfSlowness && report.probes().isEmpty()) {
-      return steps.probe();
-    }
-    if (isOfSlowness) {
-      return report.probes().stream().anyMatch(ProbeResult::hasData)
-          ? steps.searchLower()
-          : say("correct the probe, which recorded nothing, and run the test again");
-    }
-
-    // Wrong data. One iteration could pass a check by chance, unless it never passed.
-    if (kind == Kind.LEDGER) {
-      return say("look for those ids in the service's log");
-    }
-    if (kind == Kind.CHECK_RATE && worst.result().observed().orElse(0) == 0) {
-      return steps.once("see whether the check fails without load too");
-    }
-    if (kind == Kind.CHECK_RATE && worst.fault().filter(Failures::isOfResources).isEmpty()) {
-      return say(
-          "use require instead of check, so that Orca names an iteration that you can repeat");
-    }
-
-    // Errors
-    if (isOfErrors && failures.wasUnreachable()) {
-      return say("check the address in the test, and that the service is running");
-    }
-    if (timedOut && error.stream().allMatch(it -> failures.requestOf(it).succeeded() == 0)) {
-      return steps.once("see whether the service answers in time without load");
-    }
-    if (isOfErrors && status == 429) {
-      return say("the service limits the rate of requests. Allow more for the test");
-    }
-    if (isOfErrors && (status == 401 || status == 403)) {
-      return say(NextSteps.CHECK_LOGIN);
-    }
-    // Unless the server or the network failed, one iteration shows what is wrong.
-    Optional<List<Line>> repeat =
-        error
-            .filter(it -> status / 100 != 5 && !Failures.couldNotConnect(it))
-            .flatMap(this::repeat);
-    if (isOfErrors && !timedOut && repeat.isPresent()) {
-      return repeat.get();
-    }
-    boolean mayBeTestsFault = failures.blameNeither(worst) && failures.wereBetweenRequests();
-    boolean isInLog =
-        (worst.topic() == Topic.ERRORS && !mayBeTestsFault) || kind == Kind.CHECK_RATE;
-    return isInLog ? steps.readLog(since(worst)) : adviceOfReasons();
+    return beganSuddenly ? log : steps.searchLower();
   }
 
+  /** An author whose own limits held may not know of the default that failed. */
+  private List<Line> howToAllow() {
+    return symptoms.breaches().failedDefault().stream()
+        .filter(any -> symptoms.hasOwnLimits() && report.measured().succeeded() > 0)
+        .flatMap(it -> ThresholdWording.replacement(it.result()).stream())
+        .map(code -> Line.text("To allow this, add " + code))
+        .toList();
+  }
+
+  /** Orca's own trouble is not why a run failed. */
   private List<Line> adviceOfReasons() {
-    return NextSteps.firstAdvice(symptoms.faults().reasons()).orElse(NextSteps.SOLVE_IT);
+    List<ReportedFault> reasons =
+        symptoms.faults().reasons().stream()
+            .filter(each -> report.verdict() != Verdict.FAILED || each.part() != Part.TRUST)
+            .toList();
+    return NextSteps.firstAdvice(reasons).orElse(NextSteps.SOLVE_IT);
   }
 
   private Optional<List<Line>> againstMeasuredCause() {
     return NextSteps.firstAdvice(symptoms.warnings(symptoms::isCause))
         .or(() -> symptoms.isSlow() ? Remedies.of(Remedies.causes(report)) : Optional.empty())
         .or(() -> Optional.ofNullable(symptoms.isLimitedByClient() ? CHANGE_CLIENT : null));
-  }
-
-  /** A busy machine explains slow responses, but hardly those that never came. */
-  private Optional<List<Line>> againstBusyMachine() {
-    return symptoms.hasErrors() && failures.mostlyTimedOut()
-        ? Optional.empty()
-        : NextSteps.firstAdvice(symptoms.warnings(Fault.Disturbance.class::isInstance));
   }
 
   /** Returns the step that shows why a user left, if one did. */
@@ -211,7 +186,8 @@ public final class NextStepChooser {
         .period()
         .filter(it -> symptoms.isSlow() && it.from().isEmpty() && it.bursts().isEmpty())
         .filter(it -> it.recovered() || wasMostlyFast(worst.worst()))
-        .flatMap(Period::until);
+        .flatMap(Period::until)
+        .filter(end -> end.minus(Period.loadStart(report)).compareTo(MAX_COLD_START) <= 0);
   }
 
   private boolean wasMostlyFast(ThresholdResult result) {
@@ -236,13 +212,12 @@ public final class NextStepChooser {
         .orElse(Duration.ZERO);
   }
 
-  /** Returns when a fault of the service began, if that is known. Leaving is the test's choice. */
+  /** Returns when a fault of the service began, if that is known. */
   private Optional<Duration> since(Fault fault) {
     return switch (fault) {
       case Fault.StepFailed it -> it.since();
-      case Fault.IterationsFailed it
-          when failures.departures().noneMatch(each -> Failures.isIn(each.key(), it.place())) ->
-          it.since();
+      case Fault.IterationsFailed it -> it.since();
+      case Fault.CheckFailed it -> Optional.of(Period.loadStart(report));
       case Fault.Slowdown it -> Optional.of(it.since());
       case Fault.Stall it -> Optional.of(it.since());
       case Fault.Hang it -> Optional.of(it.since());

@@ -11,7 +11,6 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,14 +43,6 @@ public record NextSteps(RunInfo info) {
         .flatMap(each -> each.advice().stream())
         .findFirst()
         .map(NextSteps::say);
-  }
-
-  /** Returns a step, and another for those to whom the first does not apply. */
-  static List<Line> either(List<Line> first, String condition, List<Line> otherwise) {
-    List<Line> lines = new ArrayList<>(first);
-    lines.add(Line.text(condition + ": " + otherwise.getFirst().text()));
-    lines.addAll(otherwise.subList(1, otherwise.size()));
-    return List.copyOf(lines);
   }
 
   /** Leaves a margin after a slow start, and rounds up to five seconds. */

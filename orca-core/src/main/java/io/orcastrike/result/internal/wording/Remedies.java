@@ -17,10 +17,6 @@ public final class Remedies {
 
   /** Returns the step against the first of some findings, if there is one. */
   public static Optional<List<Line>> of(List<Finding> findings) {
-    if (findings.size() > 1 && isContention(findings.getFirst())) {
-      return Optional.of(
-          NextSteps.either(remedy(findings.getFirst()), "If you cannot", remedy(findings.get(1))));
-    }
     if (findings.size() > 1 && isSmallPlace(findings.getFirst())) {
       return Optional.of(
           Stream.concat(
@@ -31,15 +27,11 @@ public final class Remedies {
     return findings.stream().findFirst().map(Remedies::remedy);
   }
 
-  /**
-   * Returns the findings that explain the run. That the machine was shared is for Trust to say,
-   * unless it outranks a cause.
-   */
+  /** Returns the findings that explain the run. That a machine was busy is for Trust to say. */
   public static List<Finding> causes(RunReport report) {
-    return report.findings().reversed().stream()
-        .dropWhile(Remedies::isContention)
-        .toList()
-        .reversed();
+    return report.findings().stream()
+        .filter(each -> each.kind() != Finding.Kind.CPU_CONTENTION)
+        .toList();
   }
 
   /** The share of a pause or a capacity is no share of the delay. */
@@ -48,10 +40,6 @@ public final class Remedies {
     return finding.share() < 0.5
         && measured != TargetMetric.Kind.PAUSED
         && measured != TargetMetric.Kind.SHARE;
-  }
-
-  static boolean isContention(Finding finding) {
-    return finding.kind() == Finding.Kind.CPU_CONTENTION;
   }
 
   private static List<Line> remedy(Finding finding) {

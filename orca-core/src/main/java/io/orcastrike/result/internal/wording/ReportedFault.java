@@ -25,6 +25,8 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
     TRUST,
     /** A warning that a default limit was exceeded, unless the figures are unusable. */
     DEFAULT_WARNING,
+    /** Failed requests or checks of a pass, which no threshold of the plan covers. */
+    UNJUDGED,
     /** Another warning about the service, unless the figures are unusable. */
     SERVICE_WARNING,
     /** A warning about the test, the load or Orca. */
@@ -37,8 +39,7 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
         case Fault.EndedWithoutUsers it -> TESTED;
         case Fault.ThresholdsOmitted it -> TESTED;
         case Fault.LoadNotGenerated it -> TRUST;
-        case Fault.ThresholdsUndecided it -> TRUST;
-        case Fault.Lag it -> TRUST;
+        case Fault.DronesTooBusy it -> TRUST;
         case Fault.Disturbance it -> TRUST;
         case Fault.CpuLimited it -> TRUST;
         case Fault.ArrivalsDropped it -> TRUST;
@@ -51,10 +52,9 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
             it.threshold().faults().stream().anyMatch(each -> of(each) == TRUST)
                 ? TRUST
                 : DEFAULT_WARNING;
-        case Fault.StepFailed it -> SERVICE_WARNING;
-        case Fault.IterationsFailed it -> SERVICE_WARNING;
-        case Fault.CheckFailed it -> SERVICE_WARNING;
-        case Fault.TooSlow it -> SERVICE_WARNING;
+        case Fault.StepFailed it -> UNJUDGED;
+        case Fault.IterationsFailed it -> UNJUDGED;
+        case Fault.CheckFailed it -> UNJUDGED;
         case Fault.Slowdown it -> SERVICE_WARNING;
         case Fault.Stall it -> SERVICE_WARNING;
         case Fault.Hang it -> SERVICE_WARNING;
@@ -63,12 +63,10 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
         case Fault.ConnectionsEnded it -> SERVICE_WARNING;
         case Fault.RequestsRetried it -> SERVICE_WARNING;
         case Fault.DuplicateReplies it -> SERVICE_WARNING;
-        case Fault.RareChecksFailed it -> WARNING;
         case Fault.IterationsInterrupted it -> WARNING;
         case Fault.PaceMissed it -> WARNING;
         case Fault.UsersLeft it -> WARNING;
         case Fault.RowsUsedUp it -> WARNING;
-        case Fault.FewUsersFailed it -> WARNING;
         case Fault.PoolWait it -> WARNING;
         case Fault.RequestsQueued it -> WARNING;
         case Fault.ScenarioNotRun it -> WARNING;
@@ -76,7 +74,6 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
         case Fault.UnknownExemption it -> WARNING;
         case Fault.CallsNotRecorded it -> WARNING;
         case Fault.TooManyNames it -> WARNING;
-        case Fault.OneDroneFailed it -> WARNING;
         case Fault.Message it -> WARNING;
       };
     }

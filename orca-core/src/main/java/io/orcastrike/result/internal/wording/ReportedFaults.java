@@ -43,7 +43,7 @@ public final class ReportedFaults {
   /** Tells whether another fault says why data is missing. */
   private boolean isLossReported() {
     return report.faults().stream()
-        .anyMatch(each -> each instanceof Fault.DronesLost || each instanceof Fault.LoadFailed);
+        .anyMatch(each -> each instanceof Fault.DronesLost || each instanceof Fault.RunFailed);
   }
 
   /**

@@ -89,6 +89,7 @@ public record Symptoms(
     if (hasErrors()) {
       return failures.mostlyTimedOut()
           && !failures.neverSucceeded()
+          && !failures.wereBetweenRequests()
           && !isCommonestError(failures::mayBeLostMessage);
     }
     return breaches.failed().stream()
@@ -160,10 +161,7 @@ public record Symptoms(
   }
 
   boolean explainsErrors(Fault warning) {
-    return hasErrors()
-        && (warning instanceof Fault.FewUsersFailed
-            || warning instanceof Fault.UsersLeft
-            || warning instanceof Fault.OneDroneFailed);
+    return hasErrors() && warning instanceof Fault.UsersLeft;
   }
 
   List<ReportedFault> warnings(Predicate<Fault> selected) {

@@ -16,12 +16,7 @@ public record ThresholdLabels(ThresholdResult result) {
 
   /** Returns the figure that is limited, with its window. */
   public String figure() {
-    return result.description() + window();
-  }
-
-  /** Returns what follows the name of a figure that was judged in windows; otherwise empty. */
-  public String window() {
-    return span().map(" (worst %s)"::formatted).orElse("");
+    return result.description() + span().map(" (worst %s window)"::formatted).orElse("");
   }
 
   /** Returns the length of the windows in which it was judged, such as {@code 10 s}, if any. */
@@ -105,20 +100,6 @@ public record ThresholdLabels(ThresholdResult result) {
       return value(result.observed().getAsDouble());
     }
     return result.state() == State.NO_DATA ? "no data" : "unknown";
-  }
-
-  /** Returns the observed value for a place where it could be taken for that of a shorter time. */
-  public String observedBesidePeriod() {
-    return observed() + (isOverall() ? " overall" : "");
-  }
-
-  /** Tells whether the value sums up all the time that the limit judges, and not its worst part. */
-  public boolean isOverall() {
-    return result.observed().isPresent()
-        && span().isEmpty()
-        && result.kind() != Threshold.Kind.TARGET
-        && result.kind() != Threshold.Kind.SLOWDOWN
-        && !mustSucceedOnce();
   }
 
   /**

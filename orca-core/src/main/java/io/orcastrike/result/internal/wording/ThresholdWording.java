@@ -18,7 +18,6 @@ import java.util.Optional;
 
 /** Puts the results of thresholds into words, as {@link FaultWording} does for faults. */
 public final class ThresholdWording {
-  private static final int MAX_THRESHOLDS = 3;
   private static final int MAX_REQUESTS = 5;
   private static final int SHOWN_IDS = 3;
 
@@ -31,9 +30,9 @@ public final class ThresholdWording {
 
   /** Explains a result by faults with one cause, which may include those of other thresholds. */
   static String explanation(ThresholdResult result, List<Fault> alike) {
-    return hasCause(result)
-        ? join(FaultWording.text(alike), ignoredLag(result))
-        : join(requests(result), detail(result));
+    return result.faults().isEmpty()
+        ? join(requests(result), detail(result))
+        : join(FaultWording.text(alike), ignoredLag(result));
   }
 
   /** Returns the faults that have the same cause as the first. */
@@ -54,11 +53,6 @@ public final class ThresholdWording {
 
   private static Optional<List<Object>> cause(Optional<Fault.Cause> cause) {
     return cause.map(it -> List.of(it.status(), it.message()));
-  }
-
-  /** Tells whether its faults say more than its own figure. */
-  private static boolean hasCause(ThresholdResult result) {
-    return result.faults().stream().anyMatch(each -> !(each instanceof Fault.TooSlow));
   }
 
   private static String requests(ThresholdResult result) {
@@ -216,22 +210,18 @@ public final class ThresholdWording {
   }
 
   /**
-   * Names the thresholds that replace some defaults. It does not suggest tolerating faulty writes,
-   * and a final check cannot be replaced.
+   * Returns the threshold that replaces a default. There is none for a final check, and Orca does
+   * not suggest tolerating faulty writes.
    */
-  public static Optional<String> replacements(List<ThresholdResult> defaults) {
-    List<String> lines =
-        defaults.stream()
-            .filter(each -> each.kind() != Kind.LEDGER && each.kind() != Kind.FINAL_CHECK)
-            .map(each -> source(each, new ThresholdLabels(each).mustSucceedOnce() ? "1" : "…"))
-            .distinct()
-            .toList();
-    if (lines.isEmpty()) {
-      return Optional.empty();
+  static Optional<String> replacement(ThresholdResult result) {
+    if (result.faults().stream().findFirst().orElse(null) instanceof Fault.Slowdown it
+        && !it.place().step().isEmpty()) {
+      return Optional.of(
+          ".threshold(p95().step(%s).below(…))".formatted(literal(it.place().step())));
     }
-    return Optional.of(
-        "Orca's default limits apply beside yours; if this failure is acceptable, add "
-            + FaultWording.list(lines, ", ", MAX_THRESHOLDS));
+    return Optional.of(result)
+        .filter(it -> it.kind() != Kind.LEDGER && it.kind() != Kind.FINAL_CHECK)
+        .map(it -> source(it, new ThresholdLabels(it).mustSucceedOnce() ? "1" : "…"));
   }
 
   /** Returns the Java code that adds a threshold in place of a default. */

@@ -6,36 +6,24 @@ import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
-import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says how far the result of a run can be trusted, and whose machine was busy. */
+/** Says how far the result of a run can be trusted, and how late Orca was. */
 public record Trust(RunReport report) {
-  private static final String BUSY = "Orca's machine was busy";
-  private static final String TOO_HIGH = "the times may be too high";
-
-  /** A busy machine makes times longer, and never shorter. */
-  private static final String HELD_ANYWAY = TOO_HIGH + ", but the limits held anyway";
 
   /** A run that started less than this share of its iterations has visibly less load. */
   private static final double ALL_SENT = 0.99;
 
-  /** Tells whether a fault can have made times longer, and can have done nothing else. */
-  public static boolean addsTime(Fault fault) {
-    return fault instanceof Fault.Disturbance || fault instanceof Fault.Lag;
-  }
-
+  /** Tells whether a fault is an effect of the drones' lag. */
   public static boolean wasLate(Fault fault) {
-    return fault instanceof Fault.Lag
-        || fault instanceof Fault.ThresholdsUndecided
+    return fault instanceof Fault.DronesTooBusy
         || (fault instanceof Fault.LoadNotGenerated && !(fault instanceof Fault.DroneShortage));
   }
 
@@ -57,11 +45,6 @@ public record Trust(RunReport report) {
     return !report.faults(Fault.PoolWait.class).isEmpty();
   }
 
-  /** Tells whether the times say something about the service. */
-  public boolean hasTimes() {
-    return report.faults(Fault.LoadNotGenerated.class).stream().noneMatch(Trust::wasLate);
-  }
-
   public Answer.Trust level() {
     return level(isReliable(), isUsable());
   }
@@ -74,15 +57,14 @@ public record Trust(RunReport report) {
 
   /** Returns the sentences that follow the first word. */
   public String details() {
-    return sentences(
-        clauses(bestCase(), report.verdict() == Verdict.PASSED ? HELD_ANYWAY : TOO_HIGH));
+    return sentences(clauses(bestCase()));
   }
 
   /** Like {@link #details}, for a comparison. What is true of both runs is said once. */
   public String detailsBeside(Trust earlier) {
-    // That the limits held is no reason to trust a comparison.
-    List<String> before = earlier.clauses("", TOO_HIGH);
-    List<String> after = clauses(bestCase(), TOO_HIGH);
+
+    List<String> before = earlier.clauses("");
+    List<String> after = clauses(bestCase());
     if (before.equals(after)) {
       return sentences(after);
     }
@@ -98,53 +80,51 @@ public record Trust(RunReport report) {
     return text.isEmpty() ? "" : label + ": " + text;
   }
 
-  /** Words one of the {@link #doubts}, without a figure that only the details have. */
-  public String text(ReportedFault doubt) {
-    return switch (doubt.fault()) {
-      case Fault.TimesInflated it -> BUSY;
-      case Fault.SharedMachineBusy it when wasTooBusy() -> "the service ran on Orca's machine too";
-      default -> doubt.text();
-    };
-  }
-
-  private boolean wasTooBusy() {
-    return report.faults().stream()
-        .anyMatch(each -> wasLate(each) && !(each instanceof Fault.TimesInflated));
-  }
-
   /** Says what the figure of a limit might be without Orca's delays; may be empty. */
   private String bestCase() {
     return report.thresholds().stream()
-        .filter(each -> hasTimes() && !new ThresholdLabels(each).bestCase().isEmpty())
+        .filter(each -> !new ThresholdLabels(each).bestCase().isEmpty())
         .map(each -> each.description() + " " + new ThresholdLabels(each).bestCase())
         .findFirst()
         .orElse("");
   }
 
-  private List<String> clauses(String bestCase, String ifSlowedDown) {
-    if (suspension().isPresent()) {
-      return List.of(FaultWording.suspended(suspension().get()));
-    }
-    List<String> clauses = new ArrayList<>(Texts.few(doubts().stream().map(this::text).toList()));
-    if (!bestCase.isEmpty()) {
-      clauses.add(bestCase);
-    }
+  private List<String> clauses(String bestCase) {
+    List<ReportedFault> doubts = doubts();
+    List<String> clauses = new ArrayList<>(lateness().stream().toList());
+    clauses.addAll(Texts.few(doubts.stream().map(ReportedFault::text).toList()));
     if (waitedForPool()) {
       clauses.add("the times are mostly the wait for the test's own connections");
-    } else if (clauses.isEmpty()) {
-      clauses.add(general());
-    } else if (!hasTimes()) {
-      clauses.add("the times may be mostly Orca's own delay, so do not rely on them");
-      if (new Breaches(report).anyFailed(Breach.Topic.ERRORS)) {
-        clauses.add("the errors are real all the same");
-      }
-    } else if (report.validity() != Validity.PARTIAL
-        && isUsable()
-        && report.measured().succeeded() > 0
-        && report.faults().stream().anyMatch(Trust::addsTime)) {
-      clauses.add(ifSlowedDown);
     }
-    return List.copyOf(clauses);
+    boolean isUnexplained =
+        report.validity() != Validity.AS_PLANNED
+            && doubts.stream().allMatch(each -> each.fault() instanceof Fault.Disturbance);
+    if (clauses.isEmpty() || isUnexplained) {
+      clauses.addFirst(general());
+    }
+    clauses.add(bestCase);
+    return clauses.stream().filter(each -> !each.isEmpty()).toList();
+  }
+
+  /** Says how late Orca was, if that or a busy machine has a bearing on the figures. */
+  public Optional<String> lateness() {
+    boolean matters =
+        report.validity() == Validity.LATE
+            || report.validity() == Validity.UNDECIDED
+            || report.faults().stream()
+                .anyMatch(it -> wasLate(it) || it instanceof Fault.Disturbance);
+    String frozen =
+        report.faults(Fault.DroneFrozen.class).stream()
+            .map(
+                it ->
+                    ", and over 100 ms late for %s of the time"
+                        .formatted(Formats.percent(it.share())))
+            .collect(Collectors.joining());
+    return report.drones().stream()
+        .flatMap(drone -> drone.lag(100).stream())
+        .max(Duration::compareTo)
+        .filter(any -> matters && report.faults(Fault.DroneSuspended.class).isEmpty())
+        .map(lag -> "Orca was up to %s late%s".formatted(Formats.time(lag), frozen));
   }
 
   public static String sentences(List<String> clauses) {
@@ -159,7 +139,7 @@ public record Trust(RunReport report) {
     return switch (report.validity()) {
       case AS_PLANNED ->
           isUsable() ? "Orca generated the whole load on time" : "the figures cannot be judged";
-      case LATE, UNDECIDED -> BUSY;
+      case LATE, UNDECIDED -> "";
       case NOT_AS_PLANNED ->
           dropped == 0
               ? "the load was not the one in the plan"
@@ -170,30 +150,13 @@ public record Trust(RunReport report) {
     };
   }
 
-  /** Faults with the same advice describe the same trouble, so the first stands for all. */
+  /** Returns the faults that make the figures less exact, apart from the {@link #lateness}. */
   public List<ReportedFault> doubts() {
-    Set<String> seen = new HashSet<>();
-    boolean isShared =
-        !report.faults(Fault.SharedMachineBusy.class).isEmpty(); // a probe sees that too
-
     ReportedFaults reported = new ReportedFaults(report);
     return Stream.concat(reported.reasons().stream(), reported.warnings().stream())
         .filter(each -> each.part() == ReportedFault.Part.TRUST)
-        .filter(each -> hasTimes() || !(each.faults().getFirst() instanceof Fault.Lag))
-        .filter(each -> !isShared || !(each.faults().getFirst() instanceof Fault.TargetMachineBusy))
-        .filter(
-            each -> !(each.fault() instanceof Fault.TimesInflated && (isShared || wasTooBusy())))
-        .filter(each -> seen.add(each.advice().orElse(each.text())))
+        .filter(each -> !(each.fault() instanceof Fault.DroneFrozen))
         .toList();
-  }
-
-  /** Returns how long Orca was suspended, if that explains each way in which it was too late. */
-  private Optional<Duration> suspension() {
-    return report.faults(Fault.LoadNotGenerated.class).stream()
-        .filter(Trust::wasLate)
-        .map(Fault.LoadNotGenerated::suspension)
-        .reduce((one, other) -> one.isPresent() ? other : one)
-        .orElse(Optional.empty());
   }
 
   /** Says in a few words why an invalid run has no result. */
@@ -202,13 +165,13 @@ public record Trust(RunReport report) {
       return "Orca could send only %s of the load"
           .formatted(Formats.percent(Math.floor(100 * sent()) / 100));
     }
-    return report.faults(Fault.DroneFrozen.class).stream()
-        .map(it -> "Orca stood still for %s of the time".formatted(Formats.percent(it.share())))
-        .findFirst()
-        .orElse(
-            report.faults(Fault.ThresholdsUndecided.class).isEmpty()
-                ? "Orca could not send the load as planned"
-                : "Orca's own delays may be why a limit failed");
+    if (!report.faults(Fault.LoadNotGenerated.class).isEmpty()
+        || report.faults(Fault.DronesTooBusy.class).isEmpty()) {
+      return "Orca could not send the load as planned";
+    }
+    return report.thresholds().stream().allMatch(it -> it.state() == ThresholdResult.State.PASSED)
+        ? "Orca's machine was too busy"
+        : "Orca's own delays may be why a limit failed";
   }
 
   private double sent() {
@@ -217,29 +180,20 @@ public record Trust(RunReport report) {
     return due == 0 ? 1 : (double) totals.started() / due;
   }
 
-  /** Returns the share of the time in which Orca did not stand still, but at least a tenth. */
-  private double awake() {
-    double frozen =
-        report.faults(Fault.DroneFrozen.class).stream().mapToDouble(Fault.DroneFrozen::share).sum();
-    return Math.max(1 - frozen, 0.1);
-  }
-
-  /** Returns the step that would remove the main doubt. */
-  public Optional<List<Line>> remedy() {
+  /** Returns the step after an invalid run. A lower load helps only if some of it was not sent. */
+  List<Line> remedy() {
     NextSteps steps = new NextSteps(report.info());
-    if (suspension().isPresent()) {
-      return Optional.of(steps.runAgain(FaultWording.STAY_AWAKE));
+    if (!report.faults(Fault.DroneSuspended.class).isEmpty()) {
+      return steps.runAgain(FaultWording.STAY_AWAKE);
     }
-    List<ReportedFault> doubts = doubts();
     List<ReportedFault> limited =
-        doubts.stream()
-            .filter(each -> each.faults().getFirst() instanceof Fault.CpuLimited)
-            .toList();
-    boolean wasTooLate = !isUsable() && report.faults().stream().anyMatch(Trust::wasLate);
-    if (wasTooLate && limited.isEmpty()) {
-      // Half of what Orca could send leaves it some headroom.
-      return Optional.of(steps.lowerLoad(Math.max(Math.min(sent(), awake()), 0.01) / 2));
+        doubts().stream().filter(each -> each.fault() instanceof Fault.CpuLimited).toList();
+    if (!limited.isEmpty() || report.faults().stream().noneMatch(Trust::wasLate)) {
+      return NextSteps.firstAdvice(limited.isEmpty() ? doubts() : limited)
+          .orElse(NextSteps.SOLVE_IT);
     }
-    return NextSteps.firstAdvice(limited.isEmpty() ? doubts : limited);
+    return report.faults(Fault.LoadNotGenerated.class).isEmpty()
+        ? steps.runAgain("run the test again on a machine that is less busy")
+        : steps.lowerLoad(Math.max(sent(), 0.01) / 2); // half leaves Orca some headroom
   }
 }

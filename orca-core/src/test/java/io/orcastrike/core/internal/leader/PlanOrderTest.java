@@ -41,8 +41,8 @@ class PlanOrderTest {
 
   @Test
   void sortsChecksByScenario() {
-    CheckResult export = new CheckResult("export", "x", 1, 0);
-    CheckResult pay = new CheckResult("pay", "y", 1, 0);
+    CheckResult export = new CheckResult("export", "x", 1, 0, 0);
+    CheckResult pay = new CheckResult("pay", "y", 1, 0, 0);
     assertThat(ORDER.checks(List.of(export, pay))).containsExactly(pay, export);
   }
 

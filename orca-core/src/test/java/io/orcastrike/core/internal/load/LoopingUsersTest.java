@@ -16,7 +16,6 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.SeriesStats;
-import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import java.io.IOException;
@@ -149,8 +148,6 @@ class LoopingUsersTest {
     assertThat(starts).containsExactly(0L, 1_000L, 2_000L);
     assertThat(drone.pauses())
         .hasEntrySatisfying("load", sums -> assertThat(sums.failedMillis()).isEqualTo(2_500));
-    assertThat(drone.userErrors())
-        .containsEntry("load", new UserErrors(3, List.of(new UserErrors.Count(0, 3))));
   }
 
   @Test

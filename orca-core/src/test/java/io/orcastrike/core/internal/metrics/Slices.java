@@ -20,7 +20,6 @@ import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -229,19 +228,6 @@ public final class Slices {
     return this;
   }
 
-  /** Sets the errors of each user of the workload "load", from user 0 on. */
-  public Slices userErrors(long... errors) {
-    Map<Long, Long> byUser = new HashMap<>();
-    for (int user = 0; user < errors.length; user++) {
-      byUser.put((long) user, errors[user]);
-    }
-    generator =
-        DroneStatsBuilder.builder(generator)
-            .userErrors(Map.of("load", UserErrors.of(byUser)))
-            .build();
-    return this;
-  }
-
   /** Sets the age of the oldest iteration that is still running. */
   public Slices oldest(long millis) {
     generator = DroneStatsBuilder.builder(generator).oldestMicros(millis * 1_000).build();
@@ -249,7 +235,7 @@ public final class Slices {
   }
 
   public Slices check(String scenario, String name, long passed, long failed) {
-    checks.add(new CheckResult(scenario, name, passed, failed));
+    checks.add(new CheckResult(scenario, name, passed, failed, 0));
     return this;
   }
 

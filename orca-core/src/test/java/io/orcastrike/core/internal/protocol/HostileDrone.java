@@ -12,7 +12,6 @@ import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
-import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
@@ -153,7 +152,7 @@ final class HostileDrone {
                         name("pay"),
                         new Connection(anyName(), State.values()[random.nextInt(3)], anyName()),
                         any(1))))
-        .checks(some(() -> new CheckResult(name("pay"), anyName(), any(1), any(1))))
+        .checks(some(() -> new CheckResult(name("pay"), anyName(), any(1), any(1), any(1))))
         .counters(some(() -> new MetricsSnapshot.Counter(anyName(), any(1))))
         .distributions(
             some(
@@ -171,10 +170,6 @@ final class HostileDrone {
                 .health(new DroneHealthData(lies() ? Double.NaN : 0.5, 0, any(5)))
                 .inFlight(any(1))
                 .users(any(1))
-                .userErrors(
-                    Map.of(
-                        name("shoppers"),
-                        new UserErrors(any(9), some(() -> new UserErrors.Count(any(1), any(9))))))
                 .departures(
                     lies()
                         ? Map.of(name("shoppers"), new Departures(any(1), "no login"))

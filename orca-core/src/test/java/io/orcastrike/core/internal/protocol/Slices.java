@@ -77,7 +77,7 @@ final class Slices {
         .longest(List.of(new MetricsSnapshot.LongestSuccess("shoppers", "pay", 900_000_000)))
         .unfinished(List.of(new Unfinished("shoppers", "pay", 2, 1, 40, 1, 0)))
         .journeys(List.of(journey(hostile)))
-        .checks(List.of(new CheckResult("pay", hostile, 4, 1)))
+        .checks(List.of(new CheckResult("pay", hostile, 4, 1, 0)))
         .connections(
             List.of(
                 new MetricsSnapshot.Connections(
@@ -146,7 +146,7 @@ final class Slices {
         .longest(numbered(names, i -> new MetricsSnapshot.LongestSuccess("shoppers", text + i, i)))
         .unfinished(numbered(names, i -> new Unfinished("shoppers", text + i, i, 1, 0, 0, 0)))
         .journeys(numbered(names, i -> journey(text + i)))
-        .checks(numbered(names, i -> new CheckResult("pay", text + i, i, 1)))
+        .checks(numbered(names, i -> new CheckResult("pay", text + i, i, 1, 0)))
         .counters(numbered(names, i -> new MetricsSnapshot.Counter(text + i, i)))
         .distributions(
             numbered(

@@ -122,13 +122,13 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void ignoresChecksDuringWarmUp() {
-    scenario.check("c", true, true);
+  void countsChecks() {
+
     scenario.check("c", true, false);
     scenario.check("c", false, false);
-    scenario.check("c", false, false);
+    scenario.check("c", false, true);
 
-    assertThat(cut(1).checks()).containsExactly(new CheckResult("a", "c", 1, 2));
+    assertThat(cut(1).checks()).containsExactly(new CheckResult("a", "c", 1, 2, 1));
     assertThat(cut(2).checks()).isEmpty();
   }
 

@@ -320,7 +320,7 @@ class DefaultThresholdsTest {
     drops(10, 1_000).passes();
     assertThat(drops(11, 1_000).fails())
         .isEqualTo(
-            "overall, the share of dropped arrivals of \"load\" was 1.1%, limit 1% by default; it"
+            "the share of dropped arrivals of \"load\" was 1.1%, limit 1% by default; it"
                 + " failed from 00:59 (20 arrivals a second) to the end: 11 of 1,000 arrivals of"
                 + " workload \"load\" were not started, because too many earlier ones were still"
                 + " running; if the response times are acceptable, raise maxInFlight(...)");
@@ -338,7 +338,7 @@ class DefaultThresholdsTest {
     requests(12, 3).fails();
     assertThat(requests(94, 6).fails())
         .isEqualTo(
-            "overall, the share of failed requests of scenario \"a\" was 6%, limit 5% by default;"
+            "the share of failed requests of scenario \"a\" was 6%, limit 5% by default;"
                 + " it failed from 00:59 (20 arrivals a second) to the end: 6 of 100 requests of"
                 + " scenario \"a\" failed");
     assertThat(requests(94, 6).warns(SAFETY_STOP))
@@ -401,10 +401,10 @@ class DefaultThresholdsTest {
 
   @Test
   void limitsTheFailedChecksOfOneName() {
-    checks(70, 30).passes();
+    checks(95, 5).passes();
     checks(1, 2).passes();
     checks(69, 31).passes(checkRate("ok").atLeast(0.5));
-    checks(69, 31).failsBesideOtherLimits();
+    checks(94, 6).failsBesideOtherLimits();
   }
 
   @Test
@@ -470,9 +470,14 @@ class DefaultThresholdsTest {
   }
 
   @Test
+  void keepsTheDefaultsBesideAStrictLimitOnErrors() {
+    requests(94, 6).fails(errorRate().below(0.01));
+    journeys(94, 6).fails(errorRate().below(0.05));
+  }
+
+  @Test
   void neverOverrulesALimitOnTheSameMetric() {
-    requests(94, 6).warns(errorRate().below(0.01));
-    journeys(94, 6).warns(errorRate().below(0.01));
+
     payments(5, 5).warns(errorRate().step("pay").below(0.6).abort());
     payments(5, 5).warns(errorRate().eachRequest().below(0.6).abort());
     payments(5, 5).fails(errorRate().step("page").below(0.01));
@@ -521,7 +526,7 @@ class DefaultThresholdsTest {
     assertThat(slowingDown(USERS, 10, 3_000).warns(p50().below(ofSeconds(1)).from(ofSeconds(1))))
         .matches(
             "\"pay\" became slower from 00:30 on: its mean time rose from 10 ms to 3 s; slowdown"
-                + " factor of scenario \"a\" \\(times under 500 ms count as 500 ms\\) was"
+                + " factor of scenario \"a\" was"
                 + " [56][.0-9]*, limit 2 by default; to fail such a run, add"
                 + " .threshold\\(slowdown.*");
   }

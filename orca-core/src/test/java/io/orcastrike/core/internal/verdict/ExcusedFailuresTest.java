@@ -17,6 +17,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -135,7 +136,7 @@ class ExcusedFailuresTest {
     assertThat(run.verdict()).isEqualTo(INVALID);
     assertThat(run.report().faults())
         .map(Fault::kind)
-        .containsExactly("DronesLate", "ThresholdNotPassed");
+        .containsExactly("DroneSuspended", "ThresholdNotPassed");
   }
 
   /** The drone stands still for a quarter of the run, and the timeouts end just after that. */
@@ -174,7 +175,7 @@ class ExcusedFailuresTest {
 
     assertThat(run.verdict()).isEqualTo(PASSED);
     assertThat(run.report().faults(Fault.Stall.class)).isEmpty();
-    assertThat(run.report().faults(Fault.LagIgnored.class)).hasSize(1);
+    assertThat(run.report().validity()).isEqualTo(Validity.LATE);
   }
 
   @Test

@@ -44,7 +44,7 @@ class LostConnectionsTest {
     assertThat(notices(run.report()))
         .map(ReportedFault::toString)
         .containsExactly(
-            "overall, the share of lost connections of scenario \"a\" was 80%, limit 5% by default;"
+            "the share of lost connections of scenario \"a\" was 80%, limit 5% by default;"
                 + " it failed from 00:03 (200 arrivals a second) to the end: scenario \"a\" lost 8"
                 + " of 10 connections, 7 of them with: reset");
     assertThat(run.period().from()).hasSeconds(3);

@@ -84,7 +84,7 @@ class PeriodsTest {
     assertThat(run.period().from()).hasSeconds(10);
     assertThat(run.notices())
         .containsExactly(
-            "overall, p95 of all requests from 00:10 until 00:20 was 500 ms, limit 100 ms; it"
+            "p95 of all requests from 00:10 until 00:20 was 500 ms, limit 100 ms; it"
                 + " failed from 00:10 (100 arrivals a second) to 00:15, and then recovered");
   }
 

@@ -17,7 +17,6 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -116,28 +115,6 @@ class PlannedLoadTest {
   }
 
   @Test
-  void namesTheFewUsersWhoHadMostErrors() {
-    assertThat(warnings(1, 0, 8, 0, 9))
-        .containsExactly(
-            "2 of the 20 users of workload \"load\" had 17 of its 18 errors (user 4, user 2); check"
-                + " the data of the users who failed, such as their passwords");
-  }
-
-  @Test
-  void namesNoUsersIfErrorsAreFewOrWidespread() {
-    assertThat(warnings(4)).isEmpty();
-    assertThat(warnings(9, 9, 9, 9, 9, 9, 9, 9, 9, 9)).isEmpty();
-  }
-
-  @Test
-  void namesNoUsersIfNothingSucceeded() {
-    ScriptedRun run =
-        ScriptedRun.of(TWENTY).second(s -> s.iterations(0, 12, 5).userErrors(10, 1, 1));
-
-    assertThat(run.report().warnings()).isEmpty();
-  }
-
-  @Test
   void makesRunInvalidIfDefaultLimitDroppedArrivals() {
     RunReport report = limited(5);
 
@@ -166,13 +143,6 @@ class PlannedLoadTest {
     return ScriptedRun.of(TWENTY.pacing(ofSeconds(1)))
         .seconds(10, s -> s.iterations(perSecond, 0, 5))
         .report();
-  }
-
-  private static List<String> warnings(long... errorsByUser) {
-    return ScriptedRun.of(TWENTY)
-        .seconds(10, s -> s.iterations(100, 0, 5).userErrors(errorsByUser))
-        .report()
-        .warnings();
   }
 
   private static RunReport limited(long millis) {

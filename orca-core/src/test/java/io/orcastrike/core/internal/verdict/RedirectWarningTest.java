@@ -48,7 +48,8 @@ class RedirectWarningTest {
 
   @Test
   void ignoresRequestThatIsAlwaysRedirectedUnlessItFails() {
-    assertThat(warnings(cart(99, 1).redirected("cart", "/en/cart", false, 99))).isEmpty();
+    assertThat(warnings(cart(99, 1).redirected("cart", "/en/cart", false, 99)))
+        .noneMatch(warning -> warning.contains("/en/cart"));
   }
 
   @Test

@@ -153,9 +153,9 @@ class RequestThresholdsTest {
     assertThat(thinking(0).verdict()).isEqualTo(Verdict.FAILED);
     assertThat(thinking(70).state()).isEqualTo(State.UNDECIDED);
     assertThat(thinking(70).report().reasons())
-        .noneMatch(reason -> reason.contains("of their time waiting for it"));
+        .noneMatch(reason -> reason.contains("of their time to Orca's delays"));
     assertThat(thinking(200).report().reasons())
-        .anyMatch(reason -> reason.contains("lost up to 19% of their time waiting for it"));
+        .anyMatch(reason -> reason.contains("lost up to 19% of their time to Orca's delays"));
   }
 
   @Test

@@ -131,7 +131,7 @@ class SlowdownTest {
   void hasNoValueForAHandfulOfCalls() {
     assertThat(ScriptedRun.of(USERS, ANY).seconds(9, pay(1, 50)).notices())
         .containsExactly(
-            "slowdown factor (times under 500 ms count as 500 ms) has no data: no step succeeded"
+            "slowdown factor has no data: no step succeeded"
                 + " often enough to compare its times");
   }
 }

@@ -10,9 +10,11 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Answer;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
@@ -69,11 +71,8 @@ class ValidityCheckTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.validity()).isEqualTo(Validity.LATE);
-    assertThat(report.faults())
-        .containsExactly(
-            new Fault.TimesInflated("a", report.measured().p95().orElseThrow(), ofMillis(5)));
-    assertThat(report.reasons()).isEmpty();
-    assertThat(report.warnings()).hasSize(1);
+    assertThat(report.loadAnswer().trustText()).isEqualTo("Orca was up to 30 ms late.");
+    assertThat(report.faults()).isEmpty();
   }
 
   @ParameterizedTest
@@ -87,12 +86,12 @@ class ValidityCheckTest {
     Duration bestCase = report.thresholds().getFirst().bestCaseTime().orElseThrow();
     assertThat(report.verdict()).isEqualTo(expected);
     assertThat(bestCase).isBetween(ofMillis(470), ofMillis(490)); // two wake-ups of 60 ms less
-    assertThat(report.faults(Fault.Lag.class)).isEmpty();
+
     assertThat(notices(report).toString()).containsOnlyOnce("might be");
   }
 
   @Test
-  void reportsAFreezeThatTheRunIgnores() {
+  void passesWithRoughFiguresAfterAFreeze() {
     Function<Duration, RunReport> run =
         maxLag ->
             new ScriptedRun(Slices.plan(), 1, maxLag)
@@ -103,17 +102,20 @@ class ValidityCheckTest {
     RunReport strict = run.apply(Duration.ZERO);
     RunReport lenient = run.apply(Duration.ofSeconds(5));
 
-    assertThat(strict.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(lenient.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(lenient.validity()).isEqualTo(Validity.LATE);
-    assertThat(lenient.faults(Fault.LagIgnored.class))
-        .map(Fault.LagIgnored::fault)
-        .hasSize(1)
-        .isEqualTo(strict.faults(Fault.LoadNotGenerated.class));
+    assertThat(List.of(strict, lenient))
+        .allSatisfy(
+            report -> {
+              assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+              assertThat(report.loadAnswer().trust()).isEqualTo(Answer.Trust.ROUGH);
+              assertThat(report.loadAnswer().trustText()).contains("up to 700 ms late");
+            });
+    assertThat(strict.faults(Fault.DroneFrozen.class))
+        .containsExactly(new Fault.DroneFrozen("d1", 0.3));
+    assertThat(lenient.faults(Fault.DroneFrozen.class)).isEmpty();
   }
 
   @Test
-  void isInvalidRatherThanFailedIfADroneWasFrozen() {
+  void isInvalidIfAFreezeExplainsTheSlowResponses() {
     RunReport report =
         ScriptedRun.of(Metric.p95().below(ofMillis(100)))
             .seconds(7, s -> s.iterations(100, 0, 5).late(0))
@@ -121,13 +123,7 @@ class ValidityCheckTest {
             .report();
 
     assertThat(report.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(notices(report))
-        .map(ReportedFault::toString)
-        .singleElement()
-        .asString()
-        .isEqualTo(
-            "Orca's machine was too busy: Orca stood still for 3 s, or 30% of"
-                + " the time; give Orca more free CPU, or lower the load");
+    assertThat(report.thresholds().getFirst().state()).isEqualTo(ThresholdResult.State.UNDECIDED);
   }
 
   @Test
@@ -212,8 +208,7 @@ class ValidityCheckTest {
     assertThat(reasons())
         .singleElement()
         .asString()
-        .startsWith("Orca's machine was too busy: ")
-        .contains("% of their time waiting for it", "workload \"load\"");
+        .contains("% of their time to Orca's delays", "workload \"load\"");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
@@ -51,15 +52,6 @@ class WarningsTest {
         .add(1, Slices.second(0).iterations(100 - second, second, 5))
         .report()
         .warnings();
-  }
-
-  @Test
-  void namesADroneThatHasNearlyAllTheErrors() {
-    assertThat(failures(2, 50))
-        .containsExactly(
-            "50 of 52 failed iterations ran on d2; check the network and the configuration of d2");
-    assertThat(failures(6, 50)).isEmpty();
-    assertThat(failures(0, 9)).isEmpty();
   }
 
   private static RunReport endedHolds(long early, long opened) {
@@ -132,13 +124,13 @@ class WarningsTest {
   void ignoresShortTypicalOrGeneratorStalls() {
     assertThat(stall(100, 4, 0).warnings()).isEmpty();
     assertThat(stall(3_000, 15, 0).warnings()).isEmpty();
-    assertThat(stall(100, 20, 20_000).warnings()).isEmpty();
+    assertThat(stall(100, 20, 20_000).warnings()).noneMatch(it -> it.contains("stalled"));
   }
 
   @Test
   void warnsOfACheckThatMostlyFailsInOneScenarioUnlessThePlanLimitsIt() {
     UnaryOperator<Slices> mostly =
-        s -> s.iterations(10, 0, 5).check("a", "ok", 4, 6).check("b", "ok", 90, 0);
+        s -> s.iterations(10, 0, 5).check("a", "ok", 4, 6).check("b", "ok", 190, 0);
     assertThat(ScriptedRun.of(USERS).second(mostly).notices())
         .containsExactly("check \"ok\" failed 6 of 10 times");
     assertThat(ScriptedRun.of(USERS, Metric.checkRate("ok").atLeast(0.1)).second(mostly).notices())
@@ -146,19 +138,10 @@ class WarningsTest {
   }
 
   @Test
-  void warnsOfManyChecksThatEachFailedOnce() {
-    assertThat(failOnce(9).notices()).isEmpty();
-    assertThat(failOnce(10).notices())
-        .singleElement()
-        .asString()
-        .startsWith("10 checks, such as \"item 0\", never passed");
-  }
-
-  @Test
-  void doesNotWarnOfARareCheckThatPassedInAnotherScenario() {
-    ScriptedRun run = failOnce(10).second(s -> s.iterations(10, 0, 5).check("b", "item 0", 1, 0));
-
-    assertThat(run.notices()).isEmpty();
+  void namesChecksThatEachFailedOnceInTheFirstLine() {
+    assertThat(failOnce(10).report().loadAnswer().headline())
+        .contains(", but check \"item 0\" failed 1 of 1 times; ")
+        .endsWith(" and 7 more");
   }
 
   private static ScriptedRun failOnce(int checks) {
@@ -174,25 +157,28 @@ class WarningsTest {
   }
 
   /** The test catches the failures of a group, whose many requests all succeed. */
-  private static ScriptedRun polls(int succeeded, int failed) {
+  private static ScriptedRun polls(int succeeded, int failed, Threshold... thresholds) {
     SeriesKey good = ScriptedRun.key(SeriesKey.Kind.GROUP, "", "job", IterationOutcome.SUCCEEDED);
     SeriesKey bad = ScriptedRun.key(SeriesKey.Kind.GROUP, "", "job", IterationOutcome.FAILED);
     SeriesKey unnamed = ScriptedRun.key(SeriesKey.Kind.UNTIMED, "", "", IterationOutcome.FAILED);
-    return ScriptedRun.of(USERS)
+    return ScriptedRun.of(USERS, thresholds)
         .second(
             s ->
                 s.iterations(succeeded + failed, 0, 5)
                     .requests("status", 1_000, 0, 1)
                     .series(good, succeeded, 5)
                     .series(bad, failed, 5)
+                    .error("job", failed)
                     .series(unnamed, failed, 0));
   }
 
   @Test
   void onlyWarnsOfAGroupThatOftenFailsWhileTheTestCatchesIt() {
-    assertThat(polls(4, 6).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(polls(4, 6).notices()).containsExactly("\"job\" failed 6 of 10 times");
-    assertThat(polls(7, 3).notices()).isEmpty();
-    assertThat(polls(1, 2).notices()).isEmpty();
+    Threshold fewErrors = Metric.errorRate().below(0.01);
+
+    assertThat(polls(4, 6, fewErrors).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(polls(4, 6, fewErrors).notices())
+        .containsExactly("\"job\" failed 6 of 10 times: broken");
+    assertThat(polls(7, 3, fewErrors).notices()).isEmpty();
   }
 }

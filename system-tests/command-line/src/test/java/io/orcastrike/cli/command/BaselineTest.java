@@ -10,6 +10,7 @@ import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -233,6 +234,19 @@ class BaselineTest {
   }
 
   @Test
+  void neitherComparesNorStoresAFrozenRun() throws Exception {
+    learn(run -> run);
+    RunReport frozen =
+        RunReportData.toBuilder(run(4).slower(3).report())
+            .faults(List.of(new Fault.DroneFrozen("d1", 0.2)))
+            .build();
+
+    assertThat(check(frozen)).isZero();
+    assertThat(kept()).hasSize(3);
+    assertThat(out()).contains("nothing was compared", "because Orca was late too often");
+  }
+
+  @Test
   void doesNotKeepRunThatNoLongerReachesStep() throws Exception {
     check(run(1).steps(1));
     assertThat(check(run(2))).isEqualTo(98);
@@ -362,7 +376,10 @@ class BaselineTest {
   }
 
   private int check(SimulatedRun run) throws CliException {
-    RunReport report = run.report();
+    return check(run.report());
+  }
+
+  private int check(RunReport report) throws CliException {
     Launch launch = new Launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java", "", "", "");
     options.folder = Path.of("kept");
     output.out = Path.of("files");

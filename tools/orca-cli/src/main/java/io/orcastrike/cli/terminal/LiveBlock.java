@@ -251,10 +251,13 @@ public final class LiveBlock {
   private String limit(TerminalLine line, ThresholdResult limit, int others) {
     ThresholdLabels words = new ThresholdLabels(limit);
     StatusStyle status = LimitFigures.status(limit);
+    // The lines above show the last seconds.
+    boolean isOverall = limit.observed().isPresent() && words.span().isEmpty();
     String figures =
-        "  %s  %s"
+        "  %s%s  %s"
             .formatted(
-                words.observedBesidePeriod(),
+                words.observed(),
+                isOverall ? " overall" : "",
                 limit.origin() == Origin.PLAN ? words.limit() : "limit: " + words.limitCell());
     String more = others == 0 ? "" : "  +%s more".formatted(others);
     line.add(AnswerText.mark(status, capabilities), TextStyle.of(status)).add(" ");

@@ -207,11 +207,15 @@ public final class CapacityAnswer {
   private List<String> doubts() {
     List<String> doubts = new ArrayList<>();
     // A busy machine can make a trial fail, but not pass.
-    runs.lowestFailure().ifPresent(run -> doubts.addAll(doubts(run, any -> true)));
+    for (TrialRun run : runs.lowestFailure().stream().toList()) {
+      doubts.addAll(doubts(run, any -> true));
+      new Trust(run.report()).lateness().ifPresent(it -> doubts.add(at(run.trial(), it)));
+    }
     if (!doubts.isEmpty()) {
       doubts.add("the capacity may be higher");
     }
-    runs.highestPass().ifPresent(run -> doubts.addAll(doubts(run, it -> !Trust.addsTime(it))));
+    runs.highestPass()
+        .ifPresent(run -> doubts.addAll(doubts(run, it -> !(it instanceof Fault.Disturbance))));
     SearchSteps.outOfReach(capacity)
         .ifPresent(
             trial ->
@@ -238,7 +242,7 @@ public final class CapacityAnswer {
         trust.doubts().stream()
             .filter(each -> each.faults().stream().anyMatch(matters))
             .filter(each -> !run.trial().reasons().contains(each.text()))
-            .map(each -> at(run.trial(), trust.text(each)))
+            .map(each -> at(run.trial(), each.text()))
             .toList());
   }
 

@@ -74,6 +74,7 @@ public final class ComparisonAnswer {
             : RequestFigures.rate(after.measured()).map("now "::concat).orElse("");
     return List.of(
         figures.brief(isDecidedByAllowance()).noting(rate),
+        FailureFigures.of(after),
         LimitFigures.of(after, new Breaches(after)));
   }
 

@@ -31,14 +31,15 @@ record ComparisonHeadline(
     boolean passes = after.verdict() == Verdict.PASSED;
     boolean isContrary = comparison.outcome() == (passes ? Outcome.WORSE : Outcome.BETTER);
     return "%s %s at %s%s%s"
-        .formatted(plan, state(), after.info().peak(), isContrary ? ", but " : ": ", change());
+            .formatted(plan, state(), after.info().peak(), isContrary ? ", but " : ": ", change())
+        + inHeadline().map((isContrary ? ", and " : ", but ")::concat).orElse("");
   }
 
-  /** Returns the reason that the headline gives in full, if any. */
+  /** Returns the reason or the warning that the headline gives in full, if any. */
   Optional<String> inHeadline() {
     return comparison.outcome() == Outcome.NOT_COMPARABLE
         ? Optional.of(obstacle())
-        : Optional.empty();
+        : AnswerWording.unjudgedFailures(after);
   }
 
   /** Tells whether the later run is worse only because a limit now fails. */

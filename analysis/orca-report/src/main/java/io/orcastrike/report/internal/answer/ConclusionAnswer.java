@@ -8,6 +8,7 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Answer.Line;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.NextSteps;
@@ -142,7 +143,11 @@ public record ConclusionAnswer(Conclusion run) {
     if (run.deliveries().failed()) {
       return Optional.of("its results were not delivered");
     }
-    return run.runOutcome() == Verdict.INVALID ? Optional.of("it is invalid") : Optional.empty();
+    return run.runOutcome() == Verdict.INVALID
+        ? Optional.of("it is invalid")
+        : run.report().faults(Fault.DroneFrozen.class).stream()
+            .findFirst()
+            .map(any -> "Orca was late too often");
   }
 
   private String storage(BaselineResult result) {

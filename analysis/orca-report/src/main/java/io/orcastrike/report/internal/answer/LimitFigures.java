@@ -6,7 +6,6 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -17,12 +16,10 @@ import io.orcastrike.result.internal.wording.Period;
 import io.orcastrike.result.internal.wording.ThresholdLabels;
 import io.orcastrike.result.internal.wording.ThresholdResults;
 import io.orcastrike.result.internal.wording.Trust;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The table of a run's limits: the author's, and any default that did not pass. */
@@ -39,9 +36,7 @@ public record LimitFigures(RunReport report) {
             .filter(each -> each.origin() == Origin.PLAN || distinct.contains(each.expression()))
             .filter(
                 each -> report.measured().count() > 0 || ThresholdResults.isBreach(report, each));
-    return limits
-        .figures(shown, MAX_ROWS, limits::wasJudged)
-        .noting(breaches.worst().map(Breach::note).orElse(""));
+    return limits.figures(shown, MAX_ROWS).noting(breaches.worst().map(Breach::note).orElse(""));
   }
 
   /** Returns the limits in detail: one on each request has a row for each. */
@@ -50,13 +45,12 @@ public record LimitFigures(RunReport report) {
         report.thresholds().stream()
             .filter(each -> each.origin() == Origin.PLAN || each.state() != State.PASSED)
             .flatMap(ThresholdResults::byRequest);
-    return figures(all, max, any -> true);
+    return figures(all, max, each -> Optional.of(status(each)), this::when);
   }
 
   /** Returns some limits as they are, even of a run that is still in progress. */
   public static Figures<?> plain(List<ThresholdResult> limits, int max) {
-    return figures(
-        limits.stream(), max, any -> true, each -> each.period().isPresent(), LimitFigures::soFar);
+    return figures(limits.stream(), max, each -> Optional.of(status(each)), LimitFigures::soFar);
   }
 
   private static String soFar(ThresholdResult limit) {
@@ -65,48 +59,31 @@ public record LimitFigures(RunReport report) {
         : limit.period().map(it -> Period.soFar(it).textWithLoad("now")).orElse("");
   }
 
-  /** Without the planned load, a limit that held proves nothing, and neither does a slow time. */
-  public boolean wasJudged(ThresholdResult limit) {
-    return ThresholdResults.isBreach(report, limit)
-        || (new Trust(report).isUsable() && report.faults(Fault.LoadNotGenerated.class).isEmpty());
+  private String when(ThresholdResult limit) {
+    return Period.of(report, limit).map(Period::text).orElse("");
   }
 
-  private Figures<ThresholdResult> figures(
-      Stream<ThresholdResult> limits, int max, Predicate<ThresholdResult> isJudged) {
-    return figures(
-        limits,
-        max,
-        isJudged,
-        each -> new Breach(report, each).failedInPart(),
-        each -> isJudged.test(each) ? Period.of(report, each).map(Period::text).orElse("") : "");
+  /** A run without a result proves nothing by a limit that held, or that Orca may have broken. */
+  private Optional<StatusStyle> mark(ThresholdResult limit) {
+    if (new Trust(report).isUsable() || ThresholdResults.isBreach(report, limit)) {
+      return Optional.of(status(limit));
+    }
+    return ThresholdResults.isBeyondBound(limit)
+        ? Optional.of(StatusStyle.DOUBTFUL)
+        : Optional.empty();
   }
 
   private static Figures<ThresholdResult> figures(
       Stream<ThresholdResult> limits,
       int max,
-      Predicate<ThresholdResult> isJudged,
-      Predicate<ThresholdResult> failedInPart,
+      Function<ThresholdResult, Optional<StatusStyle>> mark,
       Function<ThresholdResult, String> when) {
-    Function<ThresholdResult, String> measured =
-        each ->
-            failedInPart.test(each)
-                ? new ThresholdLabels(each).observedBesidePeriod()
-                : measured(each);
-    List<ThresholdResult> all =
-        limits
-            .sorted(
-                Comparator.comparing((ThresholdResult each) -> !isJudged.test(each))
-                    .thenComparing(Breach.WORST_FIRST))
-            .toList();
+    List<ThresholdResult> all = limits.sorted(Breach.WORST_FIRST).toList();
     List<ThresholdResult> shown = all.stream().limit(max).toList();
     Table<ThresholdResult> table =
         Table.of(shown)
             .name("limit on", each -> new ThresholdLabels(each).figure())
-            .column(
-                "measured",
-                Column.Kind.NUMBER,
-                each ->
-                    new Cell.Figure(isJudged.test(each) ? measured.apply(each) : "not judged", 0))
+            .column("measured", Column.Kind.NUMBER, each -> new Cell.Figure(measured(each), 0))
             .column(
                 "limit",
                 Column.Kind.NUMBER,
@@ -115,12 +92,7 @@ public record LimitFigures(RunReport report) {
     if (shown.stream().anyMatch(each -> !when.apply(each).isEmpty())) {
       table.text("when", when);
     }
-    return new Figures<>(
-        "limits",
-        table,
-        each -> Optional.of(isJudged.test(each) ? status(each) : StatusStyle.DOUBTFUL),
-        rest(all.subList(shown.size(), all.size())),
-        false);
+    return new Figures<>("limits", table, mark, rest(all.subList(shown.size(), all.size())), false);
   }
 
   public static StatusStyle status(ThresholdResult limit) {

@@ -76,11 +76,11 @@ public final class RunAnswer {
   }
 
   private List<Figures<?>> figures() {
-    RequestFigures steps =
-        new RequestFigures(report, symptoms.breaches().all(), symptoms.trust().hasTimes());
+    RequestFigures steps = new RequestFigures(report, symptoms.breaches().all());
     List<Figures<?>> figures = new ArrayList<>();
     figures.add(steps.requests());
     steps.waits().ifPresent(figures::add);
+    figures.add(FailureFigures.of(report));
     CounterFigures.of(report).ifPresent(figures::add);
     figures.add(LimitFigures.of(report, symptoms.breaches()));
     return List.copyOf(figures);

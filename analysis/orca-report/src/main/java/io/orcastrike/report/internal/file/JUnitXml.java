@@ -4,13 +4,15 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
-import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.text.AnswerText;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.ThresholdResults;
+import io.orcastrike.result.internal.wording.Trust;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +75,10 @@ public final class JUnitXml {
     if (limit.state() == State.UNDECIDED || limit.state() == State.INCONCLUSIVE) {
       return new Case(name, NO_TIME, Result.ERROR, type, text);
     }
-    if (!new LimitFigures(report).wasJudged(limit)) {
+    // Without the planned load, a limit that held proves nothing.
+    boolean hasLoad =
+        new Trust(report).isUsable() && report.faults(Fault.LoadNotGenerated.class).isEmpty();
+    if (!hasLoad && !ThresholdResults.isBreach(report, limit)) {
       return new Case(name, NO_TIME, Result.SKIPPED, "", "");
     }
     return limit.state() == State.PASSED

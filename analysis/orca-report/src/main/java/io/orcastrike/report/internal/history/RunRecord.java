@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -60,7 +61,7 @@ public record RunRecord(
     labels.put("Java", info.javaVersion());
     Verdict outcome = run.runOutcome();
     Result result;
-    if (outcome == Verdict.PASSED) {
+    if (outcome == Verdict.PASSED && report.faults(Fault.DroneFrozen.class).isEmpty()) {
       result =
           switch (run.baseline().flatMap(BaselineResult::outcome).orElse(Outcome.NOISE)) {
             case NOISE -> Result.PASSED;

@@ -192,40 +192,22 @@ class RunAnswerTest {
   }
 
   @Test
-  void saysOnceThatTheMachineWasBusy() {
-    Fault shared = new Fault.SharedMachineBusy(0.98);
-    Fault late = new Fault.LagIgnored(new Fault.UsersDelayed("buyers", 0.4, Optional.empty()));
-
-    assertThat(
-            List.of(
-                trust(inflatedTo(90)),
-                trust(inflatedTo(90), shared),
-                trust(late, inflatedTo(90), shared)))
-        .map(Trust::details)
-        .allSatisfy(text -> assertThat(text).containsOnlyOnce("busy").doesNotContain("p95"));
-    assertThat(trust(late, shared).details()).contains("The service ran on Orca's machine too");
-  }
-
-  @Test
   void namesADoubtOfBothComparedRunsOnce() {
     Fault dumps = new Fault.TargetPausedByDumps("shop", 0.2);
-    String busy = "Orca's machine was busy. The times may be too high.";
+    Fault full = new Fault.MachineBusy(0.98);
+    String busy = "The processors of a drone's machine were 98% busy.";
 
-    assertThat(trust(inflatedTo(90)).detailsBeside(trust(inflatedTo(70)))).isEqualTo(busy);
-    assertThat(trust(inflatedTo(90), dumps).detailsBeside(trust(inflatedTo(70))))
+    assertThat(trust(full).detailsBeside(trust(full))).isEqualTo(busy);
+    assertThat(trust(full, dumps).detailsBeside(trust(full)))
         .isEqualTo(
             "Later run: Orca's thread dumps paused the target for 20% of the time. Both runs: "
                 + busy);
-    assertThat(trust().detailsBeside(trust(inflatedTo(70))))
+    assertThat(trust().detailsBeside(trust(full)))
         .isEqualTo("Earlier run: " + busy + " Later run: Orca generated the whole load on time.");
   }
 
   private static Trust trust(Fault... faults) {
-    return new Trust(passed().faults(List.of(faults)).build());
-  }
-
-  private static Fault inflatedTo(long millis) {
-    return new Fault.TimesInflated("buy", Duration.ofMillis(millis), Duration.ofMillis(20));
+    return new Trust(passed().drones(List.of()).faults(List.of(faults)).build());
   }
 
   @ParameterizedTest
@@ -293,7 +275,7 @@ class RunAnswerTest {
         passed()
             .verdict(Verdict.INVALID)
             .iterationTotals(IterationTotals.ZERO)
-            .faults(List.of(new Fault.UsersDelayed("buyers", 0.4, Optional.empty())));
+            .faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
     invalid.info(RunInfoData.toBuilder(invalid.build().info()).scale(0.2).build());
 
     assertThat(next(invalid)).endsWith("orca run Shop.java --scale 0.1");
@@ -302,9 +284,7 @@ class RunAnswerTest {
   @Test
   void offersNoScaleForATrialOfASearch() {
     RunReportDataBuilder invalid =
-        passed()
-            .verdict(Verdict.INVALID)
-            .faults(List.of(new Fault.UsersDelayed("buyers", 0.4, Optional.empty())));
+        passed().verdict(Verdict.INVALID).faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
     invalid.info(RunInfoData.toBuilder(invalid.build().info()).isTrial(true).build());
 
     assertThat(answer(invalid).next()).map(Line::kind).containsExactly(Line.Kind.TEXT);
@@ -431,7 +411,7 @@ class RunAnswerTest {
     for (Verdict verdict : List.of(Verdict.INVALID, Verdict.INTERNAL_ERROR)) {
       Map<String, String> outputs = outputs(passed().verdict(verdict).build());
 
-      assertThat(outputs.values()).allMatch(text -> text.contains("not judged"));
+      assertThat(outputs.get("summary.md")).contains("|   | p95 of all requests | ");
       assertThat(outputs.get("junit.xml")).contains("errors=\"1\" skipped=\"1\"", "<skipped ");
     }
   }
@@ -607,9 +587,7 @@ class RunAnswerTest {
 
   /** Returns a run with six requests and two failed thresholds. */
   private static RunReportDataBuilder failingAndSlow() {
-    return failed(
-            failedBy("errorRate < 1%", payFailed()),
-            failedBy("p95 < 0.5 ms", new Fault.TooSlow(Duration.ofMillis(1))))
+    return failed(failedBy("errorRate < 1%", payFailed()), threshold("p95 < 0.5 ms", State.FAILED))
         .measured(
             run(
                 scenario("browse", request("home", 1), request("search", 1), request("item", 1)),

@@ -16,7 +16,6 @@ import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacityResult;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,7 +69,7 @@ class JourneySearchTest {
     assertThat(onlyTrial(result).achieved().orElseThrow()).isBetween(7.0, 10.0);
     assertThat(report.measured().iterations().throughput().orElseThrow()).isBetween(7.0, 13.0);
     assertThat(report.iterationTotals().interrupted()).isPositive();
-    assertThat(report.faults()).allMatch(Fault.Lag.class::isInstance);
+    assertThat(report.faults()).isEmpty();
   }
 
   @Test

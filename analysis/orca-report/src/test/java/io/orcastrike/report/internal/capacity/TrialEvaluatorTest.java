@@ -28,7 +28,6 @@ import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,7 +68,7 @@ class TrialEvaluatorTest {
   void givesEveryReasonWhyTrialIsInvalid() {
     List<Fault> faults =
         List.of(
-            new Fault.DroneFrozen("d1", ofSeconds(3), 0.3, Optional.empty()),
+            new Fault.DroneSuspended(ofSeconds(3)),
             new Fault.DroneShortage("d2", Fault.Resource.FILES, 9));
 
     Trial trial = trial(run(10).verdict(Verdict.INVALID).faults(faults).build());

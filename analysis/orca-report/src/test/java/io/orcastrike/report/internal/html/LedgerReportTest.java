@@ -164,7 +164,7 @@ class LedgerReportTest {
                 unread("a|b").build()));
 
     assertThat(SummaryMarkdown.text(report))
-        .contains("| lost writes of \"orders\" | 4 overall | 0 | from 00:02 to 00:03 |")
+        .contains("| lost writes of \"orders\" | 4 | 0 | from 00:02 to 00:03 |")
         .contains(
             """
             | ledger | attempted | acknowledged | lost | duplicated | unexpected | recovered |

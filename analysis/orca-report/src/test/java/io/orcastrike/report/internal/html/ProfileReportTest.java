@@ -160,7 +160,7 @@ class ProfileReportTest {
         RunReportData.toBuilder(REPORT).validity(Validity.AS_PLANNED).faults(List.of(busy)).build();
 
     assertThat(ReportPage.of(disturbed).html())
-        .contains("<dt>Trust</dt><dd dir=\"auto\">Rough. Other programs used 67%");
+        .containsSubsequence("<dt>Trust</dt><dd dir=\"auto\">Rough. ", "Other programs used 67%");
   }
 
   @Test

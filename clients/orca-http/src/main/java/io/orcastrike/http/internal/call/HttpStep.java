@@ -55,10 +55,12 @@ public final class HttpStep {
   /** Logs in if that is due, and then runs the step. */
   public Outcome run() throws IOException, InterruptedException {
     List<Token> tokens = call.logIn(session);
+    boolean hasFailed = true;
     request.describe(this::details);
     try {
       try {
         receiver.record(request.timeout(call.request().timeouts().whole()), () -> exchange(tokens));
+        hasFailed = false;
       } catch (TokenRejectedException e) {
         // The failure is recorded, and the test goes on with the second response.
       } catch (IOException | HttpRequirementException | LeakException e) {
@@ -80,9 +82,13 @@ public final class HttpStep {
     } finally {
       recordPhases();
       if (reply != null) {
-        call.checks().count(reply, recorder::check);
+        call.checks().count(reply, counter(hasFailed));
       }
     }
+  }
+
+  private Checks.Counter counter(boolean withRequest) {
+    return (name, passed, note) -> recorder.check(name, passed, withRequest, note);
   }
 
   private boolean continuesAfter(Exception failure) {
@@ -104,7 +110,7 @@ public final class HttpStep {
       if (call.checks().accepts(received.status())) {
         receiver.require(received);
       }
-      call.checks().require(received, recorder::check);
+      call.checks().require(received, counter(/* withRequest= */ true));
       if (call.options().loadsResources().test(received)) {
         loadResources(received);
       }

@@ -127,7 +127,7 @@ abstract class Cases {
   void assertFailsOrWarns(int drones) throws Exception {
     assertThat(notices(assertVerdict(drones, Verdict.PASSED, Verdict.FAILED)))
         .extracting(ReportedFault::part)
-        .containsAnyOf(Part.LIMIT, Part.DEFAULT_WARNING, Part.SERVICE_WARNING);
+        .containsAnyOf(Part.LIMIT, Part.UNJUDGED, Part.DEFAULT_WARNING, Part.SERVICE_WARNING);
   }
 
   /** Returns the reasons and warnings, to look for names and figures in. */

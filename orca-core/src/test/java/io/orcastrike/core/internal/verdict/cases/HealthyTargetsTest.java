@@ -98,8 +98,7 @@ class HealthyTargetsTest extends Cases {
               it.check("is fresh", it.number() % 50 != 0);
             })
         .threshold(errorRate().below(0.05));
-
-    assertPasses(drones);
+    assertPasses(drones, Part.UNJUDGED);
   }
 
   @Case
@@ -264,7 +263,7 @@ class HealthyTargetsTest extends Cases {
   }
 
   @Case
-  void passesErrorsWithinTheLimit(int drones) throws Exception {
+  void passesErrorsWithinLimitsOnRequestsAndIterations(int drones) throws Exception {
     plan.load("l", open(10, 10))
         .scenario(
             "s",
@@ -273,9 +272,9 @@ class HealthyTargetsTest extends Cases {
                 call(it, "page", 2, i == 14 && it.number() % 4 == 0);
               }
             })
-        .threshold(errorRate().below(0.03));
-
-    assertPasses(drones, Part.DEFAULT_WARNING);
+        .threshold(errorRate().below(0.03))
+        .threshold(errorRate().iterations().below(0.3));
+    assertPasses(drones);
   }
 
   @Case

@@ -19,6 +19,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,7 +55,7 @@ class LeavingUsersTest extends Cases {
 
     RunReport report = assertVerdict(drones, Verdict.PASSED);
 
-    assertThat(report.faults()).containsExactly(left(1, 10));
+    assertThat(report.faults(Fault.UsersLeft.class)).containsExactly(left(1, 10));
     assertThat(report.validity()).isEqualTo(Validity.NOT_AS_PLANNED);
   }
 
@@ -181,7 +182,7 @@ class LeavingUsersTest extends Cases {
   void failsOnlyTheIterationOfAnArrival(int drones) throws Exception {
     refuseLogins(open(10, 10), 2);
 
-    RunReport report = assertPasses(drones);
+    RunReport report = assertPasses(drones, Part.UNJUDGED);
 
     assertThat(report.iterationTotals().failed()).isEqualTo(2);
     assertThat(report.iterationTotals().succeeded()).isEqualTo(98);

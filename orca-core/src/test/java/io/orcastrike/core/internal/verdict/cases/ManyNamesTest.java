@@ -60,7 +60,7 @@ class ManyNamesTest extends Cases {
   void passesWithTwoMergedFailures(int drones) throws Exception {
     callEachOnce(NONE, number -> number > LAST - 2);
 
-    assertPasses(drones, Part.WARNING);
+    assertPasses(drones, Part.UNJUDGED, Part.WARNING);
   }
 
   @Case

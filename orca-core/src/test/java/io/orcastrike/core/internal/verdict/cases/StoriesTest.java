@@ -337,6 +337,13 @@ class StoriesTest extends Cases {
     assertPasses(1);
   }
 
+  @Test
+  void failsErrorsThatRetriesHideFromALimitOnIterations() throws Exception {
+    write(new Story(OPEN, it -> Answer.ERROR.when(it.n % 10 == 0), VISITS).in(Style.CATCHES));
+
+    assertFails(1, Kind.ERROR_RATE);
+  }
+
   static Stream<Named<Story>> faultsThatThePlanDoesNotMean() {
     return Stream.of(
         Named.of(
@@ -345,9 +352,6 @@ class StoriesTest extends Cases {
                 OPEN,
                 it -> Answer.ERROR.when(it.isPay() && it.n % 4 == 0),
                 errorRate().below(0.5).over(ofSeconds(10)).abort())),
-        Named.of(
-            "retries hide errors",
-            new Story(OPEN, it -> Answer.ERROR.when(it.n % 10 == 0), VISITS).in(Style.CATCHES)),
         Named.of(
             "most of pay fails",
             new Story(
@@ -450,7 +454,7 @@ class StoriesTest extends Cases {
         new Story(
             USERS, it -> Answer.TIMEOUT.when(it.between(100, 130)), P95.until(ofSeconds(90))));
 
-    assertPasses(1, Part.SERVICE_WARNING);
+    assertPasses(1, Part.UNJUDGED, Part.SERVICE_WARNING);
   }
 
   @Test

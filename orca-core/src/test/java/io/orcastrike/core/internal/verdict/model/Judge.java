@@ -96,7 +96,8 @@ public final class Judge {
         };
     String notices =
         notices(report).stream().map(ReportedFault::toString).collect(Collectors.joining("\n"));
-    boolean isNoticed = isWarned || kinds.contains(Part.SERVICE_WARNING);
+    boolean isNoticed =
+        isWarned || kinds.contains(Part.SERVICE_WARNING) || kinds.contains(Part.UNJUDGED);
     boolean hasPassed = report.verdict() == Verdict.PASSED;
     Optional<String> problem;
     if (!isRight) {

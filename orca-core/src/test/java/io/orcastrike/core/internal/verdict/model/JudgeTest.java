@@ -40,7 +40,7 @@ class JudgeTest {
   @Tag("slow")
   void warnsOfAPollThatTimesOutAlthoughItsRequestsSucceed(long seed) {
     assertThat(notices(ModelRun.of(seed).report()))
-        .anyMatch(each -> each.text().matches(".* group. failed [\\d,]+ of [\\d,]+ times"));
+        .anyMatch(each -> each.text().matches(".* group. failed [\\d,]+ of [\\d,]+ times.*"));
   }
 
   @Test

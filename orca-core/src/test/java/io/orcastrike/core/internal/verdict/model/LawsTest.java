@@ -6,6 +6,7 @@ import static io.orcastrike.api.Metric.p95;
 import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.result.Fault.Hang;
@@ -33,12 +34,25 @@ class LawsTest {
   private static final Predicate<RunReport> FAILED = report -> report.verdict() == Verdict.FAILED;
 
   @Test
-  void aStrictLimitOnErrorsExcusesNoOtherFailure() {
-    Threshold strict = errorRate().below(0.01);
+  void aStrictLimitOnErrorsNeverImprovesAVerdict() {
+    List<Verdict> bestFirst = List.of(Verdict.PASSED, Verdict.INVALID, Verdict.FAILED);
+    int failed = 0;
+    for (long seed = 0; seed < 2 * SEEDS; seed++) {
+      ModelRun run = ModelRun.of(seed);
+      RandomGenerator random = new SplittableRandom(seed).split();
+      String step = Design.oneOf(random, run.design().steps().toList()).name();
+      Metric.ErrorRate all = errorRate();
+      Threshold strict =
+          Design.pick(random, all, all, all.iterations(), all.eachRequest(), all.step(step))
+              .atMost(Design.pick(random, 0.01, 0.05));
+      Verdict before = run.report().verdict();
+      failed += before == Verdict.FAILED ? 1 : 0;
 
-    assertNeverPasses(
-        FAILED.and(report -> report.thresholds().stream().anyMatch(LawsTest::failedOnOtherMetric)),
-        (run, outage) -> run.reportWith(outage, strict));
+      assertThat(run.report(strict).verdict())
+          .as("with %s in %s", strict, run)
+          .isIn(bestFirst.subList(bestFirst.indexOf(before), bestFirst.size()));
+    }
+    assertThat(failed).as("runs that failed").isPositive();
   }
 
   /** Only runs that nothing but defaults failed can tell, since a limit excuses nothing else. */
@@ -171,10 +185,5 @@ class LawsTest {
   private static boolean isHangOrCheck(ThresholdResult result) {
     return result.kind() == Threshold.Kind.CHECK_RATE
         || result.faults().stream().anyMatch(Hang.class::isInstance);
-  }
-
-  private static boolean failedOnOtherMetric(ThresholdResult result) {
-    return result.state() == ThresholdResult.State.FAILED
-        && (result.kind() != Threshold.Kind.ERROR_RATE || result.step().isPresent());
   }
 }

@@ -150,6 +150,11 @@ record Limit(
     return bound > 0.05 || (hasPeriod() && !namesNoStep());
   }
 
+  /** Tells whether a limit on errors is too strict to replace a default. */
+  boolean isStrict() {
+    return bound <= 0.05 && !hasPeriod();
+  }
+
   private Limit with(double other) {
     return new Limit(figure, scope, load, scenario, step, from, until, window, other);
   }

@@ -46,9 +46,9 @@ public final class ModelRun {
     return new ModelRun(seed);
   }
 
-  /** Returns Orca's report of this run. */
-  public RunReport report() {
-    return new Replay(plan(), design, history, generator).report();
+  /** Returns Orca's report of this run, if its plan had any further thresholds. */
+  public RunReport report(Threshold... added) {
+    return new Replay(plan(added), design, history, generator).report();
   }
 
   /** Returns Orca's report of the same plan, with a healthy target and idle drones. */

@@ -264,7 +264,14 @@ final class Replay {
       ScenarioRecorder.Call recorded = recorded(call);
       switch (call.type()) {
         case REQUEST -> recordRequest(scenario, call);
-        case UNTIMED -> scenario.recordUntimed(recorded, call.isWarmUp());
+        case UNTIMED -> {
+          scenario.recordUntimed(recorded, call.isWarmUp());
+          if (call.failed()) {
+            String group = call.step().group();
+            ScenarioRecorder.Step step = group.isEmpty() ? null : scenario.step(null, group, null);
+            scenario.error(step, FAILURES.get(call.result()), "", 0, trip.user(), List.of());
+          }
+        }
         case GROUP -> scenario.recordGroup(scenario.step(null, call.name(), null), recorded);
         case ITERATION -> {
           running.remove(trip);

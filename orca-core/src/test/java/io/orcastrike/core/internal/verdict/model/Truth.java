@@ -487,7 +487,7 @@ final class Truth {
         rule(name + " errors", errorsOfScenario(calls, min));
         for (List<Call> checks : byName(only(only(all, Call::isChecked), period::contains))) {
           int wrong = only(checks, call -> call.harm() == Harm.WRONG).size();
-          rule(checks.getFirst().name() + " check", isOver(0.3, wrong, checks.size(), min));
+          rule(checks.getFirst().name() + " check", isOver(0.05, wrong, checks.size(), min));
         }
       }
       List<Call> requests = only(all, call -> call.type() == Type.REQUEST);
@@ -514,7 +514,11 @@ final class Truth {
       List<Call> iterations = only(calls, call -> call.type() == Type.ITERATION);
       List<Call> requests = only(calls, Call::isRequest);
       List<Call> rest =
-          only(requests, call -> !isCovered(call, it -> it.allowsErrors() || it.namesNoStep()));
+          only(
+              requests,
+              call ->
+                  !isCovered(
+                      call, it -> it.allowsErrors() || (it.namesNoStep() && !it.isStrict())));
       int failed = only(rest, Call::failed).size();
       boolean isWhole = rest.size() == requests.size();
       boolean ofIterations = fail(iterations, 0.05, min);
@@ -537,7 +541,11 @@ final class Truth {
       rule(step + " never succeeded", onlyFail(counted, min) && !allowsAll(first, namesIt));
       rule(step + " hung", failsForGood(load, calls));
       boolean isReplaced =
-          isCovered(first, namesIt.or(it -> it.allowsErrors() || it.scope() == Scope.EACH_REQUEST));
+          isCovered(
+              first,
+              namesIt
+                  .or(it -> it.allowsErrors() || it.scope() == Scope.EACH_REQUEST)
+                  .and(it -> !it.isStrict()));
       for (Period period : judgedTimes(calls, any -> true)) {
         List<Call> judged = only(counted, period::contains);
         if (fail(judged, 0.3, min)) {

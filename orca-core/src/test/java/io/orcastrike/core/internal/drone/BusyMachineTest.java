@@ -3,22 +3,18 @@ package io.orcastrike.core.internal.drone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.orcastrike.api.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-class SharedMachineTest {
+class BusyMachineTest {
   private Path stat;
-  private SharedMachine machine;
-  private String target = "127.0.0.1:8080";
+  private BusyMachine machine;
   private long user;
   private long idle;
 
@@ -26,13 +22,11 @@ class SharedMachineTest {
   void beginWatching(@TempDir Path folder) throws IOException {
     stat = folder.resolve("stat");
     write();
-    machine = new SharedMachine(new MachineCpu(stat)::sample, Runnable::run);
+    machine = new BusyMachine(new MachineCpu(stat)::sample);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"http://localhost:8080", "127.0.0.2:80", "http://[::1]:8080"})
-  void reportsTheMeanOfTheMeasuredLoad(String origin) throws IOException {
-    target = origin;
+  @Test
+  void reportsTheMeanOfTheMeasuredLoad() throws IOException {
     second(false, 10);
     second(true, 100);
     second(true, 88);
@@ -67,19 +61,11 @@ class SharedMachineTest {
   }
 
   @Test
-  void ignoresAServiceOnAnotherMachine() throws IOException {
-    target = "https://203.0.113.7";
-    second(true, 100);
-
-    assertThat(machine.busyShare()).isEmpty();
-  }
-
-  @Test
   void leavesOutSecondsWithoutFigures() throws IOException {
     second(true, 100);
-    machine.sample(true, List::of); // the counters stand still
+    machine.sample(true); // the counters stand still
     Files.writeString(stat, "cpu  hidden\n");
-    machine.sample(true, List::of);
+    machine.sample(true);
 
     assertThat(machine.busyShare()).hasValue(1);
   }
@@ -88,7 +74,7 @@ class SharedMachineTest {
     user += 2 * busyPercent;
     idle += 100 - busyPercent;
     write();
-    machine.sample(isMeasured, () -> List.of(Target.of(target)));
+    machine.sample(isMeasured);
   }
 
   /** Half of the idle time is spent waiting for I/O, and all of the user time in a guest. */

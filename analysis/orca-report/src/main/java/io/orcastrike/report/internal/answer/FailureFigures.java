@@ -1,0 +1,131 @@
+package io.orcastrike.report.internal.answer;
+
+import static io.orcastrike.result.internal.wording.FaultWording.quote;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.table.Cell;
+import io.orcastrike.report.internal.table.Column;
+import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.wording.Failures;
+import io.orcastrike.result.internal.wording.FaultWording;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The table of the requests and checks that failed, the most frequent first. */
+record FailureFigures(RunReport report) {
+  /** For the requests, and again for the checks. */
+  private static final int MAX_ROWS = 4;
+
+  /**
+   * Failures of one kind.
+   *
+   * @param total how often they could have occurred; 0 for a row that sums up others
+   */
+  record Row(String name, long failed, long total) {}
+
+  static Figures<Row> of(RunReport report) {
+    FailureFigures failures = new FailureFigures(report);
+    List<Row> rows = new ArrayList<>(first(failures.requests(), "other failed requests"));
+    rows.addAll(first(report.checks().stream().map(failures::ofCheck), "other failed checks"));
+    if (report.warmUp().failed() > 0) {
+      rows.add(
+          new Row("requests in the warm-up", report.warmUp().failed(), report.warmUp().count()));
+    }
+    Table<Row> table =
+        Table.of(rows)
+            .text("failure", Row::name)
+            .column("count", Column.Kind.NUMBER, row -> new Cell.Figure(count(row), row.failed));
+    return new Figures<>("failures", table, any -> Optional.empty(), "", false);
+  }
+
+  private static String count(Row row) {
+    return row.total == 0 ? Formats.count(row.failed) : FaultWording.of(row.failed, row.total);
+  }
+
+  /** Returns the largest rows, and one for the rest. */
+  private static List<Row> first(Stream<Row> rows, String rest) {
+    List<Row> all =
+        rows.filter(row -> row.failed > 0)
+            .sorted(Comparator.comparingLong(Row::failed).reversed())
+            .toList();
+    if (all.size() <= MAX_ROWS) {
+      return all;
+    }
+    long others = all.stream().skip(MAX_ROWS - 1).mapToLong(Row::failed).sum();
+    return Stream.concat(all.stream().limit(MAX_ROWS - 1), Stream.of(new Row(rest, others, 0)))
+        .toList();
+  }
+
+  private Stream<Row> requests() {
+    return Stream.concat(
+        report.measured().requests().stream()
+            .filter(each -> each.failed() > 0)
+            .flatMap(
+                each ->
+                    byKind(
+                        new Row(each.name(), each.failed(), each.count()),
+                        key -> key.step().equals(each.name()))),
+        report.measured().children().stream().flatMap(this::outsideRequests));
+  }
+
+  /** Returns the failures of a scenario's own code, of its polls, and of its other groups. */
+  private Stream<Row> outsideRequests(Stats scenario) {
+    long failed = scenario.failed() - scenario.requests().stream().mapToLong(Stats::failed).sum();
+    long iterations = scenario.iterations().count();
+    return byKind(
+        new Row("scenario " + quote(scenario.name()), failed, failed > iterations ? 0 : iterations),
+        key ->
+            key.scenario().equals(scenario.name())
+                && (key.step().isEmpty() || scenario.step(key.step()).kind() == Stats.Kind.GROUP));
+  }
+
+  /**
+   * Splits failures by their kind. The counts of errors include the warm-up, so if there are more
+   * errors than failures, one row names all the kinds.
+   */
+  private Stream<Row> byKind(Row all, Predicate<ErrorKey> errors) {
+    Map<String, Long> kinds = new LinkedHashMap<>();
+    for (ErrorGroup each : new Failures(report).afterWarmUp().toList()) {
+      if (errors.test(each.key())) {
+        kinds.merge(kind(each.key()), each.count(), Long::sum);
+      }
+    }
+    long known = kinds.values().stream().mapToLong(Long::longValue).sum();
+    if (known > all.failed) {
+      kinds = Map.of(FaultWording.list(List.copyOf(kinds.keySet()), " or ", 3), all.failed);
+    } else {
+      kinds.put("other errors", all.failed - known);
+    }
+    return kinds.entrySet().stream()
+        .map(each -> new Row(all.name + ": " + each.getKey(), each.getValue(), all.total));
+  }
+
+  /** A response with a status such as 200 failed for another reason. */
+  private static String kind(ErrorKey error) {
+    return error.status() == 0 || (error.status() >= 100 && error.status() < 400)
+        ? error.type().replaceFirst(".*[.$]", "")
+        : "status " + error.status();
+  }
+
+  private Row ofCheck(CheckResult check) {
+    String name = "check " + quote(check.name());
+    if (report.measured().children().size() > 1) {
+      name += " in " + quote(check.scenario());
+    }
+    if (check.failedWithRequest() > 0) {
+      name += ", %s with a failed request".formatted(Formats.count(check.failedWithRequest()));
+    }
+    return new Row(name, check.failed(), check.failed() + check.passed());
+  }
+}
