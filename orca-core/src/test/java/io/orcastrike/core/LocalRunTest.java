@@ -58,7 +58,12 @@ class LocalRunTest {
                   it.step("ask", () -> it.check("mostly", it.number() % 4 > 0));
                 });
     RunReport report =
-        script.run().threshold(Metric.checkRate("mostly").atLeast(0.7)).drones(3).start().await();
+        script
+            .run()
+            .thresholds(List.of(Metric.checkRate("mostly").atLeast(0.7)))
+            .drones(3)
+            .start()
+            .await();
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.hasAllData()).isTrue();

@@ -36,7 +36,8 @@ public record LimitFigures(RunReport report) {
             .filter(each -> each.origin() == Origin.PLAN || distinct.contains(each.expression()))
             .filter(
                 each -> report.measured().count() > 0 || ThresholdResults.isBreach(report, each));
-    return limits.figures(shown, MAX_ROWS).noting(breaches.worst().map(Breach::note).orElse(""));
+    return figures(shown, MAX_ROWS, limits::mark, limits::when)
+        .noting(breaches.worst().map(Breach::note).orElse(""));
   }
 
   /** Returns the limits in detail: one on each request has a row for each. */
