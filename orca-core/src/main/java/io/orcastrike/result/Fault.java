@@ -146,9 +146,9 @@ public sealed interface Fault {
       Optional<Duration> since)
       implements Fault {}
 
-  /** A check failed. */
+  /** A check failed. The counts are those of all scenarios. */
   @Experimental
-  record CheckFailed(String scenario, String check, long failed, long total) implements Fault {}
+  record CheckFailed(String check, long failed, long total) implements Fault {}
 
   /**
    * A step became slower during the run.

@@ -3,7 +3,6 @@ package io.orcastrike.result;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -83,10 +82,6 @@ public sealed interface Remark {
   /** A percentile has so few values that it is their maximum. */
   @Experimental
   record FewValues(long count, double percentile) implements Remark {}
-
-  /** The request with the highest p95 in the whole run. */
-  @Experimental
-  record Slowest(String request, Duration p95) implements Remark {}
 
   /** Some of the requests ended too late for a throughput. */
   @Experimental

@@ -128,7 +128,7 @@ class MicrometerSinkTest extends ResultSinkContract {
   void countsWarningsOfDefaultThresholdsBesideVerdict() {
     ThresholdResultData exceeded =
         ThresholdResultData.toBuilder(SampleReports.failed().thresholds().getFirst())
-            .faults(List.of(new Fault.CheckFailed("buy", "ok", 8, 100)))
+            .faults(List.of(new Fault.CheckFailed("ok", 8, 100)))
             .build();
 
     MicrometerSink.to(registry)

@@ -40,7 +40,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
                   calls(it.place()).count()));
       case Fault.IterationsFailed it -> iterationsFailed(it);
       case Fault.CheckFailed it ->
-          List.of(counts(it.failed(), checks(it, "204"), it.total(), checks(it, "200", "204")));
+          List.of(counts(it.failed(), checks("204"), it.total(), checks("200", "204")));
       case Fault.IterationsInterrupted it -> interrupted(it);
       case Fault.ArrivalsDropped it -> dropped(it);
       case Fault.PaceMissed it ->
@@ -135,8 +135,11 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
     return alike == count ? List.of(counts) : List.of(counts, Formats.count(alike) + " of them");
   }
 
-  private Range checks(Fault.CheckFailed it, String... statuses) {
-    return endedAfterWarmUp(starts(it.scenario()).where("responseCode", statuses));
+  private Range checks(String... statuses) {
+    return drawn.loads.keySet().stream()
+        .map(scenario -> endedAfterWarmUp(starts(scenario).where("responseCode", statuses)))
+        .reduce(Range::plus)
+        .orElseThrow();
   }
 
   /** Counts the iterations of some requests. Iterations and checks count when they end. */

@@ -486,7 +486,6 @@ final class IterationSteps {
       return;
     }
     hasFailedSincePause = true;
-
     recorder.error(
         step, failure, trace(), state.number(), state.user().number(), state.user().tokens());
     // A user who leaves after a failed request would repeat its entry.

@@ -263,7 +263,6 @@ final class MessageLimits {
     count("iterations in flight", generator.inFlight(), generator.users());
     part("merged names", generator.mergedNames().size(), MetricLimits.MAX_EXAMPLES);
     generator.mergedNames().forEach(name -> text("merged name", name, MAX_NAME_LENGTH));
-
     generator.departures().forEach(this::check);
     generator.looped().forEach(names::requireScenario);
     generator.stoppedMicros().keySet().forEach(names::requireWorkload);

@@ -207,7 +207,6 @@ public record MetricsSnapshot(
       shortages = Map.copyOf(shortages);
       pauses = Map.copyOf(pauses);
       stoppedMicros = Map.copyOf(stoppedMicros);
-
       departures = Map.copyOf(departures);
       looped = looped.stream().distinct().toList();
       mergedNames = List.copyOf(mergedNames);

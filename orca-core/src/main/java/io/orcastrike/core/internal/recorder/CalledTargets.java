@@ -37,7 +37,7 @@ public final class CalledTargets {
   }
 
   /** Returns the host and port of each origin that has them. */
-  public List<Target> addresses() {
+  private List<Target> addresses() {
     return origins.stream().flatMap(Origins::address).toList();
   }
 

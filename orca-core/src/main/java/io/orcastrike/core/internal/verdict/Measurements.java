@@ -196,9 +196,10 @@ public record Measurements(
    * Returns a check's counts without its failures on requests that failed too. There cannot be more
    * of those than failed requests: a test may have caught the exception of a requirement.
    */
-  CheckResult withoutFailedRequests(CheckResult check) {
+  CheckResult withoutFailedRequests(String name) {
+    CheckResult check = whole.check(name);
     long failed = check.failed() - Math.min(check.failedWithRequest(), measured().failed());
-    return new CheckResult(check.scenario(), check.name(), check.passed(), failed, 0);
+    return new CheckResult("", name, check.passed(), failed, 0);
   }
 
   /** Returns a place in the test. A name that is empty stands for all. */

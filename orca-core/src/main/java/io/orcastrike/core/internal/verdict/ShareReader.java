@@ -108,13 +108,13 @@ sealed interface ShareReader extends MetricReader {
           (double) check.passed(), (double) (check.passed() + failed), (double) failed);
     }
 
-    CheckResult counted(CheckResult check, Measurements run) {
-      return isDefault ? run.withoutFailedRequests(check) : check;
+    CheckResult counted(Measurements run) {
+      return isDefault ? run.withoutFailedRequests(name) : run.whole().check(name);
     }
 
     @Override
     public Optional<Sample> whole(Measurements run) {
-      return Optional.of(sample(counted(run.whole().check(name), run)));
+      return Optional.of(sample(counted(run)));
     }
 
     @Override

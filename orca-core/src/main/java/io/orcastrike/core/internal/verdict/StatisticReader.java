@@ -10,8 +10,6 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -173,13 +171,6 @@ final class StatisticReader implements MetricReader {
         && whole.total * (1 - percent / 100) < 1 - 1e-6) {
       return Optional.of(new Remark.FewValues((long) whole.total, percent));
     }
-    if (passed || !isTime() || Selection.hasPeriod(threshold)) {
-      return Optional.empty();
-    }
-    List<Stats> requests = run.select(of).requests();
-    return requests.stream()
-        .filter(each -> requests.size() > 1 && each.p95().isPresent())
-        .max(Comparator.comparing(each -> each.p95().orElseThrow()))
-        .<Remark>map(each -> new Remark.Slowest(each.name(), each.p95().orElseThrow()));
+    return Optional.empty();
   }
 }

@@ -47,7 +47,7 @@ record ThresholdFaults(Measurements run) {
       return switch (fault) {
         case Fault.StepFailed it -> new Rank(it.failed(), "", it.place().scenario());
         case Fault.IterationsFailed it -> new Rank(it.failed(), "", it.place().scenario());
-        case Fault.CheckFailed it -> new Rank(it.failed(), "", it.scenario());
+        case Fault.CheckFailed it -> new Rank(it.failed(), "", "");
         case Fault.ConnectionsLost it -> new Rank(it.lost(), "", it.scenario());
         case Fault.ArrivalsDropped it -> new Rank(it.dropped(), it.workload(), "");
         case Fault.IterationsInterrupted it ->
@@ -66,10 +66,7 @@ record ThresholdFaults(Measurements run) {
               Selection.scenarios(run.plan().schedule(time.workload()).workload()).stream()
                   .flatMap(
                       name -> errors(threshold, new Selector(Optional.of(name), Optional.empty())));
-          case ShareReader.Checks checks ->
-              run.whole().checks().stream()
-                  .filter(each -> each.name().equals(checks.name()))
-                  .map(each -> ofCheck(checks.counted(each, run)));
+          case ShareReader.Checks checks -> Stream.of(ofCheck(checks.counted(run)));
           case ShareReader.LostConnections lost ->
               run.whole().connections().stream()
                   .filter(each -> lost.of().covers(each.scenario()))
@@ -119,8 +116,7 @@ record ThresholdFaults(Measurements run) {
   }
 
   static Fault ofCheck(CheckResult check) {
-    return new Fault.CheckFailed(
-        check.scenario(), check.name(), check.failed(), check.failed() + check.passed());
+    return new Fault.CheckFailed(check.name(), check.failed(), check.failed() + check.passed());
   }
 
   private static Fault ofConnections(ConnectionResult connections) {

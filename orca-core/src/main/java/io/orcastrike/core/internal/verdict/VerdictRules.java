@@ -4,18 +4,15 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Schedule;
-import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Remark;
-import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -28,6 +25,9 @@ import java.util.function.Predicate;
  * Determines the verdict and the validity of a run that generated load, and why it did not pass.
  */
 final class VerdictRules {
+  private static final Set<Threshold.Kind> NEED_NO_FULL_LOAD =
+      Set.of(Threshold.Kind.LATENCY, Threshold.Kind.ERROR_RATE, Threshold.Kind.CHECK_RATE);
+
   private final ValidityCheck check;
   private final Measurements run;
   private final RunEnd end;
@@ -72,10 +72,7 @@ final class VerdictRules {
       notCompleted.add(
           new Fault.RunFailed("the counts do not balance; see the totals in result.json"));
     }
-    if (check.frozen().isPresent()
-        && rateLimited(run.measured()) > 0
-        && any(State.FAILED)
-        && !hasFailed(this::failsDespiteLag)) {
+    if (check.frozen().isPresent() && any(State.FAILED) && !hasFailed(it -> !isRateLimited(it))) {
       invalid.add(new Fault.DronesTooBusy());
     }
     this.verdict = decide();
@@ -154,27 +151,12 @@ final class VerdictRules {
 
   /**
    * Tells whether a threshold that failed even in the best case fails the run, although the drones
-   * were late. Less load cannot make a service slow or wrong. But the burst of arrivals that
-   * follows a delay can trip a rate limiter.
+   * were late. Less load cannot make a service slow or wrong.
    */
   private boolean failsDespiteLag(ThresholdResult threshold) {
-    if (invalid.stream().anyMatch(VerdictRules::spoilsBestCase)) {
-      return false;
-    }
-    long limited = rateLimited(ThresholdResults.requests(threshold, run.measured()));
-    return switch (threshold.kind()) {
-      case LATENCY -> true;
-      case ERROR_RATE -> {
-        Stats calls = ThresholdResults.select(threshold, run.measured());
-        double others = (double) (calls.failed() - limited) / Math.max(1, calls.count());
-        yield limited == 0 || !threshold.comparison().passes(others, threshold.bound());
-      }
-      case CHECK_RATE -> {
-        CheckResult counts = run.whole().check(threshold.subject().orElseThrow());
-        yield limited == 0 || counts.failed() > counts.failedWithRequest();
-      }
-      default -> false;
-    };
+    return NEED_NO_FULL_LOAD.contains(threshold.kind())
+        && invalid.stream().noneMatch(VerdictRules::spoilsBestCase)
+        && !isRateLimited(threshold);
   }
 
   private static boolean spoilsBestCase(Fault fault) {
@@ -183,8 +165,22 @@ final class VerdictRules {
         || fault instanceof Fault.DronesTooBusy;
   }
 
-  private static long rateLimited(Stats requests) {
-    return requests.statuses().getOrDefault("429", 0L);
+  /** Tells whether a threshold would pass without status 429, which late arrivals can cause. */
+  private static boolean isRateLimited(ThresholdResult threshold) {
+    double all = 0;
+    double limited = 0;
+    for (Fault fault : threshold.faults()) {
+      if (fault instanceof Fault.StepFailed it) {
+        all += it.failed();
+        limited +=
+            it.cause()
+                .filter(cause -> cause.status().orElse(0) == 429)
+                .map(cause -> cause.count().orElse(it.failed()))
+                .orElse(0L);
+      }
+    }
+    double others = threshold.observed().orElse(0) * (1 - limited / all);
+    return limited > 0 && threshold.comparison().passes(others, threshold.bound());
   }
 
   /** Tells whether no request succeeded, warm-up included, and lag cannot explain the errors. */

@@ -17,6 +17,7 @@ import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RedirectResult;
@@ -34,7 +35,6 @@ import java.util.stream.Stream;
 
 /** Finds what a reader of the result should know, whatever the verdict. */
 record Warnings(Measurements run) {
-
   /** Now and then, a healthy server closes an idle connection just as a request arrives. */
   private static final int MIN_UNANSWERED = 5;
 
@@ -58,7 +58,6 @@ record Warnings(Measurements run) {
    */
   List<Fault> all(RunEnd end, boolean isValid) {
     List<Fault> faults = new ArrayList<>(end.isRegular() && isValid ? interrupted() : List.of());
-
     if (end.isRegular() && end.complete()) {
       faults.addAll(missedPace());
       faults.addAll(usedUpShares());
@@ -72,11 +71,9 @@ record Warnings(Measurements run) {
     if (end.complete()) { // a request and its redirect may be in different snapshots
       someRedirected().ifPresent(faults::add);
     }
-
     retries().ifPresent(faults::add);
     faults.addAll(endedHolds());
     duplicateReplies().ifPresent(faults::add);
-
     return faults;
   }
 
@@ -223,23 +220,30 @@ record Warnings(Measurements run) {
 
   /** Returns the failed requests and checks that no threshold of the plan covers. */
   List<Fault> unjudgedFailures() {
+    List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
+    Stream<Fault> checks =
+        run.whole().checks().stream()
+            .filter(check -> check.failed() > 0 && !mayHaveOutage(check.scenario()))
+            .map(CheckResult::name)
+            .distinct()
+            .filter(name -> !limited.contains(Metric.checkRate(name)))
+            .map(name -> ThresholdFaults.ofCheck(run.withoutFailedRequests(name)));
     return ThresholdFaults.sorted(
-        run.measured().children().stream().flatMap(this::unjudgedFailures));
+        Stream.concat(run.measured().children().stream().flatMap(this::unjudgedErrors), checks));
+  }
+
+  private Stream<Fault> unjudgedErrors(Stats scenario) {
+    ErrorLimits limits = new ErrorLimits(run, scenario);
+    return new ThresholdFaults(run)
+        .ofScenario(scenario.name())
+        .filter(fault -> !limits.cover(ThresholdFaults.stepOf(fault)));
   }
 
   /** A plan that judges errors only for a time allows an outage, in which checks fail too. */
-  private Stream<Fault> unjudgedFailures(Stats scenario) {
-    ErrorLimits limits = new ErrorLimits(run, scenario);
-    List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
-    return Stream.concat(
-        new ThresholdFaults(run)
-            .ofScenario(scenario.name())
-            .filter(fault -> !limits.cover(ThresholdFaults.stepOf(fault))),
-        run.whole().checks().stream()
-            .filter(check -> check.scenario().equals(scenario.name()))
-            .filter(check -> !limited.contains(Metric.checkRate(check.name())))
-            .filter(any -> limits.times().contains(JudgedTime.WHOLE_RUN))
-            .map(check -> ThresholdFaults.ofCheck(run.withoutFailedRequests(check))));
+  private boolean mayHaveOutage(String scenario) {
+    return !new ErrorLimits(run, run.measured().scenario(scenario))
+        .times()
+        .contains(JudgedTime.WHOLE_RUN);
   }
 
   /**

@@ -136,7 +136,6 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
   private Optional<Breach> second(Breach first) {
     return breaches.failed().stream()
         .filter(each -> each.topic() != first.topic() && each.topic() != Topic.OTHER)
-        .filter(each -> !breaches.repeats(each, first))
         .findFirst();
   }
 

@@ -9,11 +9,11 @@ import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Breach.Topic;
 import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -70,7 +70,10 @@ public final class NextStepChooser {
         Stream.concat(unjudged, warnings.stream().flatMap(each -> each.faults().stream()))
             .flatMap(fault -> since(fault).stream())
             .min(Duration::compareTo);
+    Optional<ErrorGroup> inTest =
+        failures.afterWarmUp().filter(it -> it.key().step().isEmpty()).findFirst();
     return againstDepartures()
+        .or(() -> inTest.filter(any -> began.isPresent()).flatMap(this::repeat))
         .or(() -> began.map(steps::readLog))
         .or(() -> NextSteps.firstAdvice(warnings))
         .orElseGet(() -> symptoms.hasOwnLimits() ? steps.search() : NextSteps.ADD_LIMITS);
@@ -94,6 +97,9 @@ public final class NextStepChooser {
             : timedOut
                 && error.stream().allMatch(it -> failures.requestOf(it).succeeded() == 0)
                 && !failures.wereBetweenRequests();
+    boolean isInLog =
+        kind == Kind.CHECK_RATE
+            || (worst.topic() == Topic.ERRORS && (timedOut || !failures.blameNeither(worst)));
     List<Line> log = steps.readLog(since(worst));
     return Stream.of(
             row(
@@ -102,7 +108,7 @@ public final class NextStepChooser {
             row(
                 failures.wasUnreachable(),
                 say("check the address in the test, and that the service is running")),
-            coldStart(worst).map(NextSteps::warmUp),
+            coldStart(worst).filter(any -> isOfTime || timedOut).map(NextSteps::warmUp),
             againstMeasuredCause(),
             row(symptoms.needsMoreArrivals(worst.worst()), RAISE_LOAD),
             row(isOfTime && symptoms.isSlow(), againstSlowness(worst, log)),
@@ -116,7 +122,7 @@ public final class NextStepChooser {
             row(status == 401 || status == 403, say(NextSteps.CHECK_LOGIN)),
             error.filter(it -> !timedOut && Failures.isRepeatable(it)).flatMap(this::repeat),
             row(kind == Kind.LEDGER, say("look for those ids in the service's log")),
-            row(worst.topic() == Topic.ERRORS || kind == Kind.CHECK_RATE, log))
+            row(isInLog, log))
         .flatMap(Optional::stream)
         .findFirst()
         .orElseGet(this::adviceOfReasons);
@@ -182,21 +188,13 @@ public final class NextStepChooser {
 
   /** Returns the end of the slowness, if the service was slow only at the start. */
   private Optional<Duration> coldStart(Breach worst) {
+    Duration longest =
+        Collections.min(List.of(MAX_COLD_START, report.rates().loadTime().dividedBy(2)));
     return worst
         .period()
         .filter(it -> symptoms.isSlow() && it.from().isEmpty() && it.bursts().isEmpty())
-        .filter(it -> it.recovered() || wasMostlyFast(worst.worst()))
         .flatMap(Period::until)
-        .filter(end -> end.minus(Period.loadStart(report)).compareTo(MAX_COLD_START) <= 0);
-  }
-
-  private boolean wasMostlyFast(ThresholdResult result) {
-    Optional<Duration> median = ThresholdResults.select(result, report.measured()).p50();
-    return !symptoms.hasErrors()
-        && result
-            .boundTime()
-            .flatMap(bound -> median.filter(it -> it.compareTo(bound) < 0))
-            .isPresent();
+        .filter(end -> end.compareTo(Period.loadStart(report).plus(longest)) <= 0);
   }
 
   /** Returns when a breach began. A message went missing one timeout before its wait failed. */

@@ -6,7 +6,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What to do about each kind of finding, unless it has its own remedy. The guide to diagnosis says
@@ -17,13 +16,6 @@ public final class Remedies {
 
   /** Returns the step against the first of some findings, if there is one. */
   public static Optional<List<Line>> of(List<Finding> findings) {
-    if (findings.size() > 1 && isSmallPlace(findings.getFirst())) {
-      return Optional.of(
-          Stream.concat(
-                  Stream.of(Line.text("Start with the first.")),
-                  remedy(findings.getFirst()).stream())
-              .toList());
-    }
     return findings.stream().findFirst().map(Remedies::remedy);
   }
 

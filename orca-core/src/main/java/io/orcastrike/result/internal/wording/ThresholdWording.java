@@ -131,8 +131,6 @@ public final class ThresholdWording {
       case Remark.FewValues it ->
           "with only %s values, %s equals the maximum"
               .formatted(count(it.count()), new Statistic.Percentile(it.percentile()));
-      case Remark.Slowest it ->
-          "\"%s\" had the highest p95, %s".formatted(it.request(), Formats.time(it.p95()));
       case Remark.AfterLoad it ->
           "%s of %s ended after the load, which a throughput leaves out"
               .formatted(count(it.count()), count(it.total()));

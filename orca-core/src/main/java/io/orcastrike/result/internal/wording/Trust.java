@@ -34,6 +34,13 @@ public record Trust(RunReport report) {
     };
   }
 
+  /**
+   * Tells whether a limit that held proves anything, which it does not without the planned load.
+   */
+  public boolean hasLoad() {
+    return isUsable() && report.faults(Fault.LoadNotGenerated.class).isEmpty();
+  }
+
   public boolean isReliable() {
     return isUsable()
         && report.validity() == Validity.AS_PLANNED
@@ -123,6 +130,7 @@ public record Trust(RunReport report) {
     return report.drones().stream()
         .flatMap(drone -> drone.lag(100).stream())
         .max(Duration::compareTo)
+        .filter(lag -> lag.toMillis() > 0)
         .filter(any -> matters && report.faults(Fault.DroneSuspended.class).isEmpty())
         .map(lag -> "Orca was up to %s late%s".formatted(Formats.time(lag), frozen));
   }

@@ -35,7 +35,8 @@ class ProtocolVersionTest {
   private static final List<String> NOT_SENT_TO_OLDER_LEADERS = List.of();
 
   /** The fingerprint of each format of the journal. */
-  private static final Map<Integer, String> JOURNALS = Map.of(32, "04979f3237a23c65");
+  private static final Map<Integer, String> JOURNALS =
+      Map.of(30, "bfc1966676c1f538", 31, "6d1a3e0aa5f8c42d", 32, "04979f3237a23c65");
 
   @Test
   void patchReleaseChangesNoMessage() throws Exception {

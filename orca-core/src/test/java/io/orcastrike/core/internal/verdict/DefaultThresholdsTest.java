@@ -477,7 +477,6 @@ class DefaultThresholdsTest {
 
   @Test
   void neverOverrulesALimitOnTheSameMetric() {
-
     payments(5, 5).warns(errorRate().step("pay").below(0.6).abort());
     payments(5, 5).warns(errorRate().eachRequest().below(0.6).abort());
     payments(5, 5).fails(errorRate().step("page").below(0.01));

@@ -119,7 +119,7 @@ class FaultsTest {
   }
 
   @Test
-  void tellsEachLimitOfThePlanAndNamesTheSlowestRequest() {
+  void tellsEachLimitOfThePlan() {
     ScriptedRun run =
         ScriptedRun.of(p95().below(ofMillis(100)), p99().below(ofMillis(150)))
             .second(

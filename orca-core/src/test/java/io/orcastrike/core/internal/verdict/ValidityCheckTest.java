@@ -86,7 +86,6 @@ class ValidityCheckTest {
     Duration bestCase = report.thresholds().getFirst().bestCaseTime().orElseThrow();
     assertThat(report.verdict()).isEqualTo(expected);
     assertThat(bestCase).isBetween(ofMillis(470), ofMillis(490)); // two wake-ups of 60 ms less
-
     assertThat(notices(report).toString()).containsOnlyOnce("might be");
   }
 

@@ -15,7 +15,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.ReportedFault;
 import io.orcastrike.result.internal.wording.ReportedFaults;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -44,14 +43,6 @@ class WarningsTest {
     assertThat(ScriptedRun.of().second(s -> s.series(warm, 1, 5)).report().warnings())
         .anyMatch(text -> text.startsWith("scenario \"c\" of workload \"other\" never ran;"))
         .noneMatch(text -> text.startsWith("scenario \"b\""));
-  }
-
-  private static List<String> failures(int first, int second) {
-    return new ScriptedRun(ScriptedRun.plan(USERS), 2)
-        .add(0, Slices.second(0).iterations(100 - first, first, 5))
-        .add(1, Slices.second(0).iterations(100 - second, second, 5))
-        .report()
-        .warnings();
   }
 
   private static RunReport endedHolds(long early, long opened) {
@@ -132,7 +123,7 @@ class WarningsTest {
     UnaryOperator<Slices> mostly =
         s -> s.iterations(10, 0, 5).check("a", "ok", 4, 6).check("b", "ok", 190, 0);
     assertThat(ScriptedRun.of(USERS).second(mostly).notices())
-        .containsExactly("check \"ok\" failed 6 of 10 times");
+        .containsExactly("check \"ok\" failed 6 of 200 times");
     assertThat(ScriptedRun.of(USERS, Metric.checkRate("ok").atLeast(0.1)).second(mostly).notices())
         .isEmpty();
   }

@@ -50,7 +50,7 @@ class FaultWordingTest {
           new Fault.StepFailed(PAY, 9, 15, RESET, Optional.of(SINCE)),
           new Fault.IterationsFailed(
               new Fault.Place("a", "", false), "Shop.java:31", 9, 15, RESET, Optional.of(SINCE)),
-          new Fault.CheckFailed("a", "has a price", 9, 15),
+          new Fault.CheckFailed("has a price", 9, 15),
           new Fault.Slowdown(PAY, Duration.ofMillis(20), TIME, SINCE),
           new Fault.Stall("load", PAY, SINCE, TIME),
           new Fault.Hang("load", PAY, SINCE, true),

@@ -107,7 +107,7 @@ class SummaryTest {
     assertThat(text(report, UNICODE))
         .containsSubsequence(
             "all limits", "✗  failed requests of scenario \"browse\"", "✓  p99 of all requests")
-        .doesNotContain("scenario \"pay\"", "slowdown");
+        .doesNotContain("of scenario \"pay\"", "slowdown");
   }
 
   @Test

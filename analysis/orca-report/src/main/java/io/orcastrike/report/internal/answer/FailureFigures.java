@@ -11,6 +11,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Failures;
 import io.orcastrike.result.internal.wording.FaultWording;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ record FailureFigures(RunReport report) {
   static Figures<Row> of(RunReport report) {
     FailureFigures failures = new FailureFigures(report);
     List<Row> rows = new ArrayList<>(first(failures.requests(), "other failed requests"));
-    rows.addAll(first(report.checks().stream().map(failures::ofCheck), "other failed checks"));
+    rows.addAll(first(failures.checks(), "other failed checks"));
     if (report.warmUp().failed() > 0) {
       rows.add(
           new Row("requests in the warm-up", report.warmUp().failed(), report.warmUp().count()));
@@ -46,7 +47,12 @@ record FailureFigures(RunReport report) {
         Table.of(rows)
             .text("failure", Row::name)
             .column("count", Column.Kind.NUMBER, row -> new Cell.Figure(count(row), row.failed));
-    return new Figures<>("failures", table, any -> Optional.empty(), "", false);
+    String note =
+        report.verdict() == Verdict.PASSED
+                && report.checks().stream().anyMatch(each -> each.failedWithRequest() > 0)
+            ? "by default, a check that fails with its request counts only as a failed request"
+            : "";
+    return new Figures<>("failures", table, any -> Optional.empty(), note, false);
   }
 
   private static String count(Row row) {
@@ -98,7 +104,9 @@ record FailureFigures(RunReport report) {
     Map<String, Long> kinds = new LinkedHashMap<>();
     for (ErrorGroup each : new Failures(report).afterWarmUp().toList()) {
       if (errors.test(each.key())) {
-        kinds.merge(kind(each.key()), each.count(), Long::sum);
+        String step = each.key().step();
+        String group = step.isEmpty() || step.equals(all.name) ? "" : " in " + quote(step);
+        kinds.merge(kind(each.key()) + group, each.count(), Long::sum);
       }
     }
     long known = kinds.values().stream().mapToLong(Long::longValue).sum();
@@ -118,14 +126,14 @@ record FailureFigures(RunReport report) {
         : "status " + error.status();
   }
 
-  private Row ofCheck(CheckResult check) {
-    String name = "check " + quote(check.name());
-    if (report.measured().children().size() > 1) {
-      name += " in " + quote(check.scenario());
+  private Stream<Row> checks() {
+    Map<String, Row> byName = new LinkedHashMap<>();
+    for (CheckResult each : report.checks()) {
+      byName.merge(
+          each.name(),
+          new Row("check " + quote(each.name()), each.failed(), each.failed() + each.passed()),
+          (one, other) -> new Row(one.name, one.failed + other.failed, one.total + other.total));
     }
-    if (check.failedWithRequest() > 0) {
-      name += ", %s with a failed request".formatted(Formats.count(check.failedWithRequest()));
-    }
-    return new Row(name, check.failed(), check.failed() + check.passed());
+    return byName.values().stream();
   }
 }

@@ -26,14 +26,12 @@ import java.util.stream.Stream;
 public record LimitFigures(RunReport report) {
   private static final int MAX_ROWS = 8;
 
-  /** Returns each limit once, the worst first, with one failed default for one fault. */
+  /** Returns each limit once, the worst first. */
   static Figures<?> of(RunReport report, Breaches breaches) {
     LimitFigures limits = new LimitFigures(report);
-    List<String> distinct =
-        breaches.distinct().stream().map(each -> each.result().expression()).toList();
     Stream<ThresholdResult> shown =
         report.thresholds().stream()
-            .filter(each -> each.origin() == Origin.PLAN || distinct.contains(each.expression()))
+            .filter(each -> each.origin() == Origin.PLAN || ThresholdResults.isBreach(report, each))
             .filter(
                 each -> report.measured().count() > 0 || ThresholdResults.isBreach(report, each));
     return figures(shown, MAX_ROWS, limits::mark, limits::when)
@@ -64,9 +62,9 @@ public record LimitFigures(RunReport report) {
     return Period.of(report, limit).map(Period::text).orElse("");
   }
 
-  /** A run without a result proves nothing by a limit that held, or that Orca may have broken. */
+  /** Without the planned load, a limit that held gets no mark, and Orca may have broken others. */
   private Optional<StatusStyle> mark(ThresholdResult limit) {
-    if (new Trust(report).isUsable() || ThresholdResults.isBreach(report, limit)) {
+    if (new Trust(report).hasLoad() || ThresholdResults.isBreach(report, limit)) {
       return Optional.of(status(limit));
     }
     return ThresholdResults.isBeyondBound(limit)

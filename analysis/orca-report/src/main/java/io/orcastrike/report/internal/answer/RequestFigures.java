@@ -39,7 +39,6 @@ final class RequestFigures {
 
   RequestFigures(RunReport report, List<Breach> breaches) {
     this.report = report;
-
     blamed = breaches.stream().flatMap(Breach::requests).distinct().toList();
     beyondLimit =
         report.thresholds().stream()
@@ -67,7 +66,6 @@ final class RequestFigures {
 
   /** Returns the groups that spend time outside their steps, as polls do, if there are any. */
   Optional<Figures<?>> waits() {
-
     Stream<Row> groups =
         report.measured().children().stream()
             .flatMap(RequestFigures::groups)

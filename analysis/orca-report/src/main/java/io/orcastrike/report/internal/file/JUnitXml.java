@@ -5,7 +5,6 @@ import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.text.AnswerText;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -75,10 +74,7 @@ public final class JUnitXml {
     if (limit.state() == State.UNDECIDED || limit.state() == State.INCONCLUSIVE) {
       return new Case(name, NO_TIME, Result.ERROR, type, text);
     }
-    // Without the planned load, a limit that held proves nothing.
-    boolean hasLoad =
-        new Trust(report).isUsable() && report.faults(Fault.LoadNotGenerated.class).isEmpty();
-    if (!hasLoad && !ThresholdResults.isBreach(report, limit)) {
+    if (!new Trust(report).hasLoad() && !ThresholdResults.isBreach(report, limit)) {
       return new Case(name, NO_TIME, Result.SKIPPED, "", "");
     }
     return limit.state() == State.PASSED

@@ -21,11 +21,4 @@ public record ChartedLimit(ThresholdResult threshold, SuccessTimes times) {
     double percent = times.percentile().getAsDouble();
     return percent > 0 && percent < 100 ? new Statistic.Percentile(percent) : Statistic.Max.MAX;
   }
-
-  /** Tells whether it applies to all requests, together or name by name. */
-  public boolean coversAllRequests() {
-    return !threshold.ofIterations()
-        && threshold.scenario().isEmpty()
-        && (threshold.step().isEmpty() || !threshold.requests().isEmpty());
-  }
 }

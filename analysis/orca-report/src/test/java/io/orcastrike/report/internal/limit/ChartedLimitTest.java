@@ -15,17 +15,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChartedLimitTest {
   @ParameterizedTest
   @CsvSource({
-    "p99.9, p99.9, true",
-    "max(each request), max, true",
-    "mean(iterations), mean, false",
-    "p95(step pay), p95, false",
-    "p50(scenario buy), p50, false"
+    "p99.9, p99.9",
+    "max(each request), max",
+    "mean(iterations), mean",
+    "p95(step pay), p95",
+    "p50(scenario buy), p50"
   })
-  void knowsItsFigureWithoutTheExpression(String metric, String statistic, boolean coversAll) {
+  void knowsItsFigureWithoutTheExpression(String metric, String statistic) {
     ChartedLimit limit = ChartedLimit.of(result(metric + " < 1 s")).orElseThrow();
 
     assertThat(limit.statistic()).hasToString(statistic);
-    assertThat(limit.coversAllRequests()).isEqualTo(coversAll);
   }
 
   @Test

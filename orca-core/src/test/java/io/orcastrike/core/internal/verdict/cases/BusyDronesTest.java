@@ -7,8 +7,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold.Kind;
-import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.result.Answer;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
@@ -81,15 +79,14 @@ class BusyDronesTest extends Cases {
         .scenario(
             "s",
             it -> {
-              ClientRequest request = ClientIteration.of(it).request("home");
-              request.run(
+              it.step(
+                  "home",
                   () -> {
                     run.sleep(10);
-                    if (it.number() % 3 == 0) {
-                      request.responded(String.valueOf(status), 0, 0);
-                      throw new IOException("status " + status);
+                    if (it.number() % 3 == 0) { // half of the failures are always rejections
+                      int answer = it.number() % 2 == 0 ? status : 429;
+                      throw new IOException("status " + answer);
                     }
-                    return true;
                   });
             })
         .threshold(FEW_ERRORS);

@@ -69,7 +69,7 @@ class FailuresInAPassTest extends Cases {
         .threshold(checkRate("limited").atLeast(0.9));
 
     assertThat(headline(Part.UNJUDGED))
-        .endsWith("but \"order\" failed 1 of 99 times; check \"free\" failed 1 of 100 times");
+        .endsWith("but check \"free\" failed 1 of 100 times; \"order\" failed 1 of 99 times");
   }
 
   @Test

@@ -35,7 +35,8 @@ class LawsTest {
 
   @Test
   void aStrictLimitOnErrorsNeverImprovesAVerdict() {
-    List<Verdict> bestFirst = List.of(Verdict.PASSED, Verdict.INVALID, Verdict.FAILED);
+    List<Verdict> bestFirst =
+        List.of(Verdict.PASSED, Verdict.INCONCLUSIVE, Verdict.INVALID, Verdict.FAILED);
     int failed = 0;
     for (long seed = 0; seed < 2 * SEEDS; seed++) {
       ModelRun run = ModelRun.of(seed);
