@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.core.internal.verdict.DefaultThresholds.MAX_ERRORS;
-import static io.orcastrike.core.internal.verdict.DefaultThresholds.MAX_ERRORS_OF_NAME;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.Inspection;
@@ -103,14 +102,12 @@ final class ErrorLimits {
    */
   boolean cover(String name) {
     Stats step = scenario.step(name);
-    boolean isFailingGroup = isGroup(step) && step.errorRate().orElse(0) > MAX_ERRORS_OF_NAME;
     return step.kind() == Stats.Kind.PHASE
         || covering(name)
             .anyMatch(
                 each ->
                     switch (each.of().scope()) {
-                      case REQUESTS -> !isFailingGroup;
-                      case EACH_REQUEST -> !isGroup(step);
+                      case REQUESTS, EACH_REQUEST -> !isGroup(step);
                       case ITERATIONS -> scenario.iterations().failed() >= scenario.failed();
                       case STEP -> true;
                     });

@@ -101,7 +101,6 @@ public final class RunEvaluator {
         .fault(mergedNames)
         .map(names -> rules.namesHideFailures() ? new Fault.FailuresHidden(names) : names)
         .ifPresent(faults::add);
-
     check.frozen().ifPresent(faults::add);
     return new Evaluation(rules.verdict(), rules.validity(faults), faults, judged.results());
   }

@@ -136,7 +136,9 @@ public final class AnswerWording {
 
   private Headline passed() {
     String limits = symptoms.hasOwnLimits() ? "its limits" : "Orca's default limits";
-    String lead = "%s stayed within %s at %s".formatted(plan, limits, report.info().peak());
+    // If requests failed, the service may have rejected much of the highest load.
+    String load = report.measured().failed() > 0 ? "" : " at " + report.info().peak();
+    String lead = plan + " stayed within " + limits + load;
     Optional<String> warning = unjudgedFailures(report).or(() -> shortFirst(warningTexts()));
     return new Headline(lead + warning.map(", but "::concat).orElse(""), warning);
   }

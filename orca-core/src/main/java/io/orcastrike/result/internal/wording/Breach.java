@@ -104,7 +104,6 @@ public record Breach(RunReport report, ThresholdResult result) {
     ThresholdLabels labels = new ThresholdLabels(worst());
     boolean isAtBound =
         worst().observed().equals(OptionalDouble.of(result.bound())) && !labels.mustSucceedOnce();
-
     return (worst().observed().isPresent() ? doubt() + labels.breach() : clause())
         + (isAtBound ? " (equal to the limit)" : "")
         + period()

@@ -107,7 +107,6 @@ public record FaultWording(int drones) {
               it.line().isEmpty() ? "" : " at " + it.line(),
               it.message().isEmpty() ? "see the errors" : it.message());
       case Fault.RunFailed it -> say("%s", it.message());
-
       case Fault.OutOfTime it when it.started() == 0 ->
           say("%s did not start within the run's maximum duration", workload(it.workload()));
       case Fault.OutOfTime it ->

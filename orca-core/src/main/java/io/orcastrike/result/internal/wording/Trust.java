@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 /** Says how far the result of a run can be trusted, and how late Orca was. */
 public record Trust(RunReport report) {
-
   /** A run that started less than this share of its iterations has visibly less load. */
   private static final double ALL_SENT = 0.99;
 
@@ -69,7 +68,6 @@ public record Trust(RunReport report) {
 
   /** Like {@link #details}, for a comparison. What is true of both runs is said once. */
   public String detailsBeside(Trust earlier) {
-
     List<String> before = earlier.clauses("");
     List<String> after = clauses(bestCase());
     if (before.equals(after)) {

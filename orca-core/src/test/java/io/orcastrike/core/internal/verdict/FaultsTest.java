@@ -130,9 +130,7 @@ class FaultsTest {
 
     assertThat(run.notices())
         .containsExactly(
-            "p95 of all requests was 200 ms, limit 100 ms, all through the run: \"pay\" had the"
-                + " highest p95, 200 ms",
-            "p99 of all requests was 200 ms, limit 150 ms, all through the run: \"pay\" had the"
-                + " highest p95, 200 ms");
+            "p95 of all requests was 200 ms, limit 100 ms, all through the run",
+            "p99 of all requests was 200 ms, limit 150 ms, all through the run");
   }
 }

@@ -164,12 +164,13 @@ class WarningsTest {
   }
 
   @Test
-  void onlyWarnsOfAGroupThatOftenFailsWhileTheTestCatchesIt() {
+  void namesAFailedPollThatALimitOnAllRequestsHardlyNotices() {
     Threshold fewErrors = Metric.errorRate().below(0.01);
 
     assertThat(polls(4, 6, fewErrors).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(polls(4, 6, fewErrors).notices())
         .containsExactly("\"job\" failed 6 of 10 times: broken");
-    assertThat(polls(7, 3, fewErrors).notices()).isEmpty();
+    assertThat(polls(9, 1, fewErrors).notices()).hasSize(1);
+    assertThat(polls(9, 1, Metric.errorRate().step("job").below(0.2)).notices()).isEmpty();
   }
 }

@@ -67,16 +67,6 @@ public final class ComparedFigures {
     return figures(deciding(), MAX_ROWS, withAllowance);
   }
 
-  /** Tells whether the brief table has a row for a throughput of requests. */
-  boolean showsRequestRate() {
-    List<String> rows = deciding().stream().limit(MAX_ROWS).map(ComparedFigure::name).toList();
-    Stream<Change> rates =
-        comparison.changes().stream()
-            .filter(each -> each.kind() == Change.Kind.THROUGHPUT)
-            .filter(each -> each.key().scope() != Selector.Scope.ITERATIONS);
-    return named(rates).map(ComparedFigure::name).anyMatch(rows::contains);
-  }
-
   /** Returns the costs and figures that were compared, whether or not they changed. */
   public Figures<?> all(int max) {
     return figures(

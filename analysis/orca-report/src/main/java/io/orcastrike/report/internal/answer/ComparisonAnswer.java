@@ -9,7 +9,6 @@ import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.Breaches;
 import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.result.internal.wording.Texts;
 import java.util.ArrayList;
@@ -68,14 +67,9 @@ public final class ComparisonAnswer {
     if (outcome == Outcome.NOT_COMPARABLE) {
       return run.figures();
     }
-    String rate =
-        figures.showsRequestRate()
-            ? ""
-            : RequestFigures.rate(after.measured()).map("now "::concat).orElse("");
-    return List.of(
-        figures.brief(isDecidedByAllowance()).noting(rate),
-        FailureFigures.of(after),
-        LimitFigures.of(after, new Breaches(after)));
+    List<Figures<?>> tables = new ArrayList<>(run.figures());
+    tables.addFirst(figures.brief(isDecidedByAllowance()));
+    return tables;
   }
 
   private List<String> reasons(StyledAnswer run, ComparisonHeadline headline) {

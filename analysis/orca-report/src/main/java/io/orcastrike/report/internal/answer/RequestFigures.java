@@ -189,7 +189,7 @@ final class RequestFigures {
   }
 
   /** Words the throughput, unless nothing succeeded. */
-  static Optional<String> rate(Stats all) {
+  private static Optional<String> rate(Stats all) {
     String unit = all.failed() > 0 ? " successful requests/s" : " requests/s";
     double throughput = all.throughput().orElse(0);
     return throughput > 0 ? Optional.of(Formats.number(throughput) + unit) : Optional.empty();

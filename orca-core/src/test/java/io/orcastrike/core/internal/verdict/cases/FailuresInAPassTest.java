@@ -51,7 +51,7 @@ class FailuresInAPassTest extends Cases {
         .threshold(QUICK);
 
     assertThat(headline(Part.UNJUDGED))
-        .isEqualTo("case stayed within its limits at 1 user, but \"order\" failed 2 of 5 times");
+        .isEqualTo("case stayed within its limits, but \"order\" failed 2 of 5 times");
   }
 
   @Test
