@@ -124,14 +124,20 @@ public record Breach(RunReport report, ThresholdResult result) {
     };
   }
 
-  /** Explains its figure if its {@link #clause()} counts iterations instead; may be empty. */
+  /**
+   * Explains its figure if its {@link #clause()} counts iterations or groups instead; may be empty.
+   */
   public String note() {
+    Stats all = ThresholdResults.requests(result, report.measured());
     boolean countsRequests =
         result.kind() == Threshold.Kind.ERROR_RATE
             && !result.ofIterations()
-            && !ThresholdResults.requests(result, report.measured()).requests().isEmpty();
-    return hasFailed() && countsRequests && fault().orElse(null) instanceof Fault.IterationsFailed
-        ? result.observedText() + " is of all requests and failures between them, not of iterations"
+            && !all.requests().isEmpty();
+    return countsRequests
+            && new Failures(report).blameNeither(this)
+            && all.errorRate().equals(result.observed())
+        ? "%s is %s, since each such failure counts as one more request"
+            .formatted(result.observedText(), FaultWording.of(all.failed(), all.count()))
         : "";
   }
 

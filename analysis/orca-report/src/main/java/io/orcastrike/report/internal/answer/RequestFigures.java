@@ -80,6 +80,9 @@ final class RequestFigures {
     }
     String note =
         "a limit on times covers these only if it names the step"
+            + (all.stream().anyMatch(row -> row.stats.failed() > 0)
+                ? "; the times leave out failures"
+                : "")
             + (all.size() > MAX_WAITS ? "; " + more(all.size() - MAX_WAITS) : "");
     return Optional.of(
         new Figures<>("waits", table("poll or group", all, MAX_WAITS), this::status, note, true));
@@ -178,6 +181,9 @@ final class RequestFigures {
     }
     if (hasTimes(rows) && failed > 0) {
       note.add("the times leave out failures");
+    }
+    if (rows.stream().anyMatch(row -> status(row).equals(Optional.of(StatusStyle.DOUBTFUL)))) {
+      note.add("? marks a request that Orca's own delays may have put over its limit");
     }
     long repeated = report.counters().getOrDefault(Traffic.REPEATED_AFTER_401.counter(), 0L);
     if (repeated > 0) {
