@@ -13,6 +13,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -167,6 +168,12 @@ final class VerdictRules {
 
   /** Tells whether a threshold would pass without status 429, which late arrivals can cause. */
   private static boolean isRateLimited(ThresholdResult threshold) {
+    return ThresholdResults.byRequest(threshold)
+        .filter(each -> each.state() == State.FAILED)
+        .allMatch(VerdictRules::passesWithout429);
+  }
+
+  private static boolean passesWithout429(ThresholdResult threshold) {
     double all = 0;
     double limited = 0;
     for (Fault fault : threshold.faults()) {
@@ -175,7 +182,7 @@ final class VerdictRules {
         limited +=
             it.cause()
                 .filter(cause -> cause.status().orElse(0) == 429)
-                .map(cause -> cause.count().orElse(it.failed()))
+                .map(cause -> cause.count().orElse(0))
                 .orElse(0L);
       }
     }

@@ -71,7 +71,10 @@ public final class NextStepChooser {
             .flatMap(fault -> since(fault).stream())
             .min(Duration::compareTo);
     Optional<ErrorGroup> inTest =
-        failures.afterWarmUp().filter(it -> it.key().step().isEmpty()).findFirst();
+        failures
+            .afterWarmUp()
+            .findFirst()
+            .filter(it -> it.key().step().isEmpty() && Failures.isRepeatable(it));
     return againstDepartures()
         .or(() -> inTest.filter(any -> began.isPresent()).flatMap(this::repeat))
         .or(() -> began.map(steps::readLog))
@@ -193,6 +196,8 @@ public final class NextStepChooser {
     return worst
         .period()
         .filter(it -> symptoms.isSlow() && it.from().isEmpty() && it.bursts().isEmpty())
+        // The period of a limit with windows is only the first in which it failed.
+        .filter(it -> it.recovered() || worst.worst().windowEnd().isEmpty())
         .flatMap(Period::until)
         .filter(end -> end.compareTo(Period.loadStart(report).plus(longest)) <= 0);
   }

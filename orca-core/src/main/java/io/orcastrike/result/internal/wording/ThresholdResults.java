@@ -68,7 +68,7 @@ public final class ThresholdResults {
   }
 
   /** Returns the requests that a limit applies to, or that its iterations made. */
-  public static Stats requests(ThresholdResult result, Stats run) {
+  static Stats requests(ThresholdResult result, Stats run) {
     Stats within = result.scenario().map(run::scenario).orElse(run);
     return result.step().map(within::step).orElse(within);
   }

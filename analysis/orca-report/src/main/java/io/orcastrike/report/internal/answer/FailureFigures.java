@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.answer;
 
 import static io.orcastrike.result.internal.wording.FaultWording.quote;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
@@ -11,9 +12,9 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Failures;
 import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -47,9 +48,11 @@ record FailureFigures(RunReport report) {
         Table.of(rows)
             .text("failure", Row::name)
             .column("count", Column.Kind.NUMBER, row -> new Cell.Figure(count(row), row.failed));
+    boolean failedOnErrors =
+        ThresholdResults.breaches(report)
+            .anyMatch(each -> each.kind() == Threshold.Kind.ERROR_RATE);
     String note =
-        report.verdict() == Verdict.PASSED
-                && report.checks().stream().anyMatch(each -> each.failedWithRequest() > 0)
+        !failedOnErrors && report.checks().stream().anyMatch(each -> each.failedWithRequest() > 0)
             ? "by default, a check that fails with its request counts only as a failed request"
             : "";
     return new Figures<>("failures", table, any -> Optional.empty(), note, false);

@@ -183,7 +183,7 @@ final class RequestFigures {
       note.add("the times leave out failures");
     }
     if (rows.stream().anyMatch(row -> status(row).equals(Optional.of(StatusStyle.DOUBTFUL)))) {
-      note.add("? marks a request that Orca's own delays may have put over its limit");
+      note.add("? marks a request that missed its limit, but perhaps because of Orca");
     }
     long repeated = report.counters().getOrDefault(Traffic.REPEATED_AFTER_401.counter(), 0L);
     if (repeated > 0) {

@@ -7,10 +7,10 @@ import io.orcastrike.result.internal.ThresholdResultData.SuccessTimes;
 import java.util.Optional;
 
 /** A limit on the times of successes, which are the only ones known over time. */
-public record ChartedLimit(ThresholdResult threshold, SuccessTimes times) {
+public record ChartedLimit(SuccessTimes times) {
   /** Returns the limit of a threshold, if it is such a limit. */
   public static Optional<ChartedLimit> of(ThresholdResult result) {
-    return ((ThresholdResultData) result).successTimes().map(it -> new ChartedLimit(result, it));
+    return ((ThresholdResultData) result).successTimes().map(ChartedLimit::new);
   }
 
   /** Returns the limited figure. */
