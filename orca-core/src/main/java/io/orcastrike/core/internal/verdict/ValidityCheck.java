@@ -151,7 +151,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
         frozen.add(new Fault.DroneFrozen(run.names().get(i), (double) late / wakeUpLag.count()));
       }
     }
-    return frozen.stream().max(Comparator.comparing(Fault.DroneFrozen::share));
+    return frozen.stream().max(Comparator.comparingDouble(Fault.DroneFrozen::share));
   }
 
   /** Returns the longest standstill of a drone that was suspended. */
