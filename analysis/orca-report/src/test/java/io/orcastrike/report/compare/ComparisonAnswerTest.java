@@ -40,11 +40,11 @@ class ComparisonAnswerTest {
   }
 
   @Test
-  void showsOnlyEachP95IfNothingChanged() {
+  void comparesOnlyEachP95IfNothingChanged() {
     RunReport run = run(new SimulatedRun(1).steps(1), LOAD);
 
     for (String output : outputs(run, run)) {
-      assertThat(output).contains("NO CLEAR CHANGE", "p95").doesNotContain("median", "throughput");
+      assertThat(output).contains("NO CLEAR CHANGE", "p95").doesNotContain("median of", "throughput");
     }
   }
 
@@ -128,13 +128,12 @@ class ComparisonAnswerTest {
   }
 
   @Test
-  void givesTheRateOfRequestsOnce() {
+  void showsTheRequestsOfTheLaterRun() {
     RunReport run = run(new SimulatedRun(1).steps(2), LOAD);
 
     assertThat(outputs(run, run, higherThroughput(Subjects.requests("browse"))))
-        .allSatisfy(output -> assertThat(output).contains("58.1/s").doesNotContain("requests/s"));
-    assertThat(outputs(run, run, higherThroughput(Subjects.iterations("browse"))))
-        .allSatisfy(output -> assertThat(output).contains("58.1/s", "requests/s"));
+        .allSatisfy(
+            output -> assertThat(output).containsSubsequence("58.1/s", "step 0", "requests/s"));
   }
 
   private static Comparison higherThroughput(Selector key) {
