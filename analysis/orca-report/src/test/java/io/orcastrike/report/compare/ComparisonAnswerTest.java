@@ -44,7 +44,9 @@ class ComparisonAnswerTest {
     RunReport run = run(new SimulatedRun(1).steps(1), LOAD);
 
     for (String output : outputs(run, run)) {
-      assertThat(output).contains("NO CLEAR CHANGE", "p95").doesNotContain("median of", "throughput");
+      assertThat(output)
+          .contains("NO CLEAR CHANGE", "p95")
+          .doesNotContain("median of", "throughput");
     }
   }
 
