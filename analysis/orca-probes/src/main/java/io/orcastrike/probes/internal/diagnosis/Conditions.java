@@ -1,9 +1,11 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Averages.sum;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparingDouble;
 
+import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding.Kind;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +36,9 @@ final class Conditions {
 
   /** The least share of the time in throttling, or in thread dumps, that is worth a mention. */
   private static final double PAUSES = 0.05;
+
+  /** Pauses that take less of the time are the normal work of a collector. */
+  private static final double MIN_PAUSES = 0.1;
 
   private Conditions() {}
 
@@ -138,8 +144,8 @@ final class Conditions {
       case CPU_CONTENTION -> one.slow() >= HALF;
       default ->
           one.metric().kind() == TargetMetric.Kind.PAUSED
-              ? seconds.explainedByPauses(one.slow()) >= HALF
-              : one.slow() >= HALF * seconds.delayed();
+              ? explainedByPauses(one.slow(), seconds) >= HALF
+              : one.slow() >= HALF * seconds.requests().delayed();
     };
   }
 
@@ -201,5 +207,31 @@ final class Conditions {
         .map(last -> Math.min(1, last.max()))
         .filter(used -> used >= FULL)
         .orElse(0.0);
+  }
+
+  /**
+   * Returns how much of the slow time some pauses explain.
+   *
+   * @param share of the slow seconds that the pauses took
+   */
+  static double explainedByPauses(double share, SlowSeconds seconds) {
+    if (share < MIN_PAUSES) {
+      return 0;
+    }
+    IntPredicate isSlow = seconds.isSlow();
+    double slowTime =
+        sum(seconds.slow(), second -> second.slowTime() - beforeOnset(second, isSlow));
+    return share * sum(seconds.slow(), second -> second.slot().seconds()) / slowTime;
+  }
+
+  /**
+   * A slow period fills only a part of its first and last second, so the first is left out. If that
+   * is its only second, the period was as long as its responses.
+   */
+  private static double beforeOnset(Second second, IntPredicate isSlow) {
+    if (isSlow.test(second.slot().fromSecond() - 1)) {
+      return 0;
+    }
+    return isSlow.test(second.slot().toSecond()) ? 1 : Math.max(0, 1 - second.latency());
   }
 }

@@ -249,7 +249,7 @@ final class DatabaseFindings {
         || database.samples(seconds.isSlow()).size() < MIN_SAMPLES) {
       return List.of();
     }
-    double whole = Math.max(sum(more), seconds.delayed());
+    double whole = Math.max(sum(more), seconds.requests().delayed());
     TargetMetric metric = DatabaseHistory.metric(database.source(), State.RUNNING);
     return flaws(database).all().stream()
         .filter(each -> !mayServeOthers(each, more.getOrDefault(each.text(), 0.0), seconds))
@@ -269,14 +269,15 @@ final class DatabaseFindings {
   private static boolean mayServeOthers(
       Link.Statement statement, double sessions, SlowSeconds seconds) {
     return statement.flaw() == Link.Flaw.NONE
-        && sessions <= seconds.waitingInOthers()
+        && sessions <= seconds.requests().waitingInOthers()
         && statement.millis() / 1_000
-            < HALF * SlowSeconds.mean(seconds.slow(), SlowSeconds.Second::latency);
+            < HALF * Averages.mean(seconds.slow(), SlowSeconds.Second::latency);
   }
 
   /** If far more sessions are busy than requests are waiting, they work for another client. */
   private static boolean couldExplain(double sessions, SlowSeconds seconds) {
-    return sessions >= HALF * seconds.delayed() && sessions <= 1.5 * seconds.waiting();
+    return sessions >= HALF * seconds.requests().delayed()
+        && sessions <= 1.5 * seconds.requests().waiting();
   }
 
   /**
@@ -414,7 +415,7 @@ final class DatabaseFindings {
     boolean hasDoubled = excess >= count / 2;
     double ofConnections = count / sum(slow);
     boolean fillsPool = hasDoubled && ofConnections > 0.5 && count > 1;
-    double ofWaiting = excess / seconds.delayed();
+    double ofWaiting = excess / seconds.requests().delayed();
     boolean isNotable =
         fillsPool || (hasDoubled && excess >= SEVERAL) || couldExplain(excess, seconds);
     slow.keySet().removeIf(session -> !group(session).equals(group));

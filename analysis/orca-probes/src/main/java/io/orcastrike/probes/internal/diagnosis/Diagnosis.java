@@ -37,7 +37,6 @@ record Diagnosis(
     List<Fault> disturbances) {
   private static final int MAX_DEADLOCKS = 3;
 
-  /** Accounts for all requests that broke a limit together. */
   static Diagnosis of(
       SlowSeconds seconds,
       List<TargetSeries> series,
@@ -64,6 +63,7 @@ record Diagnosis(
       return new Diagnosis(found, List.of(), profiles, warnings, List.of());
     }
 
+    String when = Sentences.when(seconds);
     SlownessCauses causes = new SlownessCauses(seconds, evidence, queues, dumps, databases);
     Optional<CandidateFinding> conditions = Conditions.of(series, evidence, seconds);
     List<CandidateFinding> ranked =
@@ -75,21 +75,21 @@ record Diagnosis(
       CandidateFinding noted = Conditions.withShortage(cause, series, evidence, seconds);
       List<String> clauses =
           causes.isMinor(cause) ? Sentences.withShare(noted) : Sentences.of(noted);
-      found.add(finding(noted, concat(clauses, List.of(seconds.when()))));
+      found.add(finding(noted, concat(clauses, List.of(when))));
     }
     if (found.isEmpty() && conditions.filter(Conditions::isMildThrottling).isPresent()) {
-      found.add(finding(conditions.get(), causes.whyUnknown(), seconds.when()));
+      found.add(finding(conditions.get(), causes.whyUnknown(), when));
     } else if (conditions.isPresent()) {
       boolean comesFirst =
           ranked.stream().limit(1).anyMatch(causes::lacksProcessors)
               || (Conditions.isSevere(conditions.get())
                   && ranked.stream().allMatch(causes::isMinor));
-      found.add(comesFirst ? first : found.size(), finding(conditions.get(), seconds.when()));
+      found.add(comesFirst ? first : found.size(), finding(conditions.get(), when));
     }
     Set<String> silent = silent(series, evidence);
     List<String> unknown = tooFewDumps(dumps, seconds, silent);
     if (!silent.isEmpty()) {
-      unknown.add("no data came from " + String.join(" or ", silent) + " " + seconds.when());
+      unknown.add("no data came from " + String.join(" or ", silent) + " " + when);
     } else if (unknown.isEmpty()
         && found.stream().allMatch(one -> one.kind() == Finding.Kind.CPU_CONTENTION)) {
       unknown.add(causes.whyUnknown());

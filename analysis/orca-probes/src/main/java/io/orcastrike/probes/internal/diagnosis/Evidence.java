@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.SlowSeconds.mean;
-import static io.orcastrike.probes.internal.diagnosis.SlowSeconds.median;
+import static io.orcastrike.probes.internal.diagnosis.Averages.mean;
+import static io.orcastrike.probes.internal.diagnosis.Averages.median;
 import static java.util.stream.Collectors.toMap;
 
 import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
@@ -24,7 +24,7 @@ import java.util.function.ToDoubleFunction;
  * @param before its mean in the fast seconds; without any, its first value
  * @param standsStill whether it had one value in nearly all slow seconds, although the number of
  *     requests in flight varied
- * @param trend its {@linkplain SlowSeconds#trend trend} in the slow seconds
+ * @param trend its {@linkplain Averages#trend trend} in the slow seconds
  */
 record Evidence(
     TargetMetric metric,
@@ -63,7 +63,7 @@ record Evidence(
             mean(fast, value),
             before,
             standsStill,
-            SlowSeconds.trend(slow, value)));
+            Averages.trend(slow, value)));
   }
 
   boolean isCalls() {

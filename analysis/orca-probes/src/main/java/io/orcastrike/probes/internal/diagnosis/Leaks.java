@@ -1,6 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import static io.orcastrike.probes.internal.diagnosis.SlowSeconds.median;
+import static io.orcastrike.probes.internal.diagnosis.Averages.median;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;

@@ -73,13 +73,10 @@ public class Observations implements Analysis {
     }
     SlowSeconds seconds = SlowSeconds.of(load, failed);
     List<DumpHistory> dumps =
-        seconds.waitedForMessages(waits)
+        seconds.requests().waitedForMessages(waits)
             ? jvms
             : jvms.stream().map(DumpHistory::withoutListeners).toList();
-    Diagnosis together = Diagnosis.of(seconds, series, dumps, databases);
-    return new SeparateCauses(series, jvms, databases, waits)
-        .of(seconds, together)
-        .orElse(together);
+    return Diagnosis.of(seconds, series, dumps, databases);
   }
 
   /** Returns the recorder for the dumps of a JVM. */

@@ -33,7 +33,7 @@ final class OtherRequests {
   private final List<Selector> passed;
   private final Threads inHandlers;
 
-  /** How many requests were in flight that broke no limit, and may have had a thread. */
+  /** How many requests were in flight that broke no limit. */
   private final double inOthers;
 
   /** How many threads are in no handler, as while they render a page. They may serve any step. */
@@ -41,13 +41,8 @@ final class OtherRequests {
 
   OtherRequests(Threads threads, SlowSeconds seconds) {
     this.seconds = seconds;
-    passed = passedParts(seconds).stream().filter(part -> !seconds.isThreadless(part)).toList();
-    double threadless =
-        seconds.requestNames().stream()
-            .filter(seconds::isThreadless)
-            .mapToDouble(seconds::waiting)
-            .sum();
-    inOthers = Math.max(0, seconds.waitingInOthers() - threadless);
+    passed = passedParts(seconds);
+    inOthers = seconds.requests().waitingInOthers();
     inHandlers = threads.only(thread -> !thread.site().path().isEmpty());
     outside = threads.without(inHandlers).count();
   }
@@ -57,10 +52,11 @@ final class OtherRequests {
    * threshold count.
    */
   private static List<Selector> passedParts(SlowSeconds seconds) {
-    List<Selector> parts = seconds.slowParts();
+    List<Selector> parts = seconds.requests().slowParts();
     List<Selector> names =
         parts.stream().filter(part -> part.scope() == Selector.Scope.EACH_REQUEST).toList();
-    List<Optional<String>> failed = seconds.failedParts().stream().map(Selector::step).toList();
+    List<Optional<String>> failed =
+        seconds.requests().failedParts().stream().map(Selector::step).toList();
     return names.stream().map(Selector::step).toList().containsAll(failed)
         ? names.stream()
             .filter(part -> part.scenario().isEmpty() && !failed.contains(part.step()))
@@ -75,7 +71,7 @@ final class OtherRequests {
    * namesake.
    */
   Threads threads() {
-    List<Selector> failed = seconds.failedParts();
+    List<Selector> failed = seconds.requests().failedParts();
     if (failed.contains(Selector.ALL)) {
       return new Threads();
     }
@@ -118,11 +114,12 @@ final class OtherRequests {
    */
   private Threads byNumber() {
     List<Threads> handlers = handlers();
-    List<Double> failed = seconds.failedParts().stream().map(seconds::waiting).toList();
+    List<Double> failed =
+        seconds.requests().failedParts().stream().map(seconds.requests()::waiting).toList();
     List<Double> steps =
         passed.stream()
             // The trigger of a wait that failed is a part of that wait.
-            .map(part -> Math.min(seconds.waiting(part), inOthers))
+            .map(part -> Math.min(seconds.requests().waiting(part), inOthers))
             .sorted(Comparator.reverseOrder())
             .toList();
     Threads taken = new Threads();
@@ -139,7 +136,7 @@ final class OtherRequests {
         .filter(each -> failed.stream().anyMatch(it -> distance(each, it) <= NOTABLE))
         .forEach(each -> matching.add(each.without(taken)));
     Threads others = inHandlers.without(matching);
-    boolean areTooMany = rest.count() > 2 * seconds.waitingInFailed();
+    boolean areTooMany = rest.count() > 2 * seconds.requests().waitingInFailed();
     return areTooMany && matching.count() > 0 && couldServeOthers(others) ? others : taken;
   }
 
@@ -152,7 +149,7 @@ final class OtherRequests {
     List<Threads> handlers = new ArrayList<>();
     for (Threads method : inHandlers.ranked(thread -> thread.site().handler())) {
       handlers.add(method);
-      if (method.count() > (1 + NOTABLE) * seconds.waitingInFailed()) {
+      if (method.count() > (1 + NOTABLE) * seconds.requests().waitingInFailed()) {
         handlers.addAll(method.ranked(thread -> thread.site().entry()));
       }
     }

@@ -84,7 +84,8 @@ final class Queues {
 
   /** Tells whether a queue of tasks is much longer than the requests in flight. */
   boolean isOversized(Queue queue) {
-    return !queue.isForConnections() && queue.growth > MAX_OF_REQUESTS * seconds.waiting();
+    return !queue.isForConnections()
+        && queue.growth > MAX_OF_REQUESTS * seconds.requests().waiting();
   }
 
   /** Tells whether the service has a queue of other work, which may be what keeps a pool busy. */
@@ -98,8 +99,8 @@ final class Queues {
    */
   private boolean isBacklog(Evidence queue) {
     return queue.trend() >= 2
-        && SlowSeconds.trend(seconds.slow(), Second::waiting) < 1.5
-        && !seconds.hasFailures();
+        && Averages.trend(seconds.slow(), Second::waiting) < 1.5
+        && !seconds.requests().hasFailures();
   }
 
   /** Tells whether the metrics show that the server would have given any request a thread. */
@@ -117,7 +118,8 @@ final class Queues {
 
   /** Returns the calls that grew most. A higher load makes more calls even if none is slower. */
   Optional<Queue> largestCalls() {
-    return queues(Evidence::isCalls, seconds.throughputRatio()).max(comparingDouble(Queue::growth));
+    return queues(Evidence::isCalls, seconds.requests().throughputRatio())
+        .max(comparingDouble(Queue::growth));
   }
 
   private Stream<Queue> queues(Predicate<Evidence> selected, double moreLoad) {
@@ -162,7 +164,7 @@ final class Queues {
   private boolean grew(Evidence number) {
     return number.rose(MIN_GROWTH)
         || (number.slow() > 2 * number.fast()
-            && number.slow() <= MAX_OF_REQUESTS * seconds.waiting());
+            && number.slow() <= MAX_OF_REQUESTS * seconds.requests().waiting());
   }
 
   CandidateFinding candidate(Queue queue, double share) {

@@ -37,6 +37,8 @@ final class RequestLines {
   /** This many running threads make dumps so expensive that a run may afford only one. */
   private static final int OVERLOAD = 5;
 
+  private static final int ONSET_SECONDS = 10;
+
   private final SlowSeconds seconds;
   private final WaitChains waitChains;
   private final List<Jvm> jvms;
@@ -89,8 +91,11 @@ final class RequestLines {
       waitChains.add(jvm.history, jvm.slow, jvm.fast);
     }
     weight =
-        seconds.requestsPerThread(
-            histories.stream().flatMapToInt(it -> it.seconds().filter(slowSeconds(it, seconds))));
+        seconds
+            .requests()
+            .requestsPerThread(
+                histories.stream()
+                    .flatMapToInt(it -> it.seconds().filter(slowSeconds(it, seconds))));
 
     Predicate<SampledThread> selected = mayServeFailedRequests();
     Threads free = new Threads();
@@ -113,7 +118,7 @@ final class RequestLines {
     totalIncrease = weight * (free.count() - fast.only(selected).count());
     groups = byHoldup(free, fast);
     double gained = groups.stream().mapToDouble(group -> Math.max(0, group.increase)).sum();
-    whole = Math.max(seconds.delayed(), gained / Math.max(1, jvms.size()));
+    whole = Math.max(seconds.requests().delayed(), gained / Math.max(1, jvms.size()));
     groups.removeIf(group -> group.increase <= 0 || mayBeChance(group));
     groups.sort(Comparator.comparingDouble(group -> -group.increase));
   }
@@ -122,7 +127,7 @@ final class RequestLines {
   private Optional<Bottleneck> bottleneckOf(
       Jvm jvm, Predicate<SampledThread> selected, Queues queues) {
     boolean mostHaveNoThread =
-        weight * slow.only(selected).count() <= HALF * seconds.waitingInFailed();
+        weight * slow.only(selected).count() <= HALF * seconds.requests().waitingInFailed();
     boolean hasSpareThreads = jvms.size() == 1 && queues.hasSpareThreads();
     return Bottleneck.of(jvm.slow, jvm.fast, selected, mostHaveNoThread)
         .filter(it -> it.kind() != Kind.THREAD_POOL || !hasSpareThreads);
@@ -131,7 +136,11 @@ final class RequestLines {
   /** Groups threads by what holds them up, and compares each group with the fast seconds. */
   private List<Group> byHoldup(Threads threads, Threads fast) {
     Function<SampledThread, Holdup> holdups =
-        widened(holdups(), threads, fast, Math.max(seconds.delayed(), totalIncrease) / weight);
+        widened(
+            holdups(),
+            threads,
+            fast,
+            Math.max(seconds.requests().delayed(), totalIncrease) / weight);
     Map<Holdup, Threads> before = fast.by(holdups);
     double outsideShare = shareOutsideHandlers(threads);
     List<Group> all = new ArrayList<>();
@@ -150,7 +159,12 @@ final class RequestLines {
    */
   static IntPredicate slowSeconds(DumpHistory history, SlowSeconds seconds) {
     boolean isEnough = history.of(seconds.isSlow()).size() >= MIN_SAMPLES;
-    return isEnough || seconds.slow().isEmpty() ? seconds.isSlow() : seconds.isNearlySlow();
+    if (isEnough || seconds.slow().isEmpty()) {
+      return seconds.isSlow();
+    }
+    int from = seconds.slow().getFirst().slot().fromSecond() - ONSET_SECONDS;
+    int to = seconds.slow().getLast().slot().toSecond();
+    return seconds.isFast().negate().and(second -> second >= from && second < to);
   }
 
   /**
@@ -159,9 +173,7 @@ final class RequestLines {
    * processors.
    */
   private Predicate<SampledThread> mayServeFailedRequests() {
-    if (seconds.failedParts().stream().allMatch(seconds::isThreadless)) {
-      return thread -> false;
-    }
+
     Set<String> others =
         new OtherRequests(slow, seconds).threads().by(thread -> thread.site().entry()).keySet();
     Predicate<SampledThread> isOwn = thread -> !others.contains(thread.site().entry());
@@ -176,11 +188,12 @@ final class RequestLines {
    */
   private double shareOutsideHandlers(Threads threads) {
     double outside = threads.only(thread -> thread.site().path().isEmpty()).count();
-    if (outside == 0 || seconds.waitingInOthers() == 0) {
+    if (outside == 0 || seconds.requests().waitingInOthers() == 0) {
       return 1;
     }
-    double needed = seconds.waitingInFailed() / weight - (threads.count() - outside);
-    return Math.clamp(needed / outside, seconds.waitingInFailed() / seconds.waiting(), 1);
+    double needed = seconds.requests().waitingInFailed() / weight - (threads.count() - outside);
+    return Math.clamp(
+        needed / outside, seconds.requests().waitingInFailed() / seconds.requests().waiting(), 1);
   }
 
   private boolean mayBeChance(Group group) {
@@ -320,7 +333,7 @@ final class RequestLines {
     return new CandidateFinding(
             ThreadDump.Pool.metric(pool.source()),
             chain.links(),
-            requests / seconds.delayed(),
+            requests / seconds.requests().delayed(),
             blame)
         .on(sources);
   }

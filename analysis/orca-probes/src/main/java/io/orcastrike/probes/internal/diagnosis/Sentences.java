@@ -1,11 +1,15 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Averages.mean;
+import static io.orcastrike.probes.internal.diagnosis.Averages.sum;
 import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.probes.internal.profile.SampledThread;
@@ -13,6 +17,10 @@ import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.TargetMetric;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +29,7 @@ import java.util.OptionalDouble;
 /** Words a chain of waits, from its end back to the requests. */
 final class Sentences {
   private static final int MAX_SOURCES = 2;
+  private static final int MAX_NAMED = 3;
   private static final int MAX_DEADLOCK_SITES = 3;
   private static final int MAX_PARTS = 4;
   private static final double MIN_PART = 0.05;
@@ -54,6 +63,32 @@ final class Sentences {
       clauses.set(0, clauses.getFirst() + " (" + share + ")");
     }
     return clauses;
+  }
+
+  /** Returns the clause with which a finding describes the slow seconds. */
+  static String when(SlowSeconds seconds) {
+    List<Second> slow = seconds.slow();
+    if (2 * sum(slow, it -> it.slot().failed()) > sum(slow, it -> it.slot().requests())) {
+      return "in the slowest seconds, when most requests failed";
+    }
+    double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
+    BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));
+    SlowRequests requests = seconds.requests();
+    List<String> names =
+        seconds.failed().keySet().stream()
+            .filter(
+                part ->
+                    !seconds.failed().containsKey(Selector.ALL)
+                        && requests.waiting(part) < requests.waiting())
+            .map(part -> part.step().or(part::scenario).orElseThrow())
+            .toList();
+    return "while p95%s%s was above %s"
+        .formatted(
+            names.isEmpty()
+                ? ""
+                : names.stream().limit(MAX_NAMED).collect(joining(" or ", " in ", "")),
+            names.size() > MAX_NAMED ? " or others" : "",
+            Formats.duration(Duration.ofNanos(round.movePointRight(9).longValue())));
   }
 
   /** A wait describes itself, but running threads need their library's method. */

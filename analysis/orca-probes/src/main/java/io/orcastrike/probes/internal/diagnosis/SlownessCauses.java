@@ -52,7 +52,7 @@ final class SlownessCauses {
       accounting.slowCalls().ifPresent(found::add);
     }
     // Small places count only in a run that failed, and only if most requests were seen.
-    boolean mayRank = !seconds.wereTolerated() && pause.isEmpty();
+    boolean mayRank = !seconds.requests().wereTolerated() && pause.isEmpty();
     found.removeIf(each -> !each.isDominant() && !(mayRank && accounting.unseenShare() < HALF));
     DatabaseFindings inDatabases = new DatabaseFindings(accounting.threads(), seconds, databases);
     List<CandidateFinding> seen = inDatabases.addTo(largest(found));
@@ -122,7 +122,7 @@ final class SlownessCauses {
   /** A pause holds up all requests, wherever they are. */
   private Optional<CandidateFinding> pause() {
     return ofKind(Kind.PAUSED)
-        .filter(one -> seconds.explainedByPauses(one.excess()) >= HALF)
+        .filter(one -> Conditions.explainedByPauses(one.excess(), seconds) >= HALF)
         .max(comparingDouble(Evidence::excess))
         .map(one -> withPinningCode(one.candidate(one.excess(), evidence)));
   }
@@ -165,7 +165,7 @@ final class SlownessCauses {
       return "the requests needed processors, but other programs took most of them";
     }
     int slowDumps = dumps.stream().mapToInt(one -> one.of(seconds.isSlow()).size()).max().orElse(0);
-    if (slowDumps > 0 && slowDumps * seconds.delayed() < FEW_SAMPLES) {
+    if (slowDumps > 0 && slowDumps * seconds.requests().delayed() < FEW_SAMPLES) {
       return "too few requests were slow for the thread dumps to show them; run longer, or with"
           + " more load";
     }

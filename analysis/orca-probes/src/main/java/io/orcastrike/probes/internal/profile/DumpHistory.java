@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -58,19 +57,10 @@ public final class DumpHistory {
 
   /** Returns a copy for reading, in which message listeners are no workers. */
   public DumpHistory withoutListeners() {
-    return withPools(pool -> !pool.isListener());
-  }
 
-  /** Returns a copy for reading, in which message listeners are the only workers. */
-  public DumpHistory withOnlyListeners() {
-    return withPools(Pool::isListener);
-  }
-
-  private DumpHistory withPools(Predicate<Pool> selected) {
     DumpHistory copy = new DumpHistory(source, mask);
-    dumps.forEach(
-        each -> copy.dumps.add(new Timed(each.second(), each.dump().withPools(selected))));
-    beforeLoad.forEach(each -> copy.beforeLoad.add(each.withPools(selected)));
+    dumps.forEach(each -> copy.dumps.add(new Timed(each.second(), each.dump().withoutListeners())));
+    beforeLoad.forEach(each -> copy.beforeLoad.add(each.withoutListeners()));
     copy.pinned.putAll(pinned);
     copy.lastSecond = lastSecond;
     copy.paused = paused;

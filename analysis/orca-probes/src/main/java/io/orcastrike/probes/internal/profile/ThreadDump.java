@@ -4,7 +4,6 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +21,13 @@ public record ThreadDump(
     Map<String, Users> users,
     List<Pool> pools) {
 
-  ThreadDump withPools(Predicate<Pool> selected) {
+  ThreadDump withoutListeners() {
     return new ThreadDump(
-        threads, blocksEventLoop, blocksCarriers, users, pools.stream().filter(selected).toList());
+        threads,
+        blocksEventLoop,
+        blocksCarriers,
+        users,
+        pools.stream().filter(pool -> !pool.isListener()).toList());
   }
 
   /**

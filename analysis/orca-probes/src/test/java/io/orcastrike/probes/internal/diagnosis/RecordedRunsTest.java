@@ -138,10 +138,11 @@ class RecordedRunsTest {
     List<LoadSlot> load = load("9 9 9 9 9 9", "9 9 9 9 9 9");
     Map<Selector, Double> failed = new LinkedHashMap<>();
     List.of(CANCEL, BROCHURE, step("pay")).forEach(part -> failed.put(part, 1.0));
-    assertThat(SlowSeconds.of(load, failed).when()).contains("in cancel or brochure or pay was");
+    assertThat(Sentences.when(SlowSeconds.of(load, failed)))
+        .contains("in cancel or brochure or pay was");
 
     failed.put(step("buy"), 1.0);
-    assertThat(SlowSeconds.of(load, failed).when()).contains("or pay or others was");
+    assertThat(Sentences.when(SlowSeconds.of(load, failed))).contains("or pay or others was");
   }
 
   @Test

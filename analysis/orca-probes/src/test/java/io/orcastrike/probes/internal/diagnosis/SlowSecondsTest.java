@@ -86,14 +86,14 @@ class SlowSecondsTest {
     IntToDoubleFunction latency = s -> s / 16 == 3 ? 0.7 : 0.01;
     SlowSeconds seconds = inSlotsOf(16, s -> s % secondsApart == 0 ? latency.applyAsDouble(s) : 0);
 
-    assertThat(seconds.explainedByPauses(2 / 16.0)).isBetween(0.12, 0.14);
+    assertThat(Conditions.explainedByPauses(2 / 16.0, seconds)).isBetween(0.12, 0.14);
   }
 
   @Test
   void blamesTheSamePausesIfOnlyThreeSecondsOfTheSlotWereSlow() {
     SlowSeconds seconds = inSlotsOf(16, s -> s >= 50 && s < 53 ? 0.7 : 0.01);
 
-    assertThat(seconds.explainedByPauses(2 / 16.0)).isBetween(0.66, 1.0);
+    assertThat(Conditions.explainedByPauses(2 / 16.0, seconds)).isBetween(0.66, 1.0);
   }
 
   @ParameterizedTest
@@ -108,7 +108,10 @@ class SlowSecondsTest {
             .parts(Map.of(PAY, new LoadSlot.Part(3, 3), order, new LoadSlot.Part(trigger, trigger)))
             .build();
 
-    assertThat(SlowSeconds.of(List.of(slot), Map.of(PAY, 1.0)).waitedForMessages(Set.of("pay")))
+    assertThat(
+            SlowSeconds.of(List.of(slot), Map.of(PAY, 1.0))
+                .requests()
+                .waitedForMessages(Set.of("pay")))
         .isEqualTo(isMessage);
   }
 }
