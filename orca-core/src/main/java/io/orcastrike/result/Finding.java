@@ -21,20 +21,16 @@ public interface Finding {
   List<String> evidence();
 
   /**
-   * Returns a clause for each of the heaviest SQL statements, if this is the first finding that
-   * uses a watched database. They may come from any code. The wording may change.
+   * Returns a short name for what is blamed, such as {@code Billing.reserve (line 88)} or the
+   * beginning of an SQL statement. The wording may change.
    */
-  default List<String> statements() {
-    return List.of();
+  default Optional<String> label() {
+    return Optional.empty();
   }
 
-  /**
-   * Returns the culprit, the evidence and the statements, as lines that are separated by {@code
-   * \n}.
-   */
+  /** Returns the culprit and the evidence, as lines that are separated by {@code \n}. */
   default String text() {
-    return Stream.of(List.of(culprit()), evidence(), statements())
-        .flatMap(List::stream)
+    return Stream.concat(Stream.of(culprit()), evidence().stream())
         .collect(Collectors.joining("\n"));
   }
 

@@ -36,8 +36,9 @@ public interface Analysis {
    * @param load the slots after the warm-up, in order
    * @param series of all probes, with a point for each slot; they include the warm-up
    * @param failed the {@linkplain LoadSlot#parts parts} in which a threshold on time or throughput
-   *     failed. {@link Selector#ALL} stands for any other such threshold. The value is the lowest
-   *     limit on a request's time that the part broke, in seconds, or infinity if it broke none
+   *     failed or was undecided. {@link Selector#ALL} stands for any other such threshold. The
+   *     value is the lowest limit on a request's time that the part broke, in seconds, or infinity
+   *     if it broke none
    * @param waits the names of the requests that are waits for a message
    * @param countedUntil for the name of each cost, the second of the run at which counting ended
    */

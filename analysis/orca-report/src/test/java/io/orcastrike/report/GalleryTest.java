@@ -24,6 +24,7 @@ import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.Holds;
 import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.core.internal.leader.SimulatedRun;
+import io.orcastrike.report.internal.answer.Figures;
 import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.result.Answer;
@@ -31,6 +32,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.Profile;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
@@ -40,20 +42,24 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.ProfileData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
+import io.orcastrike.result.internal.StatementResultData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
@@ -304,7 +310,7 @@ class GalleryTest {
         .scenario("buy", it -> call(it, "pay", 2_500))
         .threshold(throughput().above(perSecond(9.5)));
 
-    assertThat(report().build().loadAnswer().next().getLast().text()).contains("--jvm");
+    assertThat(report().build().loadAnswer().next()).anyMatch(it -> it.text().contains("--jvm"));
   }
 
   @ParameterizedTest
@@ -1000,7 +1006,17 @@ class GalleryTest {
         .scenario("buy", it -> call(it, "catalog", it.number() % 2 == 0 ? 195 : 40))
         .threshold(p95().below(ofMillis(200)));
 
-    assertAnswer("invalid-undecided", report());
+    RunReportDataBuilder report = report();
+    assertAnswer("invalid-undecided", report);
+
+    TargetMetric threads = new TargetMetric("shop", "threads", TargetMetric.Kind.RUNNING, "");
+    Finding finding =
+        FindingData.builder("Cart.sum (line 9) was using the CPU", threads, 0.3)
+            .kind(Finding.Kind.CPU)
+            .method(Optional.of("Cart.sum"))
+            .label(Optional.of("Cart.sum (line 9)"))
+            .build();
+    assertAnswer("invalid-undecided-with-cause", probed(report).findings(List.of(finding)));
   }
 
   @Test
@@ -1033,11 +1049,53 @@ class GalleryTest {
                     FindingData.builder(text, threads, 1)
                         .evidence(
                             List.of(
-                                "called from Tickets.handle (line 34)",
                                 "26 threads were waiting for a lock (HashMap)",
+                                "called from Tickets.handle (line 34)",
                                 "while p95 was above 2 s"))
                         .kind(Finding.Kind.LOCK)
+                        .label(Optional.of("Tickets.chargeCard (line 52)"))
                         .build())));
+  }
+
+  @Test
+  void showsStatementsAndPlacesWithoutAFinding() throws Exception {
+    buyers().scenario("buy", it -> call(it, "log in", 2_400)).threshold(QUICK);
+
+    assertAnswer("failed-without-cause", probed(report()));
+  }
+
+  @Test
+  void showsNoStatementsOrPlacesInAPass() throws Exception {
+    buyers().scenario("buy", this::buy).threshold(QUICK);
+
+    assertThat(RunAnswer.of(probed(report()).build()).figures())
+        .extracting(Figures::title)
+        .doesNotContain("statements", "places");
+  }
+
+  private static RunReportDataBuilder probed(RunReportDataBuilder report) {
+    Optional<String> none = Optional.empty();
+    var place = new Profile.CodePlace("Mail.send (line 7)", none, "sleeping", none, none, 0.7, 0);
+    String search =
+        "select o1_0.id,o1_0.address,o1_0.city,o1_0.first_name,o1_0.last_name from owners o1_0"
+            + " where o1_0.last_name like ? escape ? order by o1_0.id fetch first ? rows only";
+    OptionalDouble iterations = OptionalDouble.of(200);
+    return report
+        .probes(List.of(new ProbeResult("JvmProbe", true), new ProbeResult("PostgresProbe", true)))
+        .profiles(
+            List.of(new ProfileData("shop", 9, 0, 0, Duration.ZERO, List.of(place), List.of())))
+        .statements(
+            List.of(
+                new StatementResultData(search, 200, 1_000, 4_000, 1_900, iterations, Map.of()),
+                new StatementResultData(
+                    "update stock set amount = ? where id = ?",
+                    400,
+                    400,
+                    2_400,
+                    120,
+                    iterations,
+                    Map.of()),
+                new StatementResultData("COMMIT", 200, 0, 0, 4, iterations, Map.of())));
   }
 
   @Test

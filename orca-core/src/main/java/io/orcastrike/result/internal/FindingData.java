@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 public record FindingData(
     String culprit,
     List<String> evidence,
-    List<String> statements,
+    Optional<String> label,
     Optional<String> remedy,
     Finding.Kind kind,
     Optional<String> method,
@@ -22,10 +22,9 @@ public record FindingData(
     TargetMetric metric,
     double share)
     implements Finding {
-  /** Copies the lists. */
+  /** Copies the evidence. */
   public FindingData {
     evidence = List.copyOf(evidence);
-    statements = List.copyOf(statements);
   }
 
   /** Begins a finding with the kind of its metric. */
@@ -42,7 +41,7 @@ public record FindingData(
     return new FindingData(
         it.culprit(),
         it.evidence(),
-        it.statements(),
+        it.label(),
         it.remedy(),
         it.kind(),
         it.method(),

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -129,15 +130,35 @@ class IncidentsTest {
   }
 
   @Test
-  void ranksSeveralFaultsWithTheHeaviestStatements() throws Exception {
+  void beginsWithTheHeaviestFlawedStatementAmongSeveralFaults() throws Exception {
     assertThat(cause("jhipster-several"))
-        .containsSubsequence(
-            "% of the delay was in OperationRepository",
-            "% of the delay was in BankAccountRepository",
-            "order by o1_0.date",
-            "select count",
-            "10,000 rows");
-    assertThat(next("jhipster-several")).contains("the heaviest statement", "index");
+        .startsWith("Not certain")
+        .containsSubsequence("order by o1_0.date", "OperationRepository");
+    assertThat(next("jhipster-several"))
+        .startsWith("Start with \"select … from operation")
+        .contains("index");
+    assertThat(report("jhipster-several").findings().get(2).culprit())
+        .contains("BankAccountRepository");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"jhipster-several", "petclinic-search", "keycloak-users"})
+  void givesNoShareOfTheDelayFromFewSightings(String name) throws Exception {
+    assertThat(cause(name)).contains("some of the delay").doesNotContain("% of the delay");
+  }
+
+  @ParameterizedTest
+  @MethodSource("all")
+  void beginsTheNextStepWithWhatTheCauseBlames(String name) throws Exception {
+    Optional<String> label =
+        report(name).findings().stream()
+            .filter(it -> it.kind() != Finding.Kind.CPU_CONTENTION)
+            .findFirst()
+            .flatMap(Finding::label);
+
+    if (report(name).verdict() == Verdict.FAILED && !name.equals("keycloak-users")) {
+      assertThat(next(name)).startsWith("Start with " + label.orElseThrow());
+    }
   }
 
   @Test
@@ -154,15 +175,15 @@ class IncidentsTest {
   }
 
   @Test
-  void saysIfTooFewRequestsWereSlowAfterAColdStart() throws Exception {
-    assertThat(cause("cold-start")).contains("too few requests were slow");
+  void namesAScanEvenIfTheDumpsSawNoSlowRequest() throws Exception {
+    assertThat(cause("cold-start")).startsWith("Not certain").contains("4,545 blocks for 1 row");
   }
 
   @Test
   void namesTheCodeOnABusyMachine() throws Exception {
     assertThat(cause("petclinic-busy"))
-        .containsSubsequence("ResourceUrlEncodingFilter", "OwnerController", "last_name like");
-    assertThat(next("petclinic-busy")).contains("a setting").doesNotContain("another machine");
+        .containsSubsequence("last_name like", "ResourceUrlEncodingFilter");
+    assertThat(next("petclinic-busy")).contains("index").doesNotContain("another machine");
   }
 
   @Test
@@ -195,11 +216,11 @@ class IncidentsTest {
           lazy-rows, Shelf.page, 25 times for each iteration, Fetch the rows together
           lazy-rows-light, Shelf.page, 25 times for each iteration, Fetch the rows together
           single-inserts, Orders.store, insert into entry, in one batch
-          many-rows, Orders.count, 'returned 30,000 rows', Fetch fewer rows
+          many-rows, Orders.count, 'returned 30,000 rows', fetch fewer rows
           no-index, Shelf.cards, '3,946 blocks for 1 row', explain analyze
-          row-lock, Orders.take, idle in a transaction, Commit the transaction
+          row-lock, Orders.take, idle in a transaction, commit the transaction
           second-connection, Orders.place, a second connection, REQUIRES_NEW
-          small-pool, HikariPool-1, (size 2), The pool may be too small
+          small-pool, HikariPool-1, (size 2), the pool may be too small
           rush, Sync.apply, held the database connections, fewer of those background tasks
           stream-leak, HikariPool-1, may have leaked, try-with-resources
           http-leak, Partners.status, may have leaked, try-with-resources
@@ -249,7 +270,7 @@ class IncidentsTest {
       textBlock =
           """
           downstream   | HTTP_CALL       | Partners.submit               | other service
-          job-lock     | DATABASE_LOCK   | from pg_sleep                 | Commit
+          job-lock     | DATABASE_LOCK   | from pg_sleep                 | commit
           stream-leak  | CONNECTION_LEAK | database connections          | try-with-resources
           ordered      | THREAD_POOL     | limited to 1 thread           | more of them
           reactor-pool | CONNECTION_POOL | search (size 16)              | the pool

@@ -32,6 +32,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
@@ -82,7 +83,12 @@ final class Replay implements Recorder {
             .threshold(Metric.p95().below(Duration.ofMillis(500)), millis);
     result.faults().forEach(sample::fault);
     return RunReportData.toBuilder(sample.build())
-        .probes(List.of(new ProbeResult("JvmProbe", true)))
+        .probes(
+            Stream.concat(
+                    Stream.of("JvmProbe"),
+                    incident.databases().keySet().stream().map(any -> "PostgresProbe"))
+                .map(type -> new ProbeResult(type, true))
+                .toList())
         .costs(run.costs())
         .targetSeries(series)
         .findings(result.findings())

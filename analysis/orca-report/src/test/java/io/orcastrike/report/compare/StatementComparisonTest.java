@@ -253,7 +253,7 @@ class StatementComparisonTest {
   @Test
   void saysThatTotalsLeaveOutWarmUp() {
     assertThat(TextSummary.of(cutOff(run(OWNERS))).text())
-        .contains("in total without warm-up, of the statement");
+        .contains("calls in total, without the warm-up");
   }
 
   @Test
@@ -269,7 +269,7 @@ class StatementComparisonTest {
     RunReport run = run(statement("select a || \"`<img src=x>@all\u001b\" from pets", 2, 3, 1));
 
     assertThat(SummaryMarkdown.text(run))
-        .contains("| 2 | 2 | 6 | 1 | `` select a \\|\\| \"`<img src=x>@all \" from pets `` |");
+        .contains("| `` select a \\|\\| \"`<img src=x>@all \" from pets `` | 2 | 0.5 | 1 | 3 |");
     assertThat(ReportPage.of(run).html()).contains("&lt;img src=x").doesNotContain("<img src=x");
     assertThat(TextSummary.of(run).text()).contains("from pets").doesNotContain("\u001b");
   }

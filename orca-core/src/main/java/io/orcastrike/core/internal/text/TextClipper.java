@@ -2,9 +2,13 @@ package io.orcastrike.core.internal.text;
 
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Clips text to a maximum length. Mask secrets first: a secret that is cut no longer matches. */
 public final class TextClipper {
+  private static final Pattern SELECT = Pattern.compile("(?i)^(select) (.+?) (from) ");
+
   private static final int DIGEST_LENGTH = 12;
 
   private TextClipper() {}
@@ -25,11 +29,21 @@ public final class TextClipper {
     return new String(encoded, StandardCharsets.UTF_8);
   }
 
-  /** Clips an SQL statement. Its columns go first, since its tables and conditions say more. */
+  /**
+   * Clips an SQL statement, between two words if possible. A long list of columns goes first, since
+   * its tables and conditions say more.
+   */
   public static String statement(String sql, int maxLength) {
-    return clip(
-        sql.length() <= maxLength ? sql : sql.replaceFirst("(?i)^(select) .+? (from) ", "$1 … $2 "),
-        maxLength);
+    if (sql.length() <= maxLength) {
+      return sql;
+    }
+    Matcher select = SELECT.matcher(sql);
+    boolean hasManyColumns = select.lookingAt() && select.group(2).length() > maxLength / 3;
+    String text = hasManyColumns ? select.replaceFirst("$1 … $3 ") : sql;
+    int space = text.lastIndexOf(' ', maxLength - 2);
+    return text.length() > maxLength && space > maxLength / 2
+        ? text.substring(0, space) + " …"
+        : clip(text, maxLength);
   }
 
   /**

@@ -127,7 +127,10 @@ public final class ThresholdParts {
 
   private static List<ThresholdResult> failures(List<ThresholdResult> results) {
     return results.stream()
-        .filter(each -> each.state() == ThresholdResult.State.FAILED)
+        .filter(
+            each ->
+                each.state() == ThresholdResult.State.FAILED
+                    || each.state() == ThresholdResult.State.UNDECIDED)
         .filter(each -> Inspection.measuresSpeed(each.kind()))
         .toList();
   }

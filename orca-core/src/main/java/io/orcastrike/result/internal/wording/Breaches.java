@@ -1,6 +1,7 @@
 package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,13 @@ public final class Breaches {
 
   boolean anyFailed(Breach.Topic topic) {
     return all.stream().anyMatch(each -> each.hasFailed(topic));
+  }
+
+  boolean anyUndecided(Breach.Topic topic) {
+    return all.stream()
+        .anyMatch(
+            each ->
+                each.topic() == topic && each.result().state() == ThresholdResult.State.UNDECIDED);
   }
 
   /** Returns what neither their figures nor the cause of the run says. */

@@ -8,11 +8,8 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.ProbeResult;
-import io.orcastrike.result.Profile;
-import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,8 +31,9 @@ public final class CauseWording {
   /** Returns the causes of the errors and of the slow responses, those of the worse first. */
   public List<Line> lines() {
     List<Line> errors = ofErrors();
-    List<Line> slowness =
-        symptoms.isSlow() && symptoms.trust().isUsable() ? ofSlowness() : List.of();
+    // Without a verdict, the slowness may have been Orca's own.
+    List<Line> found = symptoms.trust().isUsable() ? ofSlowness() : knownSlowness();
+    List<Line> slowness = symptoms.isSlow() ? found : List.of();
     boolean isSlowFirst =
         breaches.worst().filter(it -> it.hasFailed(Breach.Topic.SPEED)).isPresent();
     return Stream.of(isSlowFirst ? slowness : errors, isSlowFirst ? errors : slowness)
@@ -121,23 +119,7 @@ public final class CauseWording {
     String slow =
         symptoms.slowRequests().findFirst().map(FaultWording::quote).orElse("the service");
     String lead = isAboutMore ? "why " + slow + " was slow is not known" : "not known";
-    return Stream.concat(Stream.of(lead + ": " + whyUnknown()), busiestPlace().stream())
-        .map(Line::sentence)
-        .toList();
-  }
-
-  /** Returns where the most threads were, which is worth a look even if it is no finding. */
-  private Optional<String> busiestPlace() {
-    double delayed =
-        report.requestLocations().stream().mapToDouble(RequestLocation::requests).sum();
-    return report.profiles().stream()
-        .flatMap(each -> each.places().stream())
-        .max(Comparator.comparingDouble(Profile.CodePlace::slowThreads))
-        .filter(it -> it.slowThreads() >= Math.max(1, Math.max(2 * it.fastThreads(), delayed / 4)))
-        .map(
-            it ->
-                "the most threads (%s) were %s in %s"
-                    .formatted(Math.round(it.slowThreads()), it.activity(), it.label()));
+    return List.of(Line.sentence(lead + ": " + whyUnknown()));
   }
 
   private List<Line> knownSlowness() {
@@ -146,26 +128,22 @@ public final class CauseWording {
       return List.of(Line.sentence(pool.getFirst().text()));
     }
     List<Finding> causes = Remedies.causes(report);
-    List<Line> lines = new ArrayList<>();
-    if (causes.stream().limit(1).anyMatch(Remedies::isSmallPlace)) {
-      causes.forEach(each -> lines.add(Line.sentence(each.culprit())));
-    } else if (!causes.isEmpty()) {
-      lines.addAll(evidence(causes.getFirst()));
-      causes.stream().skip(1).forEach(each -> lines.add(Line.sentence("also, " + each.culprit())));
-    }
-    causes.stream()
-        .flatMap(each -> each.statements().stream())
-        .forEach(each -> lines.add(Line.sentence(each)));
-    return List.copyOf(lines);
+    return Stream.concat(
+            causes.stream().limit(1).flatMap(CauseWording::withEvidence),
+            causes.stream().skip(1).limit(1).map(each -> "also, " + each.culprit()))
+        .map(Line::sentence)
+        .toList();
   }
 
-  private static List<Line> evidence(Finding finding) {
-    String evidence = String.join("; ", finding.evidence());
-    return switch (finding.evidence().size()) {
-      case 0 -> List.of(Line.sentence(finding.culprit()));
-      case 1 -> List.of(Line.sentence(finding.culprit() + ", " + evidence));
-      default -> List.of(Line.sentence(finding.culprit()), Line.sentence("Evidence: " + evidence));
-    };
+  private static Stream<String> withEvidence(Finding finding) {
+    if (Remedies.isSmallPlace(finding)) {
+      return Stream.of("not certain: " + finding.culprit());
+    }
+    return finding.evidence().size() == 1
+        ? Stream.of(finding.culprit() + ", " + finding.evidence().getFirst())
+        : Stream.concat(
+            Stream.of(finding.culprit()),
+            finding.evidence().stream().limit(1).map("Evidence: "::concat));
   }
 
   private String whyUnknown() {

@@ -46,7 +46,7 @@ public final class NextStepChooser {
     return switch (report.verdict()) {
       case PASSED -> afterPass(warnings);
       case FAILED -> join(afterFailure(), howToAllow());
-      case INVALID -> symptoms.trust().remedy();
+      case INVALID -> join(symptoms.trust().remedy(), againstFinding().orElse(List.of()));
       case INCONCLUSIVE, NOT_COMPLETED -> adviceOfReasons();
       case USAGE, NOT_PREPARED -> steps.checkTest();
       case NO_QUORUM -> say("start enough drones that accept this test, on the same server");
@@ -142,15 +142,16 @@ public final class NextStepChooser {
   /** If the service had coped with the same load before, something else has changed. */
   private List<Line> againstSlowness(Breach worst, List<Line> log) {
     if (report.probes().isEmpty()) {
-      return steps.probe();
+      return offerProbes();
     }
     if (report.probes().stream().noneMatch(ProbeResult::hasData)) {
-      return say("correct the probe, which recorded nothing, and run the test again");
+      return join(
+          say("correct the probe, which recorded nothing, and run the test again"), offerProbes());
     }
     boolean beganSuddenly =
         worst.period().flatMap(Period::from).isPresent()
             && worst.result().period().filter(FailurePeriod::beganInSteadyLoad).isPresent();
-    return beganSuddenly ? log : steps.searchLower();
+    return join(offerProbes(), beganSuddenly ? log : steps.searchLower());
   }
 
   /** An author whose own limits held may not know of the default that failed. */
@@ -173,8 +174,30 @@ public final class NextStepChooser {
 
   private Optional<List<Line>> againstMeasuredCause() {
     return NextSteps.firstAdvice(symptoms.warnings(symptoms::isCause))
-        .or(() -> symptoms.isSlow() ? Remedies.of(Remedies.causes(report)) : Optional.empty())
+        .or(this::againstFinding)
         .or(() -> Optional.ofNullable(symptoms.isLimitedByClient() ? CHANGE_CLIENT : null));
+  }
+
+  /** If the probes saw too little to be sure of their finding, further ones are offered. */
+  private Optional<List<Line>> againstFinding() {
+    boolean sawTooLittle =
+        !Remedies.isCertain(report) && !report.faults(Fault.CauseUnknown.class).isEmpty();
+    return Remedies.of(Remedies.causes(report))
+        .filter(any -> symptoms.isSlow())
+        .map(remedy -> sawTooLittle ? join(remedy, offerProbes()) : remedy);
+  }
+
+  /** Offers probes that the run did not have. Metrics say little by themselves, so they wait. */
+  private List<Line> offerProbes() {
+    List<Line> database = lacks("PostgresProbe") ? steps.databaseProbe() : List.of();
+    if (lacks("JvmProbe")) {
+      return join(steps.probe(), database);
+    }
+    return join(database, lacks("PrometheusProbe") ? steps.metricsProbe() : List.of());
+  }
+
+  private boolean lacks(String probe) {
+    return report.probes().stream().noneMatch(each -> each.type().equals(probe));
   }
 
   /** Returns the step that shows why a user left, if one did. */

@@ -105,6 +105,26 @@ public record NextSteps(RunInfo info) {
                         ".probe(JvmProbe.of(\"%s\"))".formatted(jvm))));
   }
 
+  List<Line> databaseProbe() {
+    return say(
+        "if the service uses PostgreSQL, add"
+            + probeSetting("database", "PostgresProbe", "JDBC_URL"));
+  }
+
+  List<Line> metricsProbe() {
+    return say(
+        "if the service has a Prometheus page, add"
+            + probeSetting("metrics", "PrometheusProbe", "URL"));
+  }
+
+  private String probeSetting(String name, String type, String address) {
+    return switch (launch().tool()) {
+      case JUNIT_ANNOTATION -> " %s = \"%s\"".formatted(name, address);
+      case JUNIT, LIBRARY -> " a " + type;
+      case COMMAND_LINE, MAVEN, GRADLE -> option(name, address);
+    };
+  }
+
   /** Returns the step that looks for the capacity of a service that passed. */
   public List<Line> search() {
     return searchOr("see whether twice the load passes too", 2);

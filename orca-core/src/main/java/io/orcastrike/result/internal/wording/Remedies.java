@@ -34,16 +34,24 @@ public final class Remedies {
         && measured != TargetMetric.Kind.SHARE;
   }
 
+  /** Tells whether a run has a cause that leaves no need to look at other places. */
+  public static boolean isCertain(RunReport report) {
+    return causes(report).stream()
+        .limit(1)
+        .anyMatch(it -> !isSmallPlace(it) && it.metric().kind() != TargetMetric.Kind.SHARE);
+  }
+
   private static List<Line> remedy(Finding finding) {
-    return NextSteps.say(finding.remedy().orElseGet(() -> of(finding)));
+    return NextSteps.say(
+        finding.label().map(it -> "start with " + it + ": ").orElse("")
+            + finding.remedy().orElseGet(() -> of(finding)));
   }
 
   private static String of(Finding finding) {
     return switch (finding.kind()) {
       case CPU ->
           finding.method().isPresent()
-              ? "make the named method cheaper, for example by caching its result, or add"
-                  + " processors"
+              ? "make it cheaper, for example by caching its result, or add" + " processors"
               : "give the service more CPU, or make its requests cheaper";
       case CPU_CONTENTION -> "move Orca and other programs to another machine";
       case CPU_THROTTLING -> "raise the container's CPU limit";
@@ -55,13 +63,13 @@ public final class Remedies {
           "release each connection before other slow work. If connections are already held only"
               + " briefly, enlarge the pool";
       case CONNECTION_LEAK ->
-          "find the code that keeps them. Close each connection or response with"
+          "find the code that keeps its connections. Close each connection or response with"
               + " try-with-resources";
       case THREAD_POOL ->
-          "speed up what those threads do. If they mostly wait, let more of them work at once";
+          "speed up what the threads do. If they mostly wait, let more of them work at once";
       case EVENT_LOOP -> "move the blocking call off the event loop";
       case CARRIER_THREAD -> "replace synchronized around blocking calls with a ReentrantLock";
-      case FUTURE -> "find the task that the named line waits for, and the executor that runs it";
+      case FUTURE -> "find the task that it waits for, and the executor that runs it";
       case SEMAPHORE -> "release permits or pooled objects sooner, or allow more of them";
       case QUEUE -> "speed up the queue's consumers, or add some";
       case HTTP_CALL -> "test the other service by itself, or call it less often";
@@ -69,9 +77,8 @@ public final class Remedies {
           "make fewer or cheaper calls, and see what keeps the server that answers them busy";
       case FILE_IO -> "cache what you read, and write in batches";
       case LOGGING -> "log less, or use an asynchronous appender";
-      case SLEEP ->
-          "see what the named code waits for. Often that is a retry, or a pool that is too small";
-      case STATEMENT -> "read the statement's plan with explain analyze. Often an index is missing";
+      case SLEEP -> "see what it waits for. Often that is a retry, or a pool that is too small";
+      case STATEMENT -> "read its plan with explain analyze. Often an index is missing";
       case DATABASE_LOCK -> "commit the transaction that holds the lock sooner";
       case OTHER -> "compare that measurement's chart in the report with the response times";
     };

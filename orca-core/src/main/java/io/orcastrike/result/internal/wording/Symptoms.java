@@ -76,11 +76,12 @@ public record Symptoms(
   }
 
   /**
-   * Timeouts are slow responses, unless a message may have been lost. So are late errors if a
-   * finding may explain them, and a low throughput unless errors or the plan explain it.
+   * A limit on time counts even if it was too close to call. Timeouts are slow responses, unless a
+   * message may have been lost. So are late errors if a finding may explain them, and a low
+   * throughput unless errors or the plan explain it.
    */
-  boolean isSlow() {
-    if (fellBehind || breaches.anyFailed(Topic.SPEED)) {
+  public boolean isSlow() {
+    if (fellBehind || breaches.anyFailed(Topic.SPEED) || breaches.anyUndecided(Topic.SPEED)) {
       return true;
     }
     if (!Remedies.causes(report).isEmpty() && isCommonestError(failures::cameLate)) {

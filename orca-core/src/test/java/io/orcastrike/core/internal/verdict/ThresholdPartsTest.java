@@ -29,6 +29,7 @@ class ThresholdPartsTest {
       })
   void countsFailedTimesAndRatesAsSlowness(String rule) {
     assertThat(failed(rule, State.FAILED)).isNotEmpty();
+    assertThat(failed(rule, State.UNDECIDED)).isEqualTo(failed(rule, State.FAILED));
     assertThat(failed(rule, State.PASSED)).isEmpty();
   }
 

@@ -3,11 +3,9 @@ package io.orcastrike.probes.internal.diagnosis;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
-import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Finding.Kind;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Chooses the remedy by the end of a chain, where that says more than the finding's kind. It is
@@ -17,36 +15,30 @@ import java.util.stream.Stream;
 final class Advice {
   private static final Set<Activity> CALLS = Set.of(Activity.HTTP, Activity.SOCKET);
 
+  private static final String READ_PLAN =
+      "read the plan of its SQL statement with explain. Often an index is missing";
+
   private Advice() {}
 
-  static Optional<String> of(CandidateFinding candidate) {
+  /**
+   * Returns the remedy, with an offer to watch PostgreSQL if threads wait for it.
+   *
+   * @param hasDatabaseProbe if so, a statement with a flaw would have been blamed instead
+   */
+  static Optional<String> of(CandidateFinding candidate, boolean hasDatabaseProbe) {
+    boolean isPostgres = candidate.sqlDatabase().equals(Optional.of(Peer.POSTGRESQL));
+    String offer =
+        isPostgres && !hasDatabaseProbe ? ". To see the statements, add --database JDBC_URL" : "";
     return candidate
         .shortage()
         .map(it -> against(it, candidate))
-        .or(() -> candidate.heaviest().flatMap(it -> ofHeaviest(it, candidate)))
-        .or(() -> ofEnd(candidate));
-  }
-
-  /** Points at a heavy statement that could not be tied to the place. */
-  private static Optional<String> ofHeaviest(Link.Heaviest heaviest, CandidateFinding candidate) {
-    // Without a flaw, a statement behind a full pool may be as fast as it can be.
-    return heaviest
-        .likeliest()
-        .filter(it -> !candidate.mentions(it) && !candidate.endsAtJobs())
-        .filter(it -> it.flaw() != Link.Flaw.NONE || candidate.blame().kind() == Kind.NETWORK_IO)
-        .map(
-            it ->
-                "look at %s: %s"
-                    .formatted(
-                        Sentences.title(it, heaviest),
-                        ofStatement(it).orElse("read its plan with explain analyze")));
+        .or(() -> ofEnd(candidate, isPostgres && hasDatabaseProbe))
+        .map(it -> it + offer);
   }
 
   private static String against(Link.Measured shortage, CandidateFinding candidate) {
     String cheaper =
-        candidate.blame().site().isPresent()
-            ? "make the named method cheaper"
-            : "make the requests cheaper";
+        candidate.blame().site().isPresent() ? "make it cheaper" : "make the requests cheaper";
     return switch (shortage.metric().cause()) {
       case CPU ->
           cheaper + ", or add processors. They are full, so doing more at once will not help";
@@ -55,7 +47,7 @@ final class Advice {
     };
   }
 
-  private static Optional<String> ofEnd(CandidateFinding candidate) {
+  private static Optional<String> ofEnd(CandidateFinding candidate, boolean sawStatements) {
     return switch (candidate.chain().getLast()) {
       case Link.Statement it -> ofStatement(it);
       case Link.OfThreads it when it.threads().resource().equals(SampledThread.LOG_QUEUE) ->
@@ -64,7 +56,7 @@ final class Advice {
                   + " log's destination, or let the appender drop messages, as Logback's neverBlock"
                   + " does");
       case Link.OfThreads it
-          when notes(candidate, Link.Flaw.REPEATED)
+          when notesLoop(candidate)
               && !candidate.endsAtJobs()
               && DatabaseFindings.computeInClient(it.threads()) ->
           Optional.of(
@@ -79,7 +71,7 @@ final class Advice {
               "make fewer of those calls, or make them at the same time if they do not depend on"
                   + " each other");
       case Link.Holding it when it.waiting().activity() == Activity.POOL ->
-          Optional.of(ofConnections(it, candidate));
+          Optional.of(ofConnections(it, candidate, sawStatements));
       case Link.Holding it
           when it.waiting().waitInLibrary() && !it.threads().areCalledBy(it.waiting()) ->
           Optional.of(againstLibraryLock(it.waiting()));
@@ -87,29 +79,36 @@ final class Advice {
           Optional.of(againstLibraryLock(it.threads()));
       case Link.AtLine it when candidate.blame().kind() == Kind.CPU && it.site().path().isEmpty() ->
           Optional.of(
-              "look for a setting that turns off the work in %s, or caches its result. Or give that library less data"
-                  .formatted(it.site().label()));
+              "look for a setting that turns off that work, or caches its result. Or give that"
+                  + " library less data");
       case Link.Holding it
           when it.waiting().activity() == Activity.LOCK && candidate.isPoolOrQueue() ->
           Optional.of("move slow work out of the locked block, which keeps the pool occupied");
+      case Link.OfThreads it
+          when candidate.sqlDatabase().isPresent() && candidate.blame().kind() == Kind.NETWORK_IO ->
+          Optional.of(READ_PLAN);
+      case Link.OfThreads it
+          when candidate.sqlDatabase().isPresent()
+              && candidate.blame().kind() == Kind.THREAD_POOL
+              && !sawStatements ->
+          Optional.of(
+              READ_PLAN + ". If the statement is already fast, let more threads work at once");
       case Link.OfThreads it
           when candidate.blame().kind() == Kind.THREAD_POOL
               && it.threads()
                   .only(thread -> CALLS.contains(thread.activity()))
                   .isMostOf(it.threads()) ->
           Optional.of(
-              "those threads mostly wait, so let more of them work at once, unless the server that"
+              "its threads mostly wait, so let more of them work at once, unless the server that"
                   + " they call is overloaded");
       default -> Optional.empty();
     };
   }
 
   private static String againstLibraryLock(Threads waiting) {
-    Site caller = waiting.site();
-    String call = waiting.libraryEntry().orElseThrow();
-    return "the lock is inside a library, and %s reaches it through %s. "
-            .formatted(caller.label(), call)
-        + (caller.path().isEmpty()
+    return "the lock is inside a library, behind %s. "
+            .formatted(waiting.libraryEntry().orElseThrow())
+        + (waiting.site().path().isEmpty()
             ? "Look for a setting that avoids that call, or caches its result"
             : "Make that call less often or faster, for example by reusing its result");
   }
@@ -118,25 +117,23 @@ final class Advice {
     return switch (statement.flaw()) {
       case REPEATED ->
           Optional.of(
-              "the statement is probably in a loop. Fetch the rows together, with a join or an"
+              "it is probably in a loop. Fetch the rows together, with a join or an"
                   + " entity graph, or write them in one batch");
       case RETURNS_TOO_MUCH ->
           Optional.of(
               "fetch fewer rows, by letting the statement filter, count or page them. Hibernate"
                   + " pages in memory if a query also fetches a collection");
-      case READS_TOO_MUCH ->
+      case READS_TOO_MUCH, SLOW ->
           Optional.of(
-              "read the statement's plan with explain analyze. Often an index is missing, or is not"
+              "read its plan with explain analyze. Often an index is missing, or is not"
                   + " used. If no index can help, cache the result or do without it");
       case NONE -> Optional.empty();
     };
   }
 
-  private static boolean notes(CandidateFinding candidate, Link.Flaw flaw) {
-    return Stream.concat(
-            candidate.context().stream(),
-            candidate.heaviest().stream().flatMap(it -> it.all().limit(1)))
-        .anyMatch(link -> link instanceof Link.Statement it && it.flaw() == flaw);
+  private static boolean notesLoop(CandidateFinding candidate) {
+    return candidate.context().stream()
+        .anyMatch(link -> link instanceof Link.Statement it && it.flaw() == Link.Flaw.REPEATED);
   }
 
   /** A socket whose peer is unknown may lead to the database. */
@@ -145,7 +142,8 @@ final class Advice {
         && threads.peer().map(Peer::isSqlDatabase).orElse(true);
   }
 
-  private static String ofConnections(Link.Holding holding, CandidateFinding candidate) {
+  private static String ofConnections(
+      Link.Holding holding, CandidateFinding candidate, boolean sawStatements) {
     if (holding.wantsSecondConnection()) {
       return "do not ask for a connection while holding one, as REQUIRES_NEW does inside a"
           + " transaction, or in a listener that runs after its commit";
@@ -161,10 +159,9 @@ final class Advice {
     if (!mayWaitForDatabase(holders) && !DatabaseFindings.isUsedBy(holders)) {
       return "move that slow work out of the transaction, so that it holds no connection";
     }
-    return notes(candidate, Link.Flaw.NONE)
+    return sawStatements
         ? "the pool may be too small. Enlarge it if the database has capacity to spare, or make"
             + " fewer or faster calls"
-        : "make fewer or faster calls while holding a connection. If they are already few and fast,"
-            + " enlarge the pool";
+        : READ_PLAN + ". If its statements are already few and fast, enlarge the pool";
   }
 }

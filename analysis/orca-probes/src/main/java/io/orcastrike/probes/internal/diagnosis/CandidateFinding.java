@@ -2,6 +2,9 @@ package io.orcastrike.probes.internal.diagnosis;
 
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 
+import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.Peer;
+import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
@@ -76,6 +79,14 @@ record CandidateFinding(
         : Optional.empty();
   }
 
+  /** Returns the SQL database for which the threads at the end of the chain mostly wait. */
+  Optional<Peer> sqlDatabase() {
+    return lastThreads()
+        .filter(it -> it.count() > 0 && it.activity() == Activity.SOCKET)
+        .flatMap(it -> it.usual(SampledThread::activity).peer())
+        .filter(Peer::isSqlDatabase);
+  }
+
   /**
    * Tells whether background tasks hold a pool. An executor for which requests wait does their
    * work.
@@ -100,18 +111,6 @@ record CandidateFinding(
         .filter(link -> isPoolOrQueue() && link instanceof Link.Measured)
         .map(Link.Measured.class::cast)
         .findFirst();
-  }
-
-  /** Returns the database's heaviest statements, if they were noted. */
-  Optional<Link.Heaviest> heaviest() {
-    return context.stream()
-        .filter(Link.Heaviest.class::isInstance)
-        .map(Link.Heaviest.class::cast)
-        .findAny();
-  }
-
-  boolean mentions(Link link) {
-    return chain.contains(link) || context.contains(link);
   }
 
   static <T> List<T> concat(List<T> first, List<T> second) {

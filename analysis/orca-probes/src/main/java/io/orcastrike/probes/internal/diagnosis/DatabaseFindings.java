@@ -25,20 +25,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Continues a chain that ends in a watched database, to the statement or lock that took the time. A
  * dump does not show a thread's statement, so that needs a place that the database mostly worked
- * for. The first place that uses the database gets its heaviest statements.
+ * for.
  */
 final class DatabaseFindings {
-  private static final int MAX_HEAVIEST = 2;
-
-  /**
-   * A statement with less than this share of the time that is spent on the database is not heavy.
-   */
-  private static final double MIN_HEAVY = 0.1;
 
   /** More sessions than a single background job has. */
   private static final double SEVERAL = 1.5;
@@ -70,7 +63,6 @@ final class DatabaseFindings {
 
   private final SlowSeconds seconds;
   private final List<DatabaseHistory> databases;
-  private final Map<DatabaseHistory, StatementFlaws> flaws = new HashMap<>();
   private final Optional<SessionWork> busiest;
   private final Optional<Link.Statement> wasteful;
 
@@ -79,11 +71,10 @@ final class DatabaseFindings {
     this.seconds = seconds;
     this.databases = databases;
     busiest = busiestWork();
-    wasteful = databases.stream().flatMap(each -> flaws(each).mostWasteful().stream()).findFirst();
-  }
-
-  private StatementFlaws flaws(DatabaseHistory database) {
-    return flaws.computeIfAbsent(database, any -> new StatementFlaws(database, seconds));
+    wasteful =
+        databases.stream()
+            .flatMap(each -> new StatementFlaws(each, seconds).mostWasteful().stream())
+            .findFirst();
   }
 
   /** Returns the candidates with what the databases add to them, the most important first. */
@@ -97,11 +88,7 @@ final class DatabaseFindings {
     List<CandidateFinding> symptoms = all.stream().filter(this::leadsToDatabase).toList();
     if (symptoms.isEmpty()) {
       busiest
-          .filter(it -> it.isNotable && it.share >= HALF)
-          .filter(
-              it ->
-                  !(it.end instanceof Link.Statement statement
-                      && mayServeOthers(statement, it.sessions.count(), seconds)))
+          .filter(it -> it.isNotable && it.share >= HALF && !isSound(it.end))
           .filter(
               it ->
                   !(it.end instanceof Link.Statement)
@@ -115,10 +102,6 @@ final class DatabaseFindings {
       all.add(place, continued(start, end(start).orElseThrow()));
     }
     all.replaceAll(each -> idleTransactions(each).map(each::noting).orElse(each));
-    all.stream()
-        .filter(DatabaseFindings::isUsedBy)
-        .findFirst()
-        .ifPresent(first -> all.set(all.indexOf(first), first.noting(heaviest(first))));
     return all;
   }
 
@@ -177,107 +160,73 @@ final class DatabaseFindings {
         .map(SessionWork::end);
   }
 
-  private Link heaviest(CandidateFinding place) {
-    List<Link.Statement> byTime =
-        databases.stream()
-            .flatMap(this::heavy)
-            .sorted(comparingDouble(each -> -each.perIteration() * each.millis()))
-            .limit(MAX_HEAVIEST)
-            .toList();
-    Optional<Link.Statement> byUse =
-        byTime.isEmpty() && place.share() >= NOTABLE ? wasteful.or(this::mostUsed) : wasteful;
-    return new Link.Heaviest(
-        byTime,
-        byUse,
-        place
-            .lastThreads()
-            .filter(DatabaseFindings::isUsedBy)
-            .flatMap(it -> likeliest(it, byTime)));
-  }
-
-  private Stream<Link.Statement> heavy(DatabaseHistory database) {
-    Map<String, Double> sessions = additional(database, seconds);
-    double waiting = clients.only(thread -> thread.activity() != Activity.RUNNING).count();
-    double least = MIN_HEAVY * Math.max(sum(sessions), waiting);
-    return flaws(database).all().stream()
-        .filter(each -> sessions.getOrDefault(each.text(), 0.0) > least);
-  }
-
-  private Optional<Link.Statement> mostUsed() {
-    return databases.stream().flatMap(each -> flaws(each).mostUsed().stream()).findFirst();
-  }
-
   /**
-   * Time inside the database points to a heavy statement, and time outside it to a wasteful one.
+   * Returns a statement with a flaw to put before some places, however small its share of the
+   * delay: its work also slows down the rest. There is none if another place has most of what was
+   * seen.
+   *
+   * @param seen the share of the delayed requests that were seen in the service
    */
-  private Optional<Link.Statement> likeliest(Threads threads, List<Link.Statement> byTime) {
-    double busy =
-        databases.stream().mapToDouble(each -> sum(busyWith(each, seconds.isSlow()))).sum();
-    return computeInClient(threads) || busy < HALF * threads.count()
-        ? wasteful
-        : byTime.stream().findFirst();
+  Optional<CandidateFinding> suspect(List<CandidateFinding> places, double seen) {
+    return databases.stream().flatMap(each -> suspect(each, places, seen).stream()).findFirst();
   }
 
-  /**
-   * Returns how many more sessions each statement kept busy in the slow seconds than in the fast
-   * ones.
-   */
-  private static Map<String, Double> additional(DatabaseHistory database, SlowSeconds seconds) {
-    Map<String, Double> before = busyWith(database, seconds.isFast());
-    Map<String, Double> more = busyWith(database, seconds.isSlow());
-    more.replaceAll((text, count) -> Math.max(0, count - before.getOrDefault(text, 0.0)));
-    return more;
-  }
-
-  /** Returns the average number of sessions that ran each statement, or were blocked in it. */
-  private static Map<String, Double> busyWith(DatabaseHistory database, IntPredicate seconds) {
-    Map<Session, Double> sessions = mean(database, seconds);
+  private Optional<CandidateFinding> suspect(
+      DatabaseHistory database, List<CandidateFinding> places, double seen) {
+    Map<Session, Double> sessions = mean(database, seconds.isSlow());
     sessions.keySet().removeIf(session -> !isBusy(session));
-    Map<String, Double> busy = by(sessions, Session::statement);
-    busy.putAll(database.occupied(seconds)); // measured times are more exact than samples
-    return busy;
-  }
-
-  /**
-   * Returns a database's statements as places, if its busy or its additional sessions could explain
-   * the delay.
-   */
-  List<CandidateFinding> asPlaces(DatabaseHistory database) {
-    Map<String, Double> more = additional(database, seconds);
-    double busy = sum(busyWith(database, seconds.isSlow()));
-    if (!(couldExplain(sum(more), seconds) || couldExplain(busy, seconds))
-        || database.samples(seconds.isSlow()).size() < MIN_SAMPLES) {
-      return List.of();
+    double busy = sum(sessions);
+    if (isOfOtherClient(busy) || places.stream().anyMatch(each -> explains(each, busy, seen))) {
+      return Optional.empty();
     }
-    double whole = Math.max(sum(more), seconds.requests().delayed());
-    TargetMetric metric = DatabaseHistory.metric(database.source(), State.RUNNING);
-    return flaws(database).all().stream()
-        .filter(each -> !mayServeOthers(each, more.getOrDefault(each.text(), 0.0), seconds))
+    // Time inside the database points to a heavy statement, and time in its client to wasted trips.
+    boolean isInClient =
+        places.stream()
+            .flatMap(each -> each.lastThreads().stream())
+            .filter(DatabaseFindings::isUsedBy)
+            .limit(1)
+            .anyMatch(it -> computeInClient(it) || busy < HALF * it.count());
+    StatementFlaws all = new StatementFlaws(database, seconds);
+    return all.mostWasteful()
+        .filter(any -> isInClient)
+        .or(all::heavyWithFlaw)
+        .or(all::mostWasteful)
         .map(
-            each ->
+            it ->
                 new CandidateFinding(
-                    metric,
-                    List.of(each),
-                    more.getOrDefault(each.text(), 0.0) / whole,
-                    blame(each)))
-        .toList();
+                    DatabaseHistory.metric(database.source(), State.RUNNING),
+                    List.of(it),
+                    sessions.getOrDefault(new Session(State.RUNNING, it.text(), null), 0.0)
+                        / Math.max(busy, seconds.requests().delayed()),
+                    blame(it)));
   }
 
-  /**
-   * A sound statement that is much faster than the failing requests may well belong to the others.
-   */
-  private static boolean mayServeOthers(
-      Link.Statement statement, double sessions, SlowSeconds seconds) {
-    return statement.flaw() == Link.Flaw.NONE
-        && sessions <= seconds.requests().waitingInOthers()
-        && statement.millis() / 1_000
-            < HALF * Averages.mean(seconds.slow(), SlowSeconds.Second::latency);
+  /** Tells whether a place explains the delay better than a statement that is not tied to it. */
+  private boolean explains(CandidateFinding place, double busySessions, double seen) {
+    Kind kind = place.blame().kind();
+    if (kind == Kind.STATEMENT || kind == Kind.DATABASE_LOCK) {
+      return true;
+    }
+    if (kind == Kind.CONNECTION_POOL && place.lastThreads().isEmpty() && busySessions >= SEVERAL) {
+      return false; // its connections probably lead to the database
+    }
+    if (isUsedBy(place)) {
+      return place.isDominant()
+          && (place.endsAtJobs()
+              || place.context().stream().anyMatch(Link.Statement.class::isInstance));
+    }
+    return place.isDominant()
+        || place.share() > Math.max(HALF * seen, busySessions / seconds.requests().delayed());
   }
 
   /** If far more sessions are busy than requests are waiting, they work for another client. */
-  private static boolean couldExplain(double sessions, SlowSeconds seconds) {
-    return sessions >= HALF * seconds.requests().delayed()
-        && sessions <= 1.5 * seconds.requests().waiting();
+  private boolean isOfOtherClient(double sessions) {
+    return sessions > 1.5 * seconds.requests().waiting();
+  }
+
+  /** A statement without a flaw may be as fast as it can be, so it is never blamed. */
+  private static boolean isSound(Link end) {
+    return end instanceof Link.Statement it && it.flaw() == Link.Flaw.NONE;
   }
 
   /**
@@ -304,11 +253,10 @@ final class DatabaseFindings {
   }
 
   private static boolean isUsedBy(CandidateFinding place) {
-    return place.blame().kind() == Kind.STATEMENT
-        || place
-            .lastThreads()
-            .filter(it -> it.only(DatabaseFindings::isUsedBy).count() >= NOTABLE * it.count())
-            .isPresent();
+    return place
+        .lastThreads()
+        .filter(it -> it.only(DatabaseFindings::isUsedBy).count() >= NOTABLE * it.count())
+        .isPresent();
   }
 
   /** Tells whether the threads compute in the client for longer than round trips would explain. */
@@ -333,7 +281,7 @@ final class DatabaseFindings {
   private boolean takesBlame(Link end, CandidateFinding start) {
     Kind kind = start.blame().kind();
     if (!start.isPoolOrQueue() && kind != Kind.CPU) {
-      return kind == Kind.NETWORK_IO;
+      return kind == Kind.NETWORK_IO && !isSound(end);
     }
     // A job may well go through many rows. And without dumps, it is unknown where the time went.
     boolean delaysRequests =
@@ -341,7 +289,7 @@ final class DatabaseFindings {
     return end instanceof Link.Statement statement
         && switch (statement.flaw()) {
           case NONE -> false;
-          case READS_TOO_MUCH -> busiest.filter(it -> occupiesMostOf(start, it)).isPresent();
+          case READS_TOO_MUCH, SLOW -> busiest.filter(it -> occupiesMostOf(start, it)).isPresent();
           case RETURNS_TOO_MUCH -> delaysRequests;
           case REPEATED -> delaysRequests && !computeInClient(start.lastThreads().orElseThrow());
         };
@@ -417,7 +365,9 @@ final class DatabaseFindings {
     boolean fillsPool = hasDoubled && ofConnections > 0.5 && count > 1;
     double ofWaiting = excess / seconds.requests().delayed();
     boolean isNotable =
-        fillsPool || (hasDoubled && excess >= SEVERAL) || couldExplain(excess, seconds);
+        fillsPool
+            || (hasDoubled && excess >= SEVERAL)
+            || (ofWaiting >= HALF && !isOfOtherClient(excess));
     slow.keySet().removeIf(session -> !group(session).equals(group));
     String statement = largest(by(slow, Session::statement));
     Session blocker =
@@ -426,7 +376,10 @@ final class DatabaseFindings {
         new Link.Sessions(new Session(group.state(), statement, blocker), count);
     Link end =
         group.state() == State.RUNNING
-            ? flaws(database).of(statement).map(Link.class::cast).orElse(sessions)
+            ? new StatementFlaws(database, seconds)
+                .of(statement)
+                .map(Link.class::cast)
+                .orElse(sessions)
             : sessions;
     return Optional.of(
         new SessionWork(

@@ -74,8 +74,11 @@ record Diagnosis(
     for (CandidateFinding cause : ranked) {
       CandidateFinding noted = Conditions.withShortage(cause, series, evidence, seconds);
       List<String> clauses =
-          causes.isMinor(cause) ? Sentences.withShare(noted) : Sentences.of(noted);
-      found.add(finding(noted, concat(clauses, List.of(when))));
+          causes.isMinor(cause)
+              ? Sentences.withShare(noted, causes.slowDumps())
+              : Sentences.of(noted);
+      found.add(
+          finding(noted, concat(clauses, List.of(when)), Advice.of(noted, !databases.isEmpty())));
     }
     if (found.isEmpty() && conditions.filter(Conditions::isMildThrottling).isPresent()) {
       found.add(finding(conditions.get(), causes.whyUnknown(), when));
@@ -91,7 +94,9 @@ record Diagnosis(
     if (!silent.isEmpty()) {
       unknown.add("no data came from " + String.join(" or ", silent) + " " + when);
     } else if (unknown.isEmpty()
-        && found.stream().allMatch(one -> one.kind() == Finding.Kind.CPU_CONTENTION)) {
+        && first == 0
+        && ranked.stream().allMatch(causes::isWeak)
+        && conditions.filter(it -> it.blame().kind() != Finding.Kind.CPU_CONTENTION).isEmpty()) {
       unknown.add(causes.whyUnknown());
     }
     unknown.stream().map(Fault.CauseUnknown::new).forEach(warnings::add);
@@ -105,20 +110,20 @@ record Diagnosis(
    * @param remarks clauses about the run, which end the evidence
    */
   static Finding finding(CandidateFinding candidate, String... remarks) {
-    return finding(candidate, concat(Sentences.of(candidate), List.of(remarks)));
+    return finding(
+        candidate, concat(Sentences.of(candidate), List.of(remarks)), Advice.of(candidate, true));
   }
 
-  private static Finding finding(CandidateFinding candidate, List<String> sentences) {
-    List<String> clauses = oneLineEach(sentences);
-    List<String> statements =
-        candidate.heaviest().map(it -> Sentences.of(it, candidate)).orElse(List.of());
+  private static Finding finding(
+      CandidateFinding candidate, List<String> sentences, Optional<String> remedy) {
+    List<String> clauses = sentences.stream().map(Diagnosis::oneLine).toList();
     CandidateFinding.Blame blame = candidate.blame();
     int line = blame.site().map(Site::line).orElse(0);
     return FindingData.builder(
             clauses.getFirst(), candidate.metric(), Math.min(1, candidate.share()))
         .evidence(clauses.subList(1, clauses.size()))
-        .statements(oneLineEach(statements))
-        .remedy(Advice.of(candidate))
+        .label(Sentences.label(candidate).map(Diagnosis::oneLine))
+        .remedy(remedy)
         .kind(blame.kind())
         .method(blame.site().map(Site::method))
         .line(line > 0 ? OptionalLong.of(line) : OptionalLong.empty())
@@ -128,8 +133,8 @@ record Diagnosis(
   }
 
   /** Removes line breaks, so that a name from the target cannot forge a line. */
-  private static List<String> oneLineEach(List<String> clauses) {
-    return clauses.stream().map(each -> each.replaceAll("\\R", " ")).toList();
+  private static String oneLine(String text) {
+    return text.replaceAll("\\R", " ");
   }
 
   /** Returns the sources that sent nothing in the slow seconds. */

@@ -4,10 +4,8 @@ import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.TargetMetric;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
 
 /** One step on the way from the delayed requests to their cause. {@link Sentences} words it. */
 sealed interface Link {
@@ -38,7 +36,7 @@ sealed interface Link {
   record AtLine(Threads threads, Site site, Optional<Bottleneck> bottleneck) implements OfThreads {}
 
   /** Request threads in one method, which are spread over its lines and calls. */
-  record InParts(Breakdown breakdown) implements OfThreads {
+  record InParts(Breakdown breakdown, int dumps) implements OfThreads {
     @Override
     public Threads threads() {
       return breakdown.threads();
@@ -88,41 +86,23 @@ sealed interface Link {
   record Sessions(Session usual, double count) implements Link {}
 
   /**
-   * A statement in the slow seconds. Time, rows and blocks are those of one call.
+   * A statement that ran in the slow seconds.
    *
    * @param perIteration its calls for each iteration of the whole load
-   * @param allPerIteration the same for all statements of its database
+   * @param millis the time of one call in the slow seconds
+   * @param rows of one call in the whole load, like the blocks
    */
   record Statement(
-      String text,
-      Flaw flaw,
-      double perIteration,
-      double allPerIteration,
-      double millis,
-      double rows,
-      double blocks)
+      String text, Flaw flaw, double perIteration, double millis, double rows, double blocks)
       implements Link {}
-
-  /**
-   * The heaviest statements of the slow seconds. Any code may have sent them.
-   *
-   * @param byTime at most two, in the order of their time in the database
-   * @param byUse the one that wasted the most round trips and rows, which take the client's time;
-   *     if nothing stands out, the one that had the most
-   * @param likeliest the one of them that best explains what the threads were doing
-   */
-  record Heaviest(List<Statement> byTime, Optional<Statement> byUse, Optional<Statement> likeliest)
-      implements Link {
-    Stream<Statement> all() {
-      return Stream.concat(byTime.stream(), byUse.stream()).distinct();
-    }
-  }
 
   /** What is wrong with a statement. */
   enum Flaw {
     NONE,
     READS_TOO_MUCH,
     RETURNS_TOO_MUCH,
-    REPEATED
+    REPEATED,
+    /** It takes half of the time of a slow request, or of all requests together. */
+    SLOW
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
+import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
@@ -159,11 +160,11 @@ final class Queues {
 
   /**
    * Tells whether a number grew with the slowness. A run that was never fast cannot show that. Then
-   * a number counts unless it is too large to be a number of our requests.
+   * a number counts unless it is too large to be a number of our requests, or too small to matter.
    */
   private boolean grew(Evidence number) {
     return number.rose(MIN_GROWTH)
-        || (number.slow() > 2 * number.fast()
+        || (number.slow() > Math.max(2 * number.fast(), NOTABLE * seconds.requests().delayed())
             && number.slow() <= MAX_OF_REQUESTS * seconds.requests().waiting());
   }
 

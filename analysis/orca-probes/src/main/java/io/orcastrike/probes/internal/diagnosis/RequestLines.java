@@ -351,7 +351,9 @@ final class RequestLines {
     Blame blame =
         new Blame(
             usual.activity().cause(), usual.resource(), Optional.of(all.site()), all.handler());
-    return candidate(inside.threads(), group.increase, List.of(new Link.InParts(inside)), blame);
+    int dumps = jvms.stream().mapToInt(jvm -> jvm.slow.size()).max().orElseThrow();
+    return candidate(
+        inside.threads(), group.increase, List.of(new Link.InParts(inside, dumps)), blame);
   }
 
   private CandidateFinding candidate(

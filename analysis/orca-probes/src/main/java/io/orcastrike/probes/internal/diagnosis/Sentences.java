@@ -4,6 +4,7 @@ import static io.orcastrike.probes.internal.diagnosis.Averages.mean;
 import static io.orcastrike.probes.internal.diagnosis.Averages.sum;
 import static io.orcastrike.probes.internal.diagnosis.CandidateFinding.concat;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
+import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.Selector;
@@ -13,6 +14,7 @@ import io.orcastrike.probes.internal.diagnosis.SlowSeconds.Second;
 import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.probes.internal.profile.SampledThread;
+import io.orcastrike.probes.internal.profile.Site;
 import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.StatementResult;
@@ -33,36 +35,82 @@ final class Sentences {
   private static final int MAX_DEADLOCK_SITES = 3;
   private static final int MAX_PARTS = 4;
   private static final double MIN_PART = 0.05;
-  private static final int MAX_STATEMENT = 200;
+  private static final int MAX_STATEMENT = 120;
+  private static final int MAX_LABEL = 50;
+
+  /** A share of fewer threads, summed over the dumps, may be far from the truth. */
+  private static final int MIN_SIGHTINGS = 30;
 
   private static final String IN_FRONT =
       ", either in the service or in front of it, for example at a proxy's rate limit";
 
   private Sentences() {}
 
-  /** Returns the clauses of a finding, the culprit first. */
+  /**
+   * Returns the clauses of a finding: one for each link, the culprit first, and then the details.
+   */
   static List<String> of(CandidateFinding candidate) {
     List<String> clauses = new ArrayList<>();
-    concat(candidate.chain().reversed(), candidate.context())
-        .forEach(link -> clauses.addAll(of(link)));
+    List<String> details = new ArrayList<>();
+    for (Link link : concat(candidate.chain().reversed(), candidate.context())) {
+      List<String> own = of(link);
+      clauses.add(own.getFirst());
+      details.addAll(own.subList(1, own.size()));
+    }
     clauses.set(0, clauses.getFirst() + where(candidate.sources()));
-    return clauses;
+    return concat(clauses, details);
   }
 
-  /** The same, with a first clause that has the share of the delay, and suits a list of places. */
-  static List<String> withShare(CandidateFinding candidate) {
-    String share = Math.round(100 * candidate.share()) + "% of the delay";
-    List<String> clauses = of(candidate);
+  /**
+   * The same for one of several small places. Its share of the delay is given only if the dumps
+   * show it often enough.
+   */
+  static List<String> withShare(CandidateFinding candidate, int dumps) {
+    List<String> clauses = new ArrayList<>(of(candidate));
+    Optional<String> share =
+        candidate.chain().getFirst() instanceof Link.OfThreads first
+            ? share(candidate.share(), first.threads(), dumps)
+            : Optional.empty();
     if (candidate.chain().getLast() instanceof Link.AtLine end && end.bottleneck().isEmpty()) {
       String activities =
           end.threads().largeActivities().stream().map(Sentences::briefly).collect(joining(" or "));
       clauses.addFirst(
-          "%s was in %s, %s%s"
-              .formatted(share, end.site().label(), activities, where(candidate.sources())));
+          "%s of the delay was in %s, %s%s"
+              .formatted(
+                  share.orElse("some"),
+                  end.site().label(),
+                  activities,
+                  where(candidate.sources())));
     } else {
-      clauses.set(0, clauses.getFirst() + " (" + share + ")");
+      share.ifPresent(it -> clauses.set(0, clauses.getFirst() + " (" + it + " of the delay)"));
     }
     return clauses;
+  }
+
+  private static Optional<String> share(double share, Threads threads, int dumps) {
+    return threads.count() * dumps < MIN_SIGHTINGS
+        ? Optional.empty()
+        : Optional.of(Math.round(100 * share) + "%");
+  }
+
+  /** Returns a short name for what a finding blames: a statement, a line of code or a resource. */
+  static Optional<String> label(CandidateFinding candidate) {
+    return switch (candidate.chain().getLast()) {
+      case Link.Statement it -> Optional.of(quoted(it.text(), MAX_LABEL));
+      case Link.Sessions it ->
+          Optional.of(
+              quoted(requireNonNullElse(it.usual().blocker(), it.usual()).statement(), MAX_LABEL));
+      default -> candidate.blame().site().map(Site::label).or(() -> resource(candidate));
+    };
+  }
+
+  private static Optional<String> resource(CandidateFinding candidate) {
+    boolean isPool =
+        candidate.blame().kind() == Kind.CONNECTION_POOL
+            || candidate.blame().kind() == Kind.CONNECTION_LEAK;
+    return Optional.of(candidate.blame().resource())
+        .filter(name -> !name.isEmpty())
+        .map(name -> isPool ? "the pool " + name : name);
   }
 
   /** Returns the clause with which a finding describes the slow seconds. */
@@ -98,32 +146,6 @@ final class Sentences {
         : threads.description();
   }
 
-  /**
-   * Returns a clause for each of the heaviest statements that a candidate's other clauses leave
-   * out.
-   */
-  static List<String> of(Link.Heaviest heaviest, CandidateFinding candidate) {
-    return heaviest
-        .all()
-        .filter(each -> !candidate.mentions(each))
-        .map(
-            each ->
-                "%s, %s, ran %s"
-                    .formatted(title(each, heaviest), quoted(each.text()), figures(each)))
-        .toList();
-  }
-
-  static String title(Link.Statement statement, Link.Heaviest heaviest) {
-    return switch (heaviest.byTime().indexOf(statement)) {
-      case 0 -> "the heaviest statement";
-      case 1 -> "the second heaviest statement";
-      default ->
-          statement.flaw() == Link.Flaw.NONE
-              ? "the most used statement"
-              : "the most wasteful statement";
-    };
-  }
-
   private static List<String> of(Link link) {
     return switch (link) {
       case Link.Measured it -> List.of(measured(it.metric(), it.value()) + inUse(it.inUse()));
@@ -133,7 +155,7 @@ final class Sentences {
                   + " waiting without a thread"
                   + (it.mayBeInFront() ? IN_FRONT : ""));
       case Link.AtLine it -> atLine(it);
-      case Link.InParts it -> inParts(it.breakdown());
+      case Link.InParts it -> inParts(it.breakdown(), it.dumps());
       case Link.Waiting it ->
           concat(
               List.of(waiting(it)), it.bottleneck().map(Sentences::bottleneck).stream().toList());
@@ -158,8 +180,7 @@ final class Sentences {
       case Link.Deadlocked it -> List.of(deadlock(it.threads()));
       case Link.Sessions it -> sessions(it);
       case Link.Statement it ->
-          List.of("the database ran %s %s".formatted(quoted(it.text()), figures(it)));
-      case Link.Heaviest it -> List.of(); // a finding lists them separately
+          List.of("the statement %s %s".formatted(quoted(it.text(), MAX_STATEMENT), figures(it)));
     };
   }
 
@@ -221,7 +242,7 @@ final class Sentences {
     return clauses;
   }
 
-  private static List<String> inParts(Breakdown breakdown) {
+  private static List<String> inParts(Breakdown breakdown, int dumps) {
     Threads all = breakdown.inMethod();
     List<Threads> ranked = breakdown.parts();
     double least = Math.min(ranked.getFirst().count(), MIN_PART * all.count());
@@ -229,30 +250,24 @@ final class Sentences {
         ranked.stream().filter(part -> part.count() >= least).limit(MAX_PARTS).toList();
     boolean areAlike =
         parts.stream().allMatch(part -> part.description().equals(all.description()));
-    List<String> clauses = new ArrayList<>();
-    clauses.add(
-        "%s%s in several parts of %s"
-            .formatted(
-                were(all.count(), "thread"),
-                areAlike ? " " + all.description() : "",
-                all.site().label()));
-    clauses.addAll(all.callers());
+    List<String> places = new ArrayList<>();
     for (Threads part : parts) {
       int line = breakdown.line(part.any());
       Optional<String> callee =
           breakdown.callee(part.any()).map(Frame::label).or(part::libraryCall);
-      String place =
-          line == 0
-              ? "in " + callee.orElse("the method itself")
-              : callee.map(name -> "in " + name + ", called ").orElse("") + "at line " + line;
-      clauses.add(
-          "%s%% were %s%s"
-              .formatted(
-                  Math.round(100 * part.count() / all.count()),
-                  place,
-                  areAlike ? "" : ", " + part.description()));
+      places.add(
+          share(part.count() / all.count(), all, dumps).orElse("some")
+              + callee.map(" in "::concat).orElse(line == 0 ? " in the method itself" : "")
+              + (line == 0 ? "" : " at line " + line)
+              + (areAlike ? "" : " (" + part.description() + ")"));
     }
-    return clauses;
+    String culprit =
+        "%s%s in several parts of %s"
+            .formatted(
+                were(all.count(), "thread"),
+                areAlike ? " " + all.description() : "",
+                all.site().label());
+    return concat(concat(List.of(culprit), all.callers()), List.of(String.join(", ", places)));
   }
 
   private static String waiting(Link.Waiting link) {
@@ -332,7 +347,7 @@ final class Sentences {
   }
 
   private static String state(Session session, String ifBlocked) {
-    String statement = quoted(session.statement());
+    String statement = quoted(session.statement(), MAX_STATEMENT);
     return switch (session.state()) {
       case RUNNING -> "running " + statement;
       case BLOCKED -> ifBlocked + " in " + statement;
@@ -343,34 +358,22 @@ final class Sentences {
   }
 
   private static String figures(Link.Statement it) {
-    String rows = rounded(it.rows(), "row");
-    String work =
-        switch (it.flaw()) {
-          case READS_TOO_MUCH ->
-              "read %s for %s and ".formatted(rounded(it.blocks(), "block"), rows);
-          case RETURNS_TOO_MUCH -> "returned %s and ".formatted(rows);
-          case NONE, REPEATED -> "";
-        };
-    String time = it.millis() < 1 ? "less than 1" : Formats.count(Math.round(it.millis()));
-    String all =
-        it.flaw() == Link.Flaw.REPEATED
-            ? " (an iteration ran %s in all)".formatted(rounded(it.allPerIteration(), "statement"))
-            : "";
-    return "about %s%s, and each call %stook %s ms"
-        .formatted(howOften(it.perIteration()), all, work, time);
+    return switch (it.flaw()) {
+      case READS_TOO_MUCH ->
+          "read %s for %s".formatted(rounded(it.blocks(), "block"), rounded(it.rows(), "row"));
+      case RETURNS_TOO_MUCH -> "returned %s for each call".formatted(rounded(it.rows(), "row"));
+      case REPEATED ->
+          "ran about %s for each iteration".formatted(rounded(it.perIteration(), "time"));
+      case SLOW, NONE ->
+          "took %s for each call in the slow seconds"
+              .formatted(Formats.time(Duration.ofNanos(Math.round(it.millis() * 1e6))));
+    };
   }
 
-  private static String howOften(double perIteration) {
-    if (Math.round(1 / perIteration) > 1) {
-      return "once in " + rounded(1 / perIteration, "iteration");
-    }
-    return (perIteration < 1.5 ? "once" : rounded(perIteration, "time")) + " for each iteration";
-  }
-
-  private static String quoted(String statement) {
+  private static String quoted(String statement, int maxLength) {
     return statement.isEmpty() || statement.equals(StatementResult.OTHER)
         ? "a statement whose text is unknown"
-        : '"' + TextClipper.statement(statement, MAX_STATEMENT) + '"';
+        : '"' + TextClipper.statement(statement, maxLength) + '"';
   }
 
   private static String rounded(double mean, String noun) {

@@ -4,7 +4,6 @@ import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparingDouble;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.profile.DumpHistory;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.RequestLocation;
@@ -51,16 +50,14 @@ final class SlownessCauses {
     if (!isExplained) {
       accounting.slowCalls().ifPresent(found::add);
     }
-    // Small places count only in a run that failed, and only if most requests were seen.
+    // Small places count only in a run that failed.
     boolean mayRank = !seconds.requests().wereTolerated() && pause.isEmpty();
-    found.removeIf(each -> !each.isDominant() && !(mayRank && accounting.unseenShare() < HALF));
+    found.removeIf(each -> !each.isDominant() && !mayRank);
     DatabaseFindings inDatabases = new DatabaseFindings(accounting.threads(), seconds, databases);
     List<CandidateFinding> seen = inDatabases.addTo(largest(found));
-    places =
-        seen.isEmpty() && mayRank
-            ? largest(
-                databases.stream().flatMap(each -> inDatabases.asPlaces(each).stream()).toList())
-            : seen.stream().limit(MAX_PLACES).toList();
+    Optional<CandidateFinding> statement =
+        mayRank ? inDatabases.suspect(seen, 1 - accounting.unseenShare()) : Optional.empty();
+    places = Stream.concat(statement.stream(), seen.stream()).limit(MAX_PLACES).toList();
   }
 
   private static List<CandidateFinding> largest(List<CandidateFinding> found) {
@@ -93,8 +90,8 @@ final class SlownessCauses {
   }
 
   /**
-   * Returns the causes, the most important first. A full capacity says less than lines or
-   * statements that have half of the delay.
+   * Returns the causes, the most important first. A full capacity says less than a statement, or
+   * than lines that have half of the delay.
    */
   List<CandidateFinding> list() {
     List<CandidateFinding> all = new ArrayList<>(pause.stream().toList());
@@ -104,15 +101,31 @@ final class SlownessCauses {
             .filter(each -> !(each.chain().getLast() instanceof Link.Measured))
             .mapToDouble(CandidateFinding::share)
             .sum();
+    boolean comesLast =
+        atLines >= HALF
+            || places.stream().anyMatch(each -> each.blame().kind() == Finding.Kind.STATEMENT);
     capacity
         .filter(it -> !lacksProcessors(it))
-        .ifPresent(it -> all.add(atLines >= HALF ? all.size() : 0, it));
+        .ifPresent(it -> all.add(comesLast ? all.size() : 0, it));
     return all;
   }
 
   /** Tells whether a cause is a place with less than half of the delay. */
   boolean isMinor(CandidateFinding cause) {
     return places.contains(cause) && !cause.isDominant();
+  }
+
+  /** Tells whether a cause is a small place in the service, while most requests were not seen. */
+  boolean isWeak(CandidateFinding cause) {
+    return isMinor(cause)
+        && accounting.unseenShare() >= HALF
+        && cause.blame().kind() != Finding.Kind.STATEMENT
+        && cause.sqlDatabase().isEmpty();
+  }
+
+  /** Returns the most dumps that a JVM has of the slow seconds. */
+  int slowDumps() {
+    return dumps.stream().mapToInt(one -> one.of(seconds.isSlow()).size()).max().orElse(0);
   }
 
   List<RequestLocation> locations() {
@@ -159,28 +172,16 @@ final class SlownessCauses {
         .filter(one -> one.metric().kind() == kind && !Conditions.includes(one.metric()));
   }
 
-  /** Says how many requests were not seen, and what could show them. */
   String whyUnknown() {
     if (capacity.filter(this::lacksProcessors).isPresent()) {
       return "the requests needed processors, but other programs took most of them";
     }
-    int slowDumps = dumps.stream().mapToInt(one -> one.of(seconds.isSlow()).size()).max().orElse(0);
-    if (slowDumps > 0 && slowDumps * seconds.requests().delayed() < FEW_SAMPLES) {
+    if (slowDumps() > 0 && slowDumps() * seconds.requests().delayed() < FEW_SAMPLES) {
       return "too few requests were slow for the thread dumps to show them; run longer, or with"
           + " more load";
     }
-    String unseen = Formats.percent(accounting.unseenShare());
-    if (accounting.unseenShare() < HALF) {
-      return "no line of code and no queue stood out in enough samples, and %s of the delayed requests were not seen"
-          .formatted(unseen);
-    }
-    String advice =
-        "they may have waited in a proxy, in another replica, or in a queue without a metric";
-    if (dumps.stream().noneMatch(DumpHistory::sawLoad)) {
-      advice = "the thread dumps of --jvm may show them";
-    } else if (ofKind(Kind.PENDING).findAny().isEmpty()) {
-      advice = "--metrics may show them, if the service has metrics for its pools and queues";
-    }
-    return "%s of the delayed requests were not seen; %s".formatted(unseen, advice);
+    return slowDumps() > 0 && accounting.unseenShare() >= HALF
+        ? "most of the slow requests had no thread, and were in no queue that Orca saw"
+        : "nothing that the probes measured stood out";
   }
 }

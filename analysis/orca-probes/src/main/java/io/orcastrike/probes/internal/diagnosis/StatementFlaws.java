@@ -33,48 +33,52 @@ final class StatementFlaws {
   /** A round trip costs a client roughly as much time as this many rows. */
   private static final int ROWS_PER_TRIP = 100;
 
+  /** As many as the answer of a run shows. */
+  private static final int HEAVIEST = 2;
+
+  /** Those that took the most time come first. */
   private final List<Statement> statements = new ArrayList<>();
 
   StatementFlaws(DatabaseHistory database, SlowSeconds seconds) {
     // While a queue grows or drains, a second's statements are not those of its iterations. So
     // calls are counted over the whole load.
-    Map<String, Usage> totals = database.statements(Double.MAX_VALUE);
     double requests = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::requests).sum());
     double iterations = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::started).sum());
-    long allCalls = totals.values().stream().mapToLong(Usage::calls).sum();
     double many = Math.max(MANY_CALLS * iterations, CALLS_PER_REQUEST * requests);
-    Map<String, Double> millis = database.rates(seconds.isSlow(), Usage::millis);
-    Map<String, Double> allRows = database.rates(seconds.isSlow(), Usage::rows);
-    Map<String, Double> allBlocks = database.rates(seconds.isSlow(), Usage::blocks);
-    database
-        .rates(seconds.isSlow(), Usage::calls)
+    double slowMillis = HALF * 1_000 * Averages.mean(seconds.slow(), SlowSeconds.Second::latency);
+    double waiting = seconds.requests().waiting();
+    Map<String, Double> calls = database.rates(seconds.isSlow(), Usage::calls);
+    Map<String, Double> times = database.rates(seconds.isSlow(), Usage::millis);
+    database.statements(Double.MAX_VALUE).entrySet().stream()
+        .filter(each -> calls.containsKey(each.getKey()))
+        .sorted(Comparator.comparingDouble(each -> -each.getValue().millis()))
         .forEach(
-            (text, calls) -> {
-              double rows = allRows.getOrDefault(text, 0.0) / calls;
-              double blocks = allBlocks.getOrDefault(text, 0.0) / calls;
-              long total = totals.getOrDefault(text, Usage.NONE).calls();
-              Flaw flaw = flaw(text, total >= many, rows, blocks);
-              statements.add(
-                  new Statement(
-                      text,
-                      flaw,
-                      total / iterations,
-                      allCalls / iterations,
-                      millis.getOrDefault(text, 0.0) / calls,
-                      rows,
-                      blocks));
+            each -> {
+              String text = each.getKey();
+              double total = (double) each.getValue().calls();
+              double rows = each.getValue().rows() / total;
+              double blocks = each.getValue().blocks() / total;
+              double time = times.getOrDefault(text, 0.0);
+              double millis = time / calls.getOrDefault(text, 1.0);
+              boolean isSlow = millis >= slowMillis || time / 1_000 >= HALF * waiting;
+              Flaw flaw = flaw(text, total >= many, isSlow, rows, blocks);
+              statements.add(new Statement(text, flaw, total / iterations, millis, rows, blocks));
             });
     statements.removeIf(each -> each.text().equals(StatementResult.OTHER));
   }
 
-  private static Flaw flaw(String text, boolean isRepeated, double rows, double blocks) {
+  private static Flaw flaw(
+      String text, boolean isRepeated, boolean isSlow, double rows, double blocks) {
     if (blocks >= Math.max(MANY_BLOCKS, BLOCKS_PER_ROW * rows)) {
       return Flaw.READS_TOO_MUCH;
     }
     if (rows >= MANY_ROWS && text.matches("(?is)\\(*(select|with)\\b.*")) {
       return Flaw.RETURNS_TOO_MUCH;
     }
-    return isRepeated ? Flaw.REPEATED : Flaw.NONE;
+    if (isRepeated) {
+      return Flaw.REPEATED;
+    }
+    return isSlow ? Flaw.SLOW : Flaw.NONE;
   }
 
   Optional<Statement> of(String text) {
@@ -95,13 +99,9 @@ final class StatementFlaws {
         : Optional.empty();
   }
 
-  /** Returns the statement with the most round trips and rows. */
-  Optional<Statement> mostUsed() {
-    return statements.stream().max(Comparator.comparingDouble(StatementFlaws::trips));
-  }
-
-  List<Statement> all() {
-    return statements;
+  /** Returns the first of the heaviest statements that has a flaw. */
+  Optional<Statement> heavyWithFlaw() {
+    return statements.stream().limit(HEAVIEST).filter(each -> each.flaw() != Flaw.NONE).findFirst();
   }
 
   private static double allTrips(List<Statement> statements) {

@@ -163,9 +163,10 @@ final class Threads {
   }
 
   /**
-   * Returns a line such as {@code called from A, from B, from C}, or no line. A is the caller that
-   * most of the threads share, and B the same outside their class. Either is the likely culprit if
-   * their own method is a common helper. C is their handler, which shows what they were working on.
+   * Returns a line such as {@code X was called from A, from B, from C}, or no line. A is the caller
+   * that most of the threads share, and B the same outside their class. Either is the likely
+   * culprit if their own method is a common helper. C is their handler, which shows what they were
+   * working on.
    */
   List<String> callers() {
     String handler = handler();
@@ -181,7 +182,9 @@ final class Threads {
       labels.add(usual.usual(thread -> thread.site().entry()).any().site().entry());
     }
     labels.remove("");
-    return labels.isEmpty() ? List.of() : List.of("called from " + String.join(", from ", labels));
+    return labels.isEmpty()
+        ? List.of()
+        : List.of(site().label() + " was called from " + String.join(", from ", labels));
   }
 
   private String sharedByMost(Function<Site, String> label) {

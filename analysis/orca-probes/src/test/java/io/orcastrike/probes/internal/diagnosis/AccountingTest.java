@@ -56,7 +56,7 @@ class AccountingTest {
 
     assertThat(table())
         .containsExactly("20 at a line of code", "60 in a long queue", "127 not seen");
-    assertThat(target.findings(true)).isEmpty();
+    assertThat(target.findings(true)).hasSize(2).noneMatch(it -> it.share() >= 0.5);
   }
 
   @Test
@@ -219,7 +219,7 @@ class AccountingTest {
   }
 
   @Test
-  void saysHowMuchWasNotSeenBesideMildThrottling() {
+  void saysThatNothingStoodOutBesideMildThrottling() {
     target.series(
         new TargetMetric("jvm", "", TargetMetric.Kind.PAUSED, "")
             .withCause(Finding.Kind.CPU_THROTTLING),
@@ -229,7 +229,7 @@ class AccountingTest {
     assertThat(texts(target))
         .singleElement()
         .asString()
-        .contains("throttled for 6%", "100% of the delayed requests were not seen");
+        .contains("throttled for 6%", "nothing that the probes measured stood out");
   }
 
   @Test

@@ -45,10 +45,8 @@ class BreakdownTest {
         .containsExactly(
             """
             250 threads were waiting for an HTTP response in several parts of Cart.pay
-            called from Web.buy (line 3)
-            40% were in Tax.get, called at line 7
-            32% were in Post.get, called at line 7
-            28% were at line 9\
+            Cart.pay was called from Web.buy (line 3)
+            40% in Tax.get at line 7, 32% in Post.get at line 7, 28% at line 9\
             """);
   }
 
@@ -58,7 +56,7 @@ class BreakdownTest {
         spread(HTTP, "Cart.pay:7", "Cart.pay:8", "Cart.pay:9").findings(true).getFirst();
 
     assertThat(finding.line()).isEmpty();
-    assertThat(finding.evidence()).contains("40% were at line 7", "28% were at line 9");
+    assertThat(finding.evidence()).contains("40% at line 7, 32% at line 8, 28% at line 9");
   }
 
   @Test
@@ -69,8 +67,8 @@ class BreakdownTest {
     assertThat(texts(target).getFirst())
         .contains(
             "180 threads were in several parts of Cart.pay",
-            "50% were at line 7, waiting for an HTTP response",
-            "line 8, using the CPU");
+            "50% at line 7 (waiting for an HTTP response)",
+            "line 8 (using the CPU)");
   }
 
   @Test

@@ -66,7 +66,7 @@ class BusyPoolTest {
   @Test
   void takesWorkersForBackgroundTasksOnlyIfNoRequestWaitsForThem() {
     assertThat(remedyWhileWorkersHoldConnections(thread("Orders.buy", THREAD, null)))
-        .startsWith("make fewer or faster calls");
+        .startsWith("read the plan of its SQL statement");
     assertThat(remedyWhileWorkersHoldConnections(thread("Orders.buy", POOL, RESERVE)))
         .startsWith("run fewer of those background tasks");
   }

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseFindingsTest {
   private static final Session IDLE = new Session(State.IDLE, "", null);
@@ -145,7 +146,7 @@ class DatabaseFindingsTest {
         .singleElement()
         .extracting(Finding::text)
         .asString()
-        .endsWith("from t\" about 4 times for each iteration, and each call took 150 ms");
+        .endsWith("from t\" took 150 ms for each call in the slow seconds");
     assertThat(join(sessions, new Usage(20, 0, 0, 60_000))).isEmpty();
   }
 
@@ -172,13 +173,10 @@ class DatabaseFindingsTest {
     CandidateFinding waiting = candidate(Kind.NETWORK_IO, "PostgreSQL");
 
     assertThat(join(Map.of(IDLE, 1), new Usage(30_000, 0, 0, 100), waiting).getFirst().text())
-        .startsWith("the database ran \"select a from t\" about 300 times for each iteration");
+        .startsWith("the statement \"select a from t\" ran about 300 times for each iteration");
     assertThat(join(Map.of(IDLE, 1), new Usage(300, 0, 0, 100), waiting))
         .singleElement()
-        .returns(Kind.NETWORK_IO, Finding::kind)
-        .extracting(Finding::text)
-        .asString()
-        .endsWith("about 3 times for each iteration, and each call took less than 1 ms");
+        .returns(Kind.NETWORK_IO, Finding::kind);
   }
 
   @ParameterizedTest
@@ -186,8 +184,8 @@ class DatabaseFindingsTest {
     "100, 100, 400000, STATEMENT, 'read 4,000 blocks for 1 row'",
     "100, 5000000, 40000, STATEMENT, 'returned 50,000 rows'",
     "2500, 2500, 7500, STATEMENT, 25 times for each iteration",
-    "300, 300, 900, CONNECTION_POOL, 3 times for each iteration",
-    "100, 10000, 40000, CONNECTION_POOL, 'once for each iteration, and each call took 90 ms'"
+    "300, 300, 900, CONNECTION_POOL, took 30 ms",
+    "100, 10000, 40000, CONNECTION_POOL, took 90 ms"
   })
   void blamesStatementBehindPoolOnlyForAFlaw(
       long calls, long rows, long blocks, Kind kind, String text) {
@@ -242,7 +240,7 @@ class DatabaseFindingsTest {
   @Test
   void doesNotAssumeThatAnAggregateLacksAnIndex() {
     Link sum =
-        new Link.Statement("select sum(a) from t", Link.Flaw.READS_TOO_MUCH, 1, 1, 90, 1, 4_000);
+        new Link.Statement("select sum(a) from t", Link.Flaw.READS_TOO_MUCH, 1, 90, 1, 4_000);
     CandidateFinding candidate =
         barePool().leadingTo(sum, new CandidateFinding.Blame(Kind.STATEMENT, ""));
 
@@ -261,11 +259,67 @@ class DatabaseFindingsTest {
   }
 
   @Test
-  void ranksStatementsIfThereAreNoDumps() {
-    assertThat(occupiedBy(40, 35, 25).findings(true))
-        .extracting(each -> each.resource().orElseThrow())
-        .containsExactly("select a", "select b", "select c");
-    assertThat(occupiedBy(4, 3, 2).findings(true)).isEmpty();
+  void blamesNoStatementWithoutAFlaw() {
+    assertThat(occupiedBy(40, 35, 25).findings(true)).isEmpty();
+  }
+
+  @Test
+  void beginsWithAScanHoweverSmallItsShareOfTheDelay() {
+    assertThat(scanning().findings(true))
+        .singleElement()
+        .returns(Optional.of("\"select scan\""), Finding::label)
+        .matches(it -> it.share() < 0.05);
+    assertThat(scanning().findings(false)).isEmpty();
+  }
+
+  @Test
+  void putsAScanBeforeSmallPlaces() {
+    TargetModel target =
+        scanning()
+            .threads(
+                s ->
+                    Map.of(
+                        DumpExamples.JOB,
+                        8 + s % 5,
+                        DumpExamples.HASH,
+                        8 + s % 7,
+                        DumpExamples.LIST,
+                        8 + s % 3));
+
+    assertThat(target.findings(true))
+        .extracting(Finding::kind)
+        .hasSize(3)
+        .startsWith(Kind.STATEMENT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {20, 90})
+  void blamesNoScanIfAnotherPlaceHasMostOfTheSightings(int threads) {
+    TargetModel target = scanning().threads(s -> Map.of(DumpExamples.JOB, threads + 3 * (s % 5)));
+
+    assertThat(target.findings(true)).extracting(Finding::kind).containsExactly(Kind.SLEEP);
+  }
+
+  @Test
+  void putsAScanBeforeTheQueueOfAReactivePool() {
+    TargetMetric queue =
+        new TargetMetric("a", "", TargetMetric.Kind.PENDING, "").withCause(Kind.CONNECTION_POOL);
+
+    assertThat(scanning().series(queue, "waiting for r2dbc", s -> 85 + s % 9).findings(true))
+        .extracting(Finding::kind)
+        .containsExactly(Kind.STATEMENT, Kind.CONNECTION_POOL);
+  }
+
+  /** Returns a target with 100 requests in flight, whose second heaviest statement is a scan. */
+  private static TargetModel scanning() {
+    return new TargetModel(time -> 1)
+        .sessions(s -> Map.of(IDLE, 10))
+        .statements(
+            Map.of(
+                "select sound",
+                new Usage(100, 100, 400, 2_000),
+                "select scan",
+                new Usage(100, 100, 90_000, 1_500)));
   }
 
   @Test
@@ -274,14 +328,7 @@ class DatabaseFindingsTest {
         occupiedBy(45, 20, 15)
             .threads(s -> Map.of(querying("Pets.find"), 55, querying("Vets.list"), 45));
 
-    Finding first = target.findings(true).getFirst();
-
-    assertThat(first.kind()).isEqualTo(Kind.NETWORK_IO);
-    assertThat(first.statements())
-        .hasSize(2)
-        .first()
-        .asString()
-        .startsWith("the heaviest statement, \"select a\"");
+    assertThat(target.findings(true)).extracting(Finding::kind).containsOnly(Kind.NETWORK_IO);
   }
 
   @Test

@@ -207,11 +207,11 @@ class FindingsTest {
   }
 
   @Test
-  void namesNoQueueWithLessThanHalfOfTheRequests() {
+  void namesOnlyTheLongestOfSeveralSmallQueues() {
     TargetModel target = slowInSecondHalf();
     List.of("a", "b", "c", "d").forEach(lock -> target.waiting("a", lock, 0.2, 999));
 
-    assertThat(named(target)).isEmpty();
+    assertThat(target.findings(true)).singleElement().matches(it -> it.share() < 0.5);
   }
 
   @Test

@@ -172,7 +172,8 @@ class RecordedRunsTest {
     assertThat(diagnosis.warnings()).isEmpty();
     Finding finding = diagnosis.findings().getFirst();
     assertThat(finding.text())
-        .startsWith("Partner.call (line 12) pinned virtual threads\ncalled from Rates.session");
+        .startsWith("Partner.call (line 12) pinned virtual threads\n")
+        .contains("was called from Rates.session");
     assertThat(finding.method()).contains("Partner.call");
     assertThat(finding.line()).hasValue(12);
     assertThat(finding.handler()).contains("Pages.quote");
@@ -198,9 +199,9 @@ class RecordedRunsTest {
   void namesOtherProcessesOnceIfNothingElseStandsOut() {
     Diagnosis diagnosis = onFullMachine(7, 3);
 
-    assertThat(diagnosis.findings()).extracting(Finding::kind).containsExactly(CPU_CONTENTION);
+    assertThat(diagnosis.findings()).extracting(Finding::kind).containsExactly(CPU_CONTENTION, CPU);
     assertThat(diagnosis.findings().getFirst().text()).containsOnlyOnce("other processes");
-    assertThat(diagnosis.warnings()).singleElement().asString().contains("not seen");
+    assertThat(diagnosis.warnings()).singleElement().asString().contains("had no thread");
   }
 
   @Test

@@ -65,7 +65,10 @@ class RequestLinesTest {
   void doesNotCallGrowingPoolFull() {
     target.dumps(second -> TargetModel.dump(Map.of(RESERVE, 1 + second)));
 
-    assertThat(texts(target)).isEmpty();
+    assertThat(target.findings(true))
+        .singleElement()
+        .returns(Finding.Kind.NETWORK_IO, Finding::kind)
+        .matches(it -> it.share() < 0.1);
   }
 
   @Test
@@ -93,7 +96,7 @@ class RequestLinesTest {
   }
 
   @Test
-  void saysHowMuchWasNotSeenIfThreadsExplainLittle() {
+  void saysThatMostRequestsHadNoThread() {
     target
         .threads(s -> s < 15 ? Map.of() : Map.of(RESERVE, 1 + s % 5))
         .series("jvm", SHARE, "CPU of the process", s -> 0.12);
@@ -102,7 +105,7 @@ class RequestLinesTest {
     assertThat(warnings())
         .singleElement()
         .asString()
-        .startsWith("99% of the delayed requests were not seen; --metrics may show them");
+        .startsWith("most of the slow requests had no thread");
   }
 
   @Test

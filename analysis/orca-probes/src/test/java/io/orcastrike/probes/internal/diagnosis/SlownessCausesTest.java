@@ -11,14 +11,18 @@ import static io.orcastrike.probes.internal.diagnosis.DumpExamples.whenSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.probes.internal.profile.Activity;
+import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** About 200 requests are delayed, at several places. */
 class SlownessCausesTest {
@@ -43,10 +47,41 @@ class SlownessCausesTest {
   }
 
   @Test
-  void listsNoSmallPlacesIfMostRequestsWereNotSeen() {
+  void listsSmallPlacesEvenIfMostRequestsWereNotSeen() {
     target.threads(s -> s < 15 ? Map.of() : Map.of(RESERVE, 20 + 20 * (s % 3), JOB, 30));
 
-    assertThat(target.findings(true)).isEmpty();
+    assertThat(methods(target)).containsExactly("Billing.reserve", "Job.run");
+    assertThat(target.diagnosis(true).warnings())
+        .singleElement()
+        .isInstanceOf(Fault.CauseUnknown.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MARIADB, false",
+    "MYSQL, false",
+    "ORACLE, false",
+    "SQL_SERVER, false",
+    "POSTGRESQL, true"
+  })
+  void advisesReadingThePlanOfAnySqlDatabase(Peer peer, boolean offersProbe) {
+    var querying =
+        new SampledThread(
+            List.of(),
+            site("Pets.find:5"),
+            List.of(),
+            Activity.SOCKET,
+            peer.description(),
+            peer.resource(),
+            Optional.of(peer),
+            null);
+    target.threads(whenSlow(Map.of(querying, 200)));
+
+    String remedy = target.findings(true).getFirst().remedy().orElseThrow();
+    assertThat(remedy).contains("explain", "index");
+    assertThat(remedy.contains("--database")).isEqualTo(offersProbe);
+    assertThat(target.sessions(s -> Map.of()).findings(true).getFirst().remedy().orElseThrow())
+        .doesNotContain("--database");
   }
 
   @Test
@@ -68,7 +103,7 @@ class SlownessCausesTest {
   @Test
   void advisesChangingALockedBlockOnlyIfItIsTheApplications() {
     assertThat(remedyWhileLockIsHeldAt(site("Rates.get:5")).orElseThrow())
-        .contains("inside a library", "Rates.get (line 5)", "Cache.load");
+        .contains("inside a library", "Cache.load");
     assertThat(remedyWhileLockIsHeldAt(site("Rates.get:5", "Rates.fetch:9"))).isEmpty();
   }
 

@@ -110,8 +110,7 @@ class WaitChainsTest {
     target.threads(whenSlow(Map.of(waitingForHelper("", "Job.run", 7), 200)));
 
     assertThat(texts(target).getFirst())
-        .startsWith(
-            "Http.call (line 88) held a lock while sleeping\ncalled from Job.run (line 7)\n");
+        .endsWith("Http.call (line 88) was called from Job.run (line 7)");
   }
 
   @Test
@@ -122,8 +121,8 @@ class WaitChainsTest {
         .isEqualTo(
             """
             Http.call (line 88) held a lock while sleeping
-            called from Cache.refresh, from Job.run (line 7)
-            200 threads were waiting for a lock\
+            200 threads were waiting for a lock
+            Http.call (line 88) was called from Cache.refresh, from Job.run (line 7)\
             """);
   }
 
@@ -137,7 +136,7 @@ class WaitChainsTest {
     target.threads(whenSlow(waiting));
 
     assertThat(texts(target).getFirst())
-        .contains("called from Cache.refresh, from Job.run (line 7)\n");
+        .endsWith("called from Cache.refresh, from Job.run (line 7)");
   }
 
   @Test
@@ -374,8 +373,8 @@ class WaitChainsTest {
   @Test
   void advisesMovingOnlyCallsToOtherServersOutOfTheTransaction() {
     assertThat(remedyForCallsTo(Optional.of(Peer.REDIS))).contains("out of the transaction");
-    assertThat(remedyForCallsTo(Optional.of(Peer.MYSQL))).contains("fewer or faster calls");
-    assertThat(remedyForCallsTo(Optional.empty())).contains("fewer or faster calls");
+    assertThat(remedyForCallsTo(Optional.of(Peer.MYSQL))).contains("an index is missing");
+    assertThat(remedyForCallsTo(Optional.empty())).contains("an index is missing");
   }
 
   private static String remedyForCallsTo(Optional<Peer> peer) {

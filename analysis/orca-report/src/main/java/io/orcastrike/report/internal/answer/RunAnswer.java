@@ -83,6 +83,7 @@ public final class RunAnswer {
     figures.add(FailureFigures.of(report));
     CounterFigures.of(report).ifPresent(figures::add);
     figures.add(LimitFigures.of(report, symptoms.breaches()));
+    figures.addAll(ProbeFigures.of(symptoms));
     return List.copyOf(figures);
   }
 

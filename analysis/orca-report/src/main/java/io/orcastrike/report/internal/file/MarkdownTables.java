@@ -5,6 +5,7 @@ import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.wrapped;
 
 import io.orcastrike.report.internal.answer.Figures;
+import io.orcastrike.report.internal.answer.ProbeFigures;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Cell;
@@ -59,7 +60,7 @@ record MarkdownTables(RunReport report) {
 
   String costs() {
     return table(CostTables.of(report.costs()))
-        + table(CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
+        + figures(ProbeFigures.statements(report, MAX_STATEMENTS, MAX_STATEMENT));
   }
 
   String requests() {

@@ -1,8 +1,8 @@
 package io.orcastrike.report.internal.html;
 
+import io.orcastrike.report.internal.answer.ProbeFigures;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.LocationTable;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.result.Finding;
@@ -37,11 +37,10 @@ final class FindingsSection {
       html.end();
     }
     html.end();
-    HtmlTable.writeTitled(
-        html,
-        "statements-table",
-        "The heaviest statements",
-        CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
+    if (!report.statements().isEmpty()) {
+      AnswerSection.write(
+          html, "all", ProbeFigures.statements(report, MAX_STATEMENTS, MAX_STATEMENT));
+    }
     LocationTable.of(report)
         .ifPresent(
             it -> {

@@ -18,13 +18,12 @@ public record LocationTable(List<RequestLocation> locations) {
   }
 
   public Table<RequestLocation> table() {
-    double all = locations.stream().mapToDouble(RequestLocation::requests).sum();
-    Table<RequestLocation> table = Table.of(locations).text("place", RequestLocation::place);
-    table.number(
-        "requests",
-        RequestLocation::requests,
-        mean -> Formats.number(Math.round(10 * mean) / 10.0));
-    table.number("share", row -> Math.round(100 * row.requests() / all) / 100.0, Formats::percent);
-    return table;
+
+    return Table.of(locations)
+        .text("place", RequestLocation::place)
+        .number(
+            "requests",
+            RequestLocation::requests,
+            mean -> Formats.number(Math.round(10 * mean) / 10.0));
   }
 }

@@ -24,7 +24,7 @@ public record PlaceTable(Profile profile) {
   public Table<CodePlace> table() {
     Table<CodePlace> table =
         Table.of(profile.places())
-            .text("place", at -> at.label() + at.pool().map(pool -> " in " + pool).orElse(""))
+            .text("place", PlaceTable::place)
             .text("activity", PlaceTable::activity);
     table.number(
         profile.fastDumps() > 0 ? "slow" : "threads", CodePlace::slowThreads, PlaceTable::threads);
@@ -32,6 +32,17 @@ public record PlaceTable(Profile profile) {
       table.number("fast", CodePlace::fastThreads, PlaceTable::threads);
     }
     return table;
+  }
+
+  /** Returns a narrow table of some places, with their threads in the slow seconds. */
+  public static Table<CodePlace> brief(List<CodePlace> places) {
+    return Table.of(places)
+        .text("places with the most threads", at -> place(at) + ", " + at.activity())
+        .number("threads", CodePlace::slowThreads, PlaceTable::threads);
+  }
+
+  private static String place(CodePlace at) {
+    return at.label() + at.pool().map(pool -> " in " + pool).orElse("");
   }
 
   /** A mean over the dumps can be a small fraction of a thread. */

@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.answer.ProbeFigures;
 import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.LocationTable;
@@ -26,7 +27,7 @@ public record RunText(RunReport report, Deliveries deliveries) {
   private static final int MAX_NAME = 60;
 
   private static final int MAX_STATEMENTS = 5;
-  private static final int MAX_STATEMENT = 70;
+  private static final int MAX_STATEMENT = 300;
 
   private static final int MAX_THRESHOLDS = 30;
   private static final int MAX_WARNINGS = 20;
@@ -38,10 +39,7 @@ public record RunText(RunReport report, Deliveries deliveries) {
     page.paragraph(text.lines(commands()));
     page.section("sinks", sinks(capabilities));
     page.section("validity", validity(tables, page));
-    page.paragraph(
-        page.table(
-            CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT),
-            MAX_STATEMENT));
+    page.paragraph(text.lines(ProbeFigures.statements(report, MAX_STATEMENTS, MAX_STATEMENT)));
     page.paragraph(page.table(CostTables.of(report.costs()), MAX_NAME));
     page.section("custom metrics", tables.customMetrics());
     page.section("connections", tables.connections());

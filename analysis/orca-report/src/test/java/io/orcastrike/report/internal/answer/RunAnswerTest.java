@@ -21,7 +21,6 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.ProbeResult;
-import io.orcastrike.result.Profile;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -34,7 +33,6 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
-import io.orcastrike.result.internal.ProfileData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
@@ -168,14 +166,27 @@ class RunAnswerTest {
   }
 
   @Test
-  void suggestsAProbeUnlessTheRunHadOne() {
-    RunReportDataBuilder slow = failed("p95 < 1 ms");
+  void offersOnlyTheProbesThatTheRunDidNotHave() {
+    String jvm = "orca run Shop.java --jvm http://localhost:8080";
+    String database = "If the service uses PostgreSQL, add --database JDBC_URL.";
+    String metrics = "If the service has a Prometheus page, add --metrics URL.";
 
-    assertThat(next(slow)).endsWith("orca run Shop.java --jvm http://localhost:8080");
-    assertThat(next(slow.probes(List.of(new ProbeResult("JvmProbe", false)))))
-        .containsExactly("Correct the probe, which recorded nothing, and run the test again.");
-    assertThat(next(slow.probes(List.of(new ProbeResult("JvmProbe", true)))))
-        .endsWith("orca find Shop.java");
+    assertThat(nextWith()).endsWith(jvm, database);
+    assertThat(nextWith("JvmProbe")).startsWith(database, metrics);
+    assertThat(nextWith("PostgresProbe")).contains(jvm).doesNotContain(database);
+    assertThat(nextWith("JvmProbe", "PostgresProbe", "PrometheusProbe"))
+        .containsExactly("Find the highest load that passes:", "orca find Shop.java");
+    assertThat(next(failed("p95 < 1 ms").probes(List.of(new ProbeResult("JvmProbe", false)))))
+        .containsExactly(
+            "Correct the probe, which recorded nothing, and run the test again.",
+            database,
+            metrics);
+  }
+
+  private static List<String> nextWith(String... probes) {
+    return next(
+        failed("p95 < 1 ms")
+            .probes(Stream.of(probes).map(it -> new ProbeResult(it, true)).toList()));
   }
 
   @Test
@@ -185,8 +196,11 @@ class RunAnswerTest {
 
     assertThat(next(by(maven, passed()))).endsWith("mvn orca:run -Dorca.scale=2");
     assertThat(next(by(Launch.by(Launch.Tool.JUNIT), slow)))
-        .endsWith("Orca.test(…).probe(JvmProbe.of(\"http://localhost:8080\"))");
-    assertThat(next(by(Launch.by(Launch.Tool.COMMAND_LINE), slow))).hasSize(1);
+        .endsWith(
+            "Orca.test(…).probe(JvmProbe.of(\"http://localhost:8080\"))",
+            "If the service uses PostgreSQL, add a PostgresProbe.");
+    assertThat(next(by(Launch.by(Launch.Tool.COMMAND_LINE), slow)))
+        .noneMatch(it -> it.startsWith("orca"));
     assertThat(next(by(maven, slow.probes(List.of(new ProbeResult("JvmProbe", true))))))
         .endsWith("mvn orca:run -Dorca.scale=0.5");
   }
@@ -236,7 +250,7 @@ class RunAnswerTest {
             .targets(List.of("grpc://localhost:9090"))
             .build());
 
-    assertThat(next(slow)).endsWith("orca run Shop.java --jvm grpc://localhost:9090");
+    assertThat(next(slow)).contains("orca run Shop.java --jvm grpc://localhost:9090");
   }
 
   @Test
@@ -309,7 +323,7 @@ class RunAnswerTest {
     slow.info(RunInfoData.toBuilder(slow.build().info()).launch(launch).build());
 
     assertThat(answer(slow).next())
-        .endsWith(Line.quote("(your command, with --jvm http://localhost:8080)"));
+        .contains(Line.quote("(your command, with --jvm http://localhost:8080)"));
   }
 
   @Test
@@ -320,24 +334,7 @@ class RunAnswerTest {
             .targets(List.of("http://login", "http://shop"))
             .build());
 
-    assertThat(next(slow)).singleElement().asString().contains("JVM probe").doesNotContain("login");
-  }
-
-  @Test
-  void saysWhereTheThreadsWereIfThereIsNoFinding() {
-    Optional<String> none = Optional.empty();
-    Profile.CodePlace place =
-        new Profile.CodePlace("Mail.send", none, "sleeping", none, none, 6.7, 0);
-    Profile profile = new ProfileData("shop", 2, 1, 0, Duration.ZERO, List.of(place), List.of());
-
-    Fault unknown = new Fault.CauseUnknown("70% were not seen");
-
-    RunReportDataBuilder slow = failed("p95 < 1 ms").profiles(List.of(profile));
-    slow.faults(List.of(slow.build().faults().getFirst(), unknown));
-
-    assertThat(part(slow, "Cause"))
-        .containsExactly(
-            "Not known: 70% were not seen.", "The most threads (7) were sleeping in Mail.send.");
+    assertThat(next(slow)).first().asString().contains("JVM probe").doesNotContain("login");
   }
 
   @Test

@@ -60,8 +60,8 @@ class SearchGalleryTest {
           .kind(Finding.Kind.LOCK)
           .evidence(
               List.of(
-                  "called from Tickets.handle (line 34)",
-                  "3 threads were waiting for a lock (HashMap)"))
+                  "3 threads were waiting for a lock (HashMap)",
+                  "called from Tickets.handle (line 34)"))
           .build();
 
   private LoadProfile planned = users(60).hold(HOLD);

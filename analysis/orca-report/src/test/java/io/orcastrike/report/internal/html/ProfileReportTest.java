@@ -45,15 +45,14 @@ class ProfileReportTest {
   }
 
   @Test
-  void putsTheStatementsUnderAHeadingBesideTheFindings() {
+  void putsTheStatementsBesideTheFindings() {
     var statement =
         new StatementResultData("select a", 1, 1, 1, 1, OptionalDouble.empty(), Map.of());
 
     assertThat(
             ReportPage.of(RunReportData.toBuilder(REPORT).statements(List.of(statement)).build())
                 .html())
-        .satisfies(
-            inOrder("id=\"findings\"", "<h3>The heaviest statements", "select a", "id=\"lanes\""));
+        .satisfies(inOrder("id=\"findings\"", "heaviest statements", "select a", "id=\"lanes\""));
   }
 
   @Test
@@ -145,12 +144,12 @@ class ProfileReportTest {
             TextSummary.of(report).text().lines().map(line -> line.strip().replaceAll(" +", " ")))
         .containsSequence(
             "Where the delayed requests were",
-            "place requests share",
-            "at a line of code 2 5%",
-            "in <main> 38 95%");
+            "place requests",
+            "at a line of code 2",
+            "in <main> 38");
     assertThat(ReportPage.of(report).html())
         .satisfies(
-            inOrder("Where the delayed requests were", "in &lt;main&gt;", "95%", "Places with"));
+            inOrder("Where the delayed requests were", "in &lt;main&gt;", "38", "Places with"));
   }
 
   @Test
