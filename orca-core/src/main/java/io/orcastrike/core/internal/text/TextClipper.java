@@ -38,7 +38,7 @@ public final class TextClipper {
       return sql;
     }
     Matcher select = SELECT.matcher(sql);
-    boolean hasManyColumns = select.lookingAt() && select.group(2).length() > maxLength / 3;
+    boolean hasManyColumns = select.lookingAt() && select.group(2).length() > maxLength / 2;
     String text = hasManyColumns ? select.replaceFirst("$1 … $3 ") : sql;
     int space = text.lastIndexOf(' ', maxLength - 2);
     return text.length() > maxLength && space > maxLength / 2
