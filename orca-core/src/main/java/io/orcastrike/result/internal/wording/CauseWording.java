@@ -31,7 +31,7 @@ public final class CauseWording {
   /** Returns the causes of the errors and of the slow responses, those of the worse first. */
   public List<Line> lines() {
     List<Line> errors = ofErrors();
-    // Without a verdict, the slowness may have been Orca's own.
+    // A run without a verdict does not say "not known": the service may not have been slow at all.
     List<Line> found = symptoms.trust().isUsable() ? ofSlowness() : knownSlowness();
     List<Line> slowness = symptoms.isSlow() ? found : List.of();
     boolean isSlowFirst =

@@ -46,7 +46,7 @@ public final class NextStepChooser {
     return switch (report.verdict()) {
       case PASSED -> afterPass(warnings);
       case FAILED -> join(afterFailure(), howToAllow());
-      case INVALID -> join(symptoms.trust().remedy(), againstFinding().orElse(List.of()));
+      case INVALID -> join(symptoms.trust().remedy(), againstMeasuredCause().orElse(List.of()));
       case INCONCLUSIVE, NOT_COMPLETED -> adviceOfReasons();
       case USAGE, NOT_PREPARED -> steps.checkTest();
       case NO_QUORUM -> say("start enough drones that accept this test, on the same server");

@@ -51,7 +51,7 @@ public final class Remedies {
     return switch (finding.kind()) {
       case CPU ->
           finding.method().isPresent()
-              ? "make it cheaper, for example by caching its result, or add" + " processors"
+              ? "make it cheaper, for example by caching its result, or add processors"
               : "give the service more CPU, or make its requests cheaper";
       case CPU_CONTENTION -> "move Orca and other programs to another machine";
       case CPU_THROTTLING -> "raise the container's CPU limit";

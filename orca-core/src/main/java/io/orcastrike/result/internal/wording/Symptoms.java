@@ -76,12 +76,13 @@ public record Symptoms(
   }
 
   /**
-   * A limit on time counts even if it was too close to call. Timeouts are slow responses, unless a
-   * message may have been lost. So are late errors if a finding may explain them, and a low
-   * throughput unless errors or the plan explain it.
+   * A limit on time counts even if it was too close to call, unless another limit failed. Timeouts
+   * are slow responses, unless a message may have been lost. So are late errors if a finding may
+   * explain them, and a low throughput unless errors or the plan explain it.
    */
   public boolean isSlow() {
-    if (fellBehind || breaches.anyFailed(Topic.SPEED) || breaches.anyUndecided(Topic.SPEED)) {
+    boolean isUndecided = breaches.failed().isEmpty() && breaches.anyUndecided(Topic.SPEED);
+    if (fellBehind || breaches.anyFailed(Topic.SPEED) || isUndecided) {
       return true;
     }
     if (!Remedies.causes(report).isEmpty() && isCommonestError(failures::cameLate)) {

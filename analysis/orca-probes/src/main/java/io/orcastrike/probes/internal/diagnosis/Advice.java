@@ -4,6 +4,7 @@ import io.orcastrike.probes.internal.profile.Activity;
 import io.orcastrike.probes.internal.profile.Peer;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.result.Finding.Kind;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,7 +24,7 @@ final class Advice {
   /**
    * Returns the remedy, with an offer to watch PostgreSQL if threads wait for it.
    *
-   * @param hasDatabaseProbe if so, a statement with a flaw would have been blamed instead
+   * @param hasDatabaseProbe whether the run watched a database
    */
   static Optional<String> of(CandidateFinding candidate, boolean hasDatabaseProbe) {
     boolean isPostgres = candidate.sqlDatabase().equals(Optional.of(Peer.POSTGRESQL));
@@ -32,7 +33,7 @@ final class Advice {
     return candidate
         .shortage()
         .map(it -> against(it, candidate))
-        .or(() -> ofEnd(candidate, isPostgres && hasDatabaseProbe))
+        .or(() -> ofEnd(candidate, isPostgres && hasDatabaseProbe && flaws(candidate).isEmpty()))
         .map(it -> it + offer);
   }
 
@@ -47,7 +48,7 @@ final class Advice {
     };
   }
 
-  private static Optional<String> ofEnd(CandidateFinding candidate, boolean sawStatements) {
+  private static Optional<String> ofEnd(CandidateFinding candidate, boolean areStatementsSound) {
     return switch (candidate.chain().getLast()) {
       case Link.Statement it -> ofStatement(it);
       case Link.OfThreads it when it.threads().resource().equals(SampledThread.LOG_QUEUE) ->
@@ -56,7 +57,7 @@ final class Advice {
                   + " log's destination, or let the appender drop messages, as Logback's neverBlock"
                   + " does");
       case Link.OfThreads it
-          when notesLoop(candidate)
+          when flaws(candidate).contains(Link.Flaw.REPEATED)
               && !candidate.endsAtJobs()
               && DatabaseFindings.computeInClient(it.threads()) ->
           Optional.of(
@@ -71,7 +72,7 @@ final class Advice {
               "make fewer of those calls, or make them at the same time if they do not depend on"
                   + " each other");
       case Link.Holding it when it.waiting().activity() == Activity.POOL ->
-          Optional.of(ofConnections(it, candidate, sawStatements));
+          Optional.of(ofConnections(it, candidate, areStatementsSound));
       case Link.Holding it
           when it.waiting().waitInLibrary() && !it.threads().areCalledBy(it.waiting()) ->
           Optional.of(againstLibraryLock(it.waiting()));
@@ -90,7 +91,7 @@ final class Advice {
       case Link.OfThreads it
           when candidate.sqlDatabase().isPresent()
               && candidate.blame().kind() == Kind.THREAD_POOL
-              && !sawStatements ->
+              && !areStatementsSound ->
           Optional.of(
               READ_PLAN + ". If the statement is already fast, let more threads work at once");
       case Link.OfThreads it
@@ -99,7 +100,7 @@ final class Advice {
                   .only(thread -> CALLS.contains(thread.activity()))
                   .isMostOf(it.threads()) ->
           Optional.of(
-              "its threads mostly wait, so let more of them work at once, unless the server that"
+              "the threads mostly wait, so let more of them work at once, unless the server that"
                   + " they call is overloaded");
       default -> Optional.empty();
     };
@@ -131,9 +132,12 @@ final class Advice {
     };
   }
 
-  private static boolean notesLoop(CandidateFinding candidate) {
+  /** Returns the flaws of the statements that a finding mentions, but does not blame. */
+  private static List<Link.Flaw> flaws(CandidateFinding candidate) {
     return candidate.context().stream()
-        .anyMatch(link -> link instanceof Link.Statement it && it.flaw() == Link.Flaw.REPEATED);
+        .map(link -> link instanceof Link.Statement it ? it.flaw() : Link.Flaw.NONE)
+        .filter(flaw -> flaw != Link.Flaw.NONE)
+        .toList();
   }
 
   /** A socket whose peer is unknown may lead to the database. */
@@ -143,7 +147,7 @@ final class Advice {
   }
 
   private static String ofConnections(
-      Link.Holding holding, CandidateFinding candidate, boolean sawStatements) {
+      Link.Holding holding, CandidateFinding candidate, boolean areStatementsSound) {
     if (holding.wantsSecondConnection()) {
       return "do not ask for a connection while holding one, as REQUIRES_NEW does inside a"
           + " transaction, or in a listener that runs after its commit";
@@ -159,7 +163,7 @@ final class Advice {
     if (!mayWaitForDatabase(holders) && !DatabaseFindings.isUsedBy(holders)) {
       return "move that slow work out of the transaction, so that it holds no connection";
     }
-    return sawStatements
+    return areStatementsSound
         ? "the pool may be too small. Enlarge it if the database has capacity to spare, or make"
             + " fewer or faster calls"
         : READ_PLAN + ". If its statements are already few and fast, enlarge the pool";

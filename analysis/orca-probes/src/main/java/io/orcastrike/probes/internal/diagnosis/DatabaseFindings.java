@@ -32,7 +32,6 @@ import java.util.regex.Pattern;
  * for.
  */
 final class DatabaseFindings {
-
   /** More sessions than a single background job has. */
   private static final double SEVERAL = 1.5;
 

@@ -173,7 +173,6 @@ final class RequestLines {
    * processors.
    */
   private Predicate<SampledThread> mayServeFailedRequests() {
-
     Set<String> others =
         new OtherRequests(slow, seconds).threads().by(thread -> thread.site().entry()).keySet();
     Predicate<SampledThread> isOwn = thread -> !others.contains(thread.site().entry());

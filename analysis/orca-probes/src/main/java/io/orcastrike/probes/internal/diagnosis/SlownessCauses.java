@@ -101,12 +101,11 @@ final class SlownessCauses {
             .filter(each -> !(each.chain().getLast() instanceof Link.Measured))
             .mapToDouble(CandidateFinding::share)
             .sum();
-    boolean comesLast =
-        atLines >= HALF
-            || places.stream().anyMatch(each -> each.blame().kind() == Finding.Kind.STATEMENT);
+    int statements =
+        (int) all.stream().takeWhile(each -> each.blame().kind() == Finding.Kind.STATEMENT).count();
     capacity
         .filter(it -> !lacksProcessors(it))
-        .ifPresent(it -> all.add(comesLast ? all.size() : 0, it));
+        .ifPresent(it -> all.add(atLines >= HALF ? all.size() : statements, it));
     return all;
   }
 

@@ -57,7 +57,6 @@ public final class DumpHistory {
 
   /** Returns a copy for reading, in which message listeners are no workers. */
   public DumpHistory withoutListeners() {
-
     DumpHistory copy = new DumpHistory(source, mask);
     dumps.forEach(each -> copy.dumps.add(new Timed(each.second(), each.dump().withoutListeners())));
     beforeLoad.forEach(each -> copy.beforeLoad.add(each.withoutListeners()));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.probes.internal.profile.SampledThread;
 import io.orcastrike.probes.internal.profile.ThreadDump;
 import io.orcastrike.probes.internal.profile.ThreadDump.Pool;
+import io.orcastrike.result.Fault;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoublePredicate;
@@ -72,6 +73,13 @@ class PageAndListenerTest {
   @ValueSource(ints = {10, 30, 70, 90})
   void doesNotBlameAListenerThatKeptItsLimit(int pages) {
     assertThat(methods(target(pages, Map.of(), LISTENER).failingInEachOf("page"))).isEmpty();
+  }
+
+  @Test
+  void doesNotBlameTheListenerAloneIfMostOfTheDelayWasInAnUnseenPage() {
+    Diagnosis diagnosis = bothFailing(90, Map.of(), LISTENER).diagnosis(true);
+
+    assertThat(diagnosis.warnings()).singleElement().isInstanceOf(Fault.CauseUnknown.class);
   }
 
   @Test

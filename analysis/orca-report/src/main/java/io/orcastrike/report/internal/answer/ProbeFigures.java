@@ -46,7 +46,7 @@ public final class ProbeFigures {
     List<StatementResult> all = report.statements();
     double iterations = all.isEmpty() ? 0 : all.getFirst().iterations().orElse(0);
     Table<StatementResult> table =
-        Table.of(all.stream().limit(maxRows).toList())
+        Table.first(maxRows, all, "more statements")
             .column(
                 "heaviest statements",
                 Kind.TEXT,

@@ -18,7 +18,6 @@ public record LocationTable(List<RequestLocation> locations) {
   }
 
   public Table<RequestLocation> table() {
-
     return Table.of(locations)
         .text("place", RequestLocation::place)
         .number(

@@ -42,7 +42,7 @@ public final class Table<R> {
    *
    * @param more what the others are called, such as {@code more error types}
    */
-  static <R> Table<R> first(int max, List<R> rows, String more) {
+  public static <R> Table<R> first(int max, List<R> rows, String more) {
     return new Table<>(rows.stream().limit(max).toList(), omitted(rows.size() - max, more));
   }
 
