@@ -28,7 +28,9 @@ public final class ProbeFigures {
   static List<Figures<?>> of(Symptoms symptoms) {
     List<Figures<?>> tables = new ArrayList<>();
     if (symptoms.isSlow()) {
-      tables.add(statements(symptoms.report(), MAX_STATEMENTS, MAX_STATEMENT));
+      List<StatementResult> heaviest =
+          symptoms.report().statements().stream().limit(MAX_STATEMENTS).toList();
+      tables.add(statements(heaviest, MAX_STATEMENTS, MAX_STATEMENT));
       if (!Remedies.isCertain(symptoms.report())) {
         tables.add(places(symptoms.report()));
       }
@@ -38,12 +40,12 @@ public final class ProbeFigures {
   }
 
   /**
-   * Returns the statements that took the most time after the warm-up.
+   * Returns a table of the first of a run's statements, which took the most time.
    *
    * @param maxText the length to which a statement is clipped
    */
-  public static Figures<StatementResult> statements(RunReport report, int maxRows, int maxText) {
-    List<StatementResult> all = report.statements();
+  public static Figures<StatementResult> statements(
+      List<StatementResult> all, int maxRows, int maxText) {
     double iterations = all.isEmpty() ? 0 : all.getFirst().iterations().orElse(0);
     Table<StatementResult> table =
         Table.first(maxRows, all, "more statements")

@@ -60,7 +60,7 @@ record MarkdownTables(RunReport report) {
 
   String costs() {
     return table(CostTables.of(report.costs()))
-        + figures(ProbeFigures.statements(report, MAX_STATEMENTS, MAX_STATEMENT));
+        + figures(ProbeFigures.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
   }
 
   String requests() {

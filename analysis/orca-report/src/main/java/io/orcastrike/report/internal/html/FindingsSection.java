@@ -39,7 +39,7 @@ final class FindingsSection {
     html.end();
     if (!report.statements().isEmpty()) {
       AnswerSection.write(
-          html, "all", ProbeFigures.statements(report, MAX_STATEMENTS, MAX_STATEMENT));
+          html, "all", ProbeFigures.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
     }
     LocationTable.of(report)
         .ifPresent(

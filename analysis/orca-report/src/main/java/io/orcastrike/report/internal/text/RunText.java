@@ -39,7 +39,8 @@ public record RunText(RunReport report, Deliveries deliveries) {
     page.paragraph(text.lines(commands()));
     page.section("sinks", sinks(capabilities));
     page.section("validity", validity(tables, page));
-    page.paragraph(text.lines(ProbeFigures.statements(report, MAX_STATEMENTS, MAX_STATEMENT)));
+    page.paragraph(
+        text.lines(ProbeFigures.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT)));
     page.paragraph(page.table(CostTables.of(report.costs()), MAX_NAME));
     page.section("custom metrics", tables.customMetrics());
     page.section("connections", tables.connections());
