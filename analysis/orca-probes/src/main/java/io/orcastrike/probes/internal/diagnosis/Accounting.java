@@ -37,7 +37,7 @@ final class Accounting {
 
   /** Accounts for a run that has slow seconds. */
   Accounting(SlowSeconds seconds, Queues queues, List<DumpHistory> dumps) {
-    delayed = seconds.requests().delayed();
+    delayed = new SlowRequests(seconds).delayed();
     this.queues = queues;
     lines = new RequestLines(dumps, seconds, queues);
     double withoutThread = delayed - lines.delayed();

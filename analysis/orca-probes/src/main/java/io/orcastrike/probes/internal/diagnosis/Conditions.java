@@ -145,7 +145,7 @@ final class Conditions {
       default ->
           one.metric().kind() == TargetMetric.Kind.PAUSED
               ? explainedByPauses(one.slow(), seconds) >= HALF
-              : one.slow() >= HALF * seconds.requests().delayed();
+              : one.slow() >= HALF * new SlowRequests(seconds).delayed();
     };
   }
 

@@ -61,6 +61,7 @@ final class DatabaseFindings {
   private final Threads clients;
 
   private final SlowSeconds seconds;
+  private final SlowRequests slowRequests;
   private final List<DatabaseHistory> databases;
   private final Optional<SessionWork> busiest;
   private final Optional<Link.Statement> wasteful;
@@ -68,6 +69,7 @@ final class DatabaseFindings {
   DatabaseFindings(Threads requests, SlowSeconds seconds, List<DatabaseHistory> databases) {
     clients = requests.only(DatabaseFindings::isUsedBy);
     this.seconds = seconds;
+    this.slowRequests = new SlowRequests(seconds);
     this.databases = databases;
     busiest = busiestWork();
     wasteful =
@@ -196,7 +198,7 @@ final class DatabaseFindings {
                     DatabaseHistory.metric(database.source(), State.RUNNING),
                     List.of(it),
                     sessions.getOrDefault(new Session(State.RUNNING, it.text(), null), 0.0)
-                        / Math.max(busy, seconds.requests().delayed()),
+                        / Math.max(busy, slowRequests.delayed()),
                     blame(it)));
   }
 
@@ -215,12 +217,12 @@ final class DatabaseFindings {
               || place.context().stream().anyMatch(Link.Statement.class::isInstance));
     }
     return place.isDominant()
-        || place.share() > Math.max(HALF * seen, busySessions / seconds.requests().delayed());
+        || place.share() > Math.max(HALF * seen, busySessions / slowRequests.delayed());
   }
 
   /** If far more sessions are busy than requests are waiting, they work for another client. */
   private boolean isOfOtherClient(double sessions) {
-    return sessions > 1.5 * seconds.requests().waiting();
+    return sessions > 1.5 * slowRequests.waiting();
   }
 
   /** A statement without a flaw may be as fast as it can be, so it is never blamed. */
@@ -362,7 +364,7 @@ final class DatabaseFindings {
     boolean hasDoubled = excess >= count / 2;
     double ofConnections = count / sum(slow);
     boolean fillsPool = hasDoubled && ofConnections > 0.5 && count > 1;
-    double ofWaiting = excess / seconds.requests().delayed();
+    double ofWaiting = excess / slowRequests.delayed();
     boolean isNotable =
         fillsPool
             || (hasDoubled && excess >= SEVERAL)

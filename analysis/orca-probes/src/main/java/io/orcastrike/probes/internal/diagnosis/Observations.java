@@ -73,7 +73,7 @@ public class Observations implements Analysis {
     }
     SlowSeconds seconds = SlowSeconds.of(load, failed);
     List<DumpHistory> dumps =
-        seconds.requests().waitedForMessages(waits)
+        new SlowRequests(seconds).waitedForMessages(waits)
             ? jvms
             : jvms.stream().map(DumpHistory::withoutListeners).toList();
     return Diagnosis.of(seconds, series, dumps, databases);

@@ -29,7 +29,7 @@ final class OtherRequests {
    */
   private static final Pattern WORD = Pattern.compile("([A-Za-z][a-z]{2,}?)s?(?![a-z])");
 
-  private final SlowSeconds seconds;
+  private final SlowRequests slowRequests;
   private final List<Selector> passed;
   private final Threads inHandlers;
 
@@ -40,9 +40,10 @@ final class OtherRequests {
   private final double outside;
 
   OtherRequests(Threads threads, SlowSeconds seconds) {
-    this.seconds = seconds;
+
+    this.slowRequests = new SlowRequests(seconds);
     passed = passedParts(seconds);
-    inOthers = seconds.requests().waitingInOthers();
+    inOthers = slowRequests.waitingInOthers();
     inHandlers = threads.only(thread -> !thread.site().path().isEmpty());
     outside = threads.without(inHandlers).count();
   }
@@ -51,12 +52,12 @@ final class OtherRequests {
    * If a scenario or a group failed, any request name may be inside it. Then only the parts with a
    * threshold count.
    */
-  private static List<Selector> passedParts(SlowSeconds seconds) {
-    List<Selector> parts = seconds.requests().slowParts();
+  private List<Selector> passedParts(SlowSeconds seconds) {
+    List<Selector> parts = slowRequests.slowParts();
     List<Selector> names =
         parts.stream().filter(part -> part.scope() == Selector.Scope.EACH_REQUEST).toList();
     List<Optional<String>> failed =
-        seconds.requests().failedParts().stream().map(Selector::step).toList();
+        slowRequests.failedParts().stream().map(Selector::step).toList();
     return names.stream().map(Selector::step).toList().containsAll(failed)
         ? names.stream()
             .filter(part -> part.scenario().isEmpty() && !failed.contains(part.step()))
@@ -71,7 +72,7 @@ final class OtherRequests {
    * namesake.
    */
   Threads threads() {
-    List<Selector> failed = seconds.requests().failedParts();
+    List<Selector> failed = slowRequests.failedParts();
     if (failed.contains(Selector.ALL)) {
       return new Threads();
     }
@@ -114,12 +115,11 @@ final class OtherRequests {
    */
   private Threads byNumber() {
     List<Threads> handlers = handlers();
-    List<Double> failed =
-        seconds.requests().failedParts().stream().map(seconds.requests()::waiting).toList();
+    List<Double> failed = slowRequests.failedParts().stream().map(slowRequests::waiting).toList();
     List<Double> steps =
         passed.stream()
             // The trigger of a wait that failed is a part of that wait.
-            .map(part -> Math.min(seconds.requests().waiting(part), inOthers))
+            .map(part -> Math.min(slowRequests.waiting(part), inOthers))
             .sorted(Comparator.reverseOrder())
             .toList();
     Threads taken = new Threads();
@@ -136,7 +136,7 @@ final class OtherRequests {
         .filter(each -> failed.stream().anyMatch(it -> distance(each, it) <= NOTABLE))
         .forEach(each -> matching.add(each.without(taken)));
     Threads others = inHandlers.without(matching);
-    boolean areTooMany = rest.count() > 2 * seconds.requests().waitingInFailed();
+    boolean areTooMany = rest.count() > 2 * slowRequests.waitingInFailed();
     return areTooMany && matching.count() > 0 && couldServeOthers(others) ? others : taken;
   }
 
@@ -149,7 +149,7 @@ final class OtherRequests {
     List<Threads> handlers = new ArrayList<>();
     for (Threads method : inHandlers.ranked(thread -> thread.site().handler())) {
       handlers.add(method);
-      if (method.count() > (1 + NOTABLE) * seconds.requests().waitingInFailed()) {
+      if (method.count() > (1 + NOTABLE) * slowRequests.waitingInFailed()) {
         handlers.addAll(method.ranked(thread -> thread.site().entry()));
       }
     }

@@ -31,6 +31,7 @@ final class Queues {
   private static final double MAX_OF_REQUESTS = 1.5;
 
   private final SlowSeconds seconds;
+  private final SlowRequests slowRequests;
   private final List<TargetSeries> series;
   private final List<Evidence> evidence;
 
@@ -63,6 +64,7 @@ final class Queues {
 
   Queues(List<TargetSeries> series, List<Evidence> evidence, SlowSeconds seconds) {
     this.seconds = seconds;
+    this.slowRequests = new SlowRequests(seconds);
     this.series = series;
     this.evidence = evidence;
   }
@@ -85,8 +87,7 @@ final class Queues {
 
   /** Tells whether a queue of tasks is much longer than the requests in flight. */
   boolean isOversized(Queue queue) {
-    return !queue.isForConnections()
-        && queue.growth > MAX_OF_REQUESTS * seconds.requests().waiting();
+    return !queue.isForConnections() && queue.growth > MAX_OF_REQUESTS * slowRequests.waiting();
   }
 
   /** Tells whether the service has a queue of other work, which may be what keeps a pool busy. */
@@ -101,7 +102,7 @@ final class Queues {
   private boolean isBacklog(Evidence queue) {
     return queue.trend() >= 2
         && Averages.trend(seconds.slow(), Second::waiting) < 1.5
-        && !seconds.requests().hasFailures();
+        && !slowRequests.hasFailures();
   }
 
   /** Tells whether the metrics show that the server would have given any request a thread. */
@@ -119,7 +120,7 @@ final class Queues {
 
   /** Returns the calls that grew most. A higher load makes more calls even if none is slower. */
   Optional<Queue> largestCalls() {
-    return queues(Evidence::isCalls, seconds.requests().throughputRatio())
+    return queues(Evidence::isCalls, slowRequests.throughputRatio())
         .max(comparingDouble(Queue::growth));
   }
 
@@ -164,8 +165,8 @@ final class Queues {
    */
   private boolean grew(Evidence number) {
     return number.rose(MIN_GROWTH)
-        || (number.slow() > Math.max(2 * number.fast(), NOTABLE * seconds.requests().delayed())
-            && number.slow() <= MAX_OF_REQUESTS * seconds.requests().waiting());
+        || (number.slow() > Math.max(2 * number.fast(), NOTABLE * slowRequests.delayed())
+            && number.slow() <= MAX_OF_REQUESTS * slowRequests.waiting());
   }
 
   CandidateFinding candidate(Queue queue, double share) {

@@ -40,6 +40,7 @@ final class RequestLines {
   private static final int ONSET_SECONDS = 10;
 
   private final SlowSeconds seconds;
+  private final SlowRequests slowRequests;
   private final WaitChains waitChains;
   private final List<Jvm> jvms;
   private final Map<String, Threads> bySource = new LinkedHashMap<>();
@@ -84,6 +85,7 @@ final class RequestLines {
 
   RequestLines(List<DumpHistory> histories, SlowSeconds seconds, Queues queues) {
     this.seconds = seconds;
+    this.slowRequests = new SlowRequests(seconds);
     waitChains = new WaitChains(queues);
     jvms = histories.stream().filter(DumpHistory::sawLoad).map(it -> new Jvm(it, seconds)).toList();
     for (Jvm jvm : jvms) {
@@ -91,11 +93,8 @@ final class RequestLines {
       waitChains.add(jvm.history, jvm.slow, jvm.fast);
     }
     weight =
-        seconds
-            .requests()
-            .requestsPerThread(
-                histories.stream()
-                    .flatMapToInt(it -> it.seconds().filter(slowSeconds(it, seconds))));
+        slowRequests.requestsPerThread(
+            histories.stream().flatMapToInt(it -> it.seconds().filter(slowSeconds(it, seconds))));
 
     Predicate<SampledThread> selected = mayServeFailedRequests();
     Threads free = new Threads();
@@ -118,7 +117,7 @@ final class RequestLines {
     totalIncrease = weight * (free.count() - fast.only(selected).count());
     groups = byHoldup(free, fast);
     double gained = groups.stream().mapToDouble(group -> Math.max(0, group.increase)).sum();
-    whole = Math.max(seconds.requests().delayed(), gained / Math.max(1, jvms.size()));
+    whole = Math.max(slowRequests.delayed(), gained / Math.max(1, jvms.size()));
     groups.removeIf(group -> group.increase <= 0 || mayBeChance(group));
     groups.sort(Comparator.comparingDouble(group -> -group.increase));
   }
@@ -127,7 +126,7 @@ final class RequestLines {
   private Optional<Bottleneck> bottleneckOf(
       Jvm jvm, Predicate<SampledThread> selected, Queues queues) {
     boolean mostHaveNoThread =
-        weight * slow.only(selected).count() <= HALF * seconds.requests().waitingInFailed();
+        weight * slow.only(selected).count() <= HALF * slowRequests.waitingInFailed();
     boolean hasSpareThreads = jvms.size() == 1 && queues.hasSpareThreads();
     return Bottleneck.of(jvm.slow, jvm.fast, selected, mostHaveNoThread)
         .filter(it -> it.kind() != Kind.THREAD_POOL || !hasSpareThreads);
@@ -136,11 +135,7 @@ final class RequestLines {
   /** Groups threads by what holds them up, and compares each group with the fast seconds. */
   private List<Group> byHoldup(Threads threads, Threads fast) {
     Function<SampledThread, Holdup> holdups =
-        widened(
-            holdups(),
-            threads,
-            fast,
-            Math.max(seconds.requests().delayed(), totalIncrease) / weight);
+        widened(holdups(), threads, fast, Math.max(slowRequests.delayed(), totalIncrease) / weight);
     Map<Holdup, Threads> before = fast.by(holdups);
     double outsideShare = shareOutsideHandlers(threads);
     List<Group> all = new ArrayList<>();
@@ -187,12 +182,11 @@ final class RequestLines {
    */
   private double shareOutsideHandlers(Threads threads) {
     double outside = threads.only(thread -> thread.site().path().isEmpty()).count();
-    if (outside == 0 || seconds.requests().waitingInOthers() == 0) {
+    if (outside == 0 || slowRequests.waitingInOthers() == 0) {
       return 1;
     }
-    double needed = seconds.requests().waitingInFailed() / weight - (threads.count() - outside);
-    return Math.clamp(
-        needed / outside, seconds.requests().waitingInFailed() / seconds.requests().waiting(), 1);
+    double needed = slowRequests.waitingInFailed() / weight - (threads.count() - outside);
+    return Math.clamp(needed / outside, slowRequests.waitingInFailed() / slowRequests.waiting(), 1);
   }
 
   private boolean mayBeChance(Group group) {
@@ -332,7 +326,7 @@ final class RequestLines {
     return new CandidateFinding(
             ThreadDump.Pool.metric(pool.source()),
             chain.links(),
-            requests / seconds.requests().delayed(),
+            requests / slowRequests.delayed(),
             blame)
         .on(sources);
   }

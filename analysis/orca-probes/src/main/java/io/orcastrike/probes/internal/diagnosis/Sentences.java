@@ -121,7 +121,7 @@ final class Sentences {
     }
     double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
     BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));
-    SlowRequests requests = seconds.requests();
+    SlowRequests requests = new SlowRequests(seconds);
     List<String> names =
         seconds.failed().keySet().stream()
             .filter(

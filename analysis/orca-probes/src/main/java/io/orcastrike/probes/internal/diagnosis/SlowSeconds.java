@@ -150,10 +150,6 @@ record SlowSeconds(
     return sum(part, Second::waiting) / sum(all, Second::waiting);
   }
 
-  SlowRequests requests() {
-    return new SlowRequests(this);
-  }
-
   IntPredicate isSlow() {
     return contains(slow);
   }

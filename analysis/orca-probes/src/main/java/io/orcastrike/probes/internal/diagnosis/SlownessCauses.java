@@ -51,7 +51,7 @@ final class SlownessCauses {
       accounting.slowCalls().ifPresent(found::add);
     }
     // Small places count only in a run that failed.
-    boolean mayRank = !seconds.requests().wereTolerated() && pause.isEmpty();
+    boolean mayRank = !new SlowRequests(seconds).wereTolerated() && pause.isEmpty();
     found.removeIf(each -> !each.isDominant() && !mayRank);
     DatabaseFindings inDatabases = new DatabaseFindings(accounting.threads(), seconds, databases);
     List<CandidateFinding> seen = inDatabases.addTo(largest(found));
@@ -175,7 +175,7 @@ final class SlownessCauses {
     if (capacity.filter(this::lacksProcessors).isPresent()) {
       return "the requests needed processors, but other programs took most of them";
     }
-    if (slowDumps() > 0 && slowDumps() * seconds.requests().delayed() < FEW_SAMPLES) {
+    if (slowDumps() > 0 && slowDumps() * new SlowRequests(seconds).delayed() < FEW_SAMPLES) {
       return "too few requests were slow for the thread dumps to show them; run longer, or with"
           + " more load";
     }

@@ -46,7 +46,7 @@ final class StatementFlaws {
     double iterations = Math.max(1, seconds.load().stream().mapToLong(LoadSlot::started).sum());
     double many = Math.max(MANY_CALLS * iterations, CALLS_PER_REQUEST * requests);
     double slowMillis = HALF * 1_000 * Averages.mean(seconds.slow(), SlowSeconds.Second::latency);
-    double waiting = seconds.requests().waiting();
+    double waiting = new SlowRequests(seconds).waiting();
     Map<String, Double> calls = database.rates(seconds.isSlow(), Usage::calls);
     Map<String, Double> times = database.rates(seconds.isSlow(), Usage::millis);
     database.statements(Double.MAX_VALUE).entrySet().stream()

@@ -109,8 +109,7 @@ class SlowSecondsTest {
             .build();
 
     assertThat(
-            SlowSeconds.of(List.of(slot), Map.of(PAY, 1.0))
-                .requests()
+            new SlowRequests(SlowSeconds.of(List.of(slot), Map.of(PAY, 1.0)))
                 .waitedForMessages(Set.of("pay")))
         .isEqualTo(isMessage);
   }
