@@ -181,7 +181,7 @@ public final class SwarmSize {
               .drones(size.drones())
               .on(Swarm.on(transport).namespace(namespace))
               .maxLag(Duration.ofHours(1))
-              .folder(folder)
+              .results(runId -> folder)
               .sink(view)
               .start()
               .await();

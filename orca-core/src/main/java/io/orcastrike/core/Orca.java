@@ -35,6 +35,7 @@ import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.Probe;
 import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.ResultStore;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
@@ -193,7 +194,7 @@ public final class Orca {
     Optional<Duration> maxDuration = Optional.empty();
     Optional<SteadyLoad> steady = Optional.empty();
     List<Threshold> thresholds = List.of();
-    Optional<Function<String, Path>> folder = Optional.empty();
+    Optional<ResultStore> results = Optional.empty();
     Optional<Path> requestLog = Optional.empty();
     OptionalLong seed = OptionalLong.empty();
     Duration maxLag = Duration.ZERO;
@@ -219,7 +220,7 @@ public final class Orca {
 
     /**
      * Returns a builder with the same settings, which can be changed without affecting this one.
-     * Sinks and probes are shared, so add those that serve one run to the copy.
+     * The store, sinks and probes are shared, so add those that serve one run to the copy.
      */
     @Experimental
     public Builder copy() {
@@ -233,7 +234,7 @@ public final class Orca {
       copy.maxDuration = maxDuration;
       copy.steady = steady;
       copy.thresholds = thresholds;
-      copy.folder = folder;
+      copy.results = results;
       copy.requestLog = requestLog;
       copy.seed = seed;
       copy.maxLag = maxLag;
@@ -462,22 +463,18 @@ public final class Orca {
     }
 
     /**
-     * Writes the run's intervals to a folder, and the leader's journal to its subfolder {@code
-     * private}, which only this user can access. That subfolder is removed when the run ends,
-     * unless a sink could not save the result. If the disk fills up, the run goes on without its
-     * journal. By default nothing is kept.
+     * Sets where the run keeps its results, as in {@code results(ResultFiles.in(folder))}, in place
+     * of any earlier store. By default nothing is kept.
      */
-    public Builder folder(Path path) {
-      return folder(run -> path);
+    public Builder results(ResultStore store) {
+      results = Optional.of(store);
+      return this;
     }
 
-    /**
-     * Writes the leader's journal to a folder chosen by run id. It replaces an earlier run's
-     * journal there, unless that run is still active.
-     */
-    public Builder folder(Function<String, Path> ofRun) {
-      folder = Optional.of(ofRun);
-      return this;
+    /** Returns where the run keeps its results, if anywhere. */
+    @Experimental
+    public Optional<ResultStore> results() {
+      return results;
     }
 
     /**

@@ -11,6 +11,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.ResultStore;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
@@ -35,6 +36,7 @@ public final class Recovery {
   private final Path folder;
   private final List<ResultSink> sinks = new ArrayList<>();
   private Function<String, Optional<String>> secrets = name -> Optional.empty();
+  private Optional<ResultStore> results = Optional.empty();
   private Optional<Deliveries> deliveries = Optional.empty();
 
   Recovery(TestLoader loader, Path folder) {
@@ -51,6 +53,12 @@ public final class Recovery {
     return this;
   }
 
+  /** Sets where the recovered result is saved, which is usually the folder of the run. */
+  public Recovery results(ResultStore store) {
+    results = Optional.of(store);
+    return this;
+  }
+
   /** Hands the recovered results to a sink, which is closed afterwards. */
   public Recovery sink(ResultSink sink) {
     sinks.add(sink);
@@ -59,7 +67,7 @@ public final class Recovery {
 
   /**
    * Reads the run's journal, waits for the sinks, and returns a report with the verdict {@link
-   * Verdict#NOT_COMPLETED}. Once a sink has saved {@code result.json} in the run's folder, the
+   * Verdict#NOT_COMPLETED}. Once the store has saved {@code result.json} in the run's folder, the
    * journal is removed.
    *
    * @throws IOException if the journal cannot be read, the leader is still running, or the folder
@@ -72,7 +80,7 @@ public final class Recovery {
       TestLifecycle test = load(recovery.settings());
       try {
         RunReport report = recovery.report(test, Clock.system());
-        deliveries = Optional.of(recovery.deliver(report, sinks));
+        deliveries = Optional.of(recovery.deliver(report, sinks, results));
         return report;
       } finally {
         test.discard();

@@ -79,8 +79,7 @@ public interface Run extends AutoCloseable {
    * Like {@link #stop}, for a process that is about to be killed: the result is saved within 8
    * seconds, and the verdict is {@link Verdict#TERMINATED}. Running iterations get one second.
    * Drones, probes, {@code tearDown} and sinks that do not finish in time are abandoned, and the
-   * report or the {@link #deliveries} name them. Only {@link io.orcastrike.spi.OutcomeSink}s, such
-   * as the result files, are waited for as usual.
+   * report or the {@link #deliveries} name them. Only the run's store is waited for as usual.
    */
   @Experimental
   void terminate(String reason);

@@ -14,8 +14,7 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.wording.AnswerWording;
-import io.orcastrike.result.internal.wording.Symptoms;
+import io.orcastrike.spi.ResultStore;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
@@ -33,20 +32,14 @@ import java.util.concurrent.TimeoutException;
 /** A run whose leader is in this process, with local drones or a swarm. */
 final class StartedRun implements Run {
   private final String id;
-  private final FutureTask<Ended> result;
+  private final FutureTask<RunOutcome> result;
 
   /** Empty after the run, which an application may keep: the leader holds the test's classes. */
   private volatile Optional<Leader> leader;
 
   private volatile Optional<Progress> lastProgress = Optional.empty();
 
-  private record Ended(RunReport report, Deliveries deliveries, Optional<RunOutcome> judged) {
-    RunOutcome outcome() {
-      return judged.orElseGet(() -> new AnswerWording(Symptoms.of(report), deliveries).outcome());
-    }
-  }
-
-  private StartedRun(String id, Leader leading, Callable<Ended> lead) {
+  private StartedRun(String id, Leader leading, Callable<RunOutcome> lead) {
     this.id = id;
     this.leader = Optional.of(leading);
     this.result =
@@ -78,7 +71,8 @@ final class StartedRun implements Run {
 
   private static Run start(Orca.Builder asked, TestLifecycle test) throws IOException {
     String id = RunIds.at(Instant.EPOCH.plusNanos(asked.clock.wallNanos()));
-    RunFolder folder = new RunFolder(asked.folder.map(ofRun -> ofRun.apply(id)));
+    Optional<ResultStore> store = asked.results;
+    RunFolder folder = new RunFolder(store.map(it -> it.folder(id)));
     boolean isLocal = asked.swarm.isEmpty();
     LocalDrones local = isLocal ? LocalDrones.of(asked, test) : LocalDrones.none();
     JournalWriter log = beginFiles(asked, folder);
@@ -103,7 +97,8 @@ final class StartedRun implements Run {
                 test.plan().measuredFrom(),
                 test.mask()),
             asked.parameterListener);
-    StartedRun run = new StartedRun(id, leader, () -> lead(leader, local, folder, log, sinks));
+    StartedRun run =
+        new StartedRun(id, leader, () -> lead(leader, local, folder, log, sinks, store));
     Thread.ofPlatform().name("orca-leader").daemon().start(run.result);
     return run;
   }
@@ -117,18 +112,23 @@ final class StartedRun implements Run {
         : new JournalWriter();
   }
 
-  private static Ended lead(
-      Leader leader, LocalDrones local, RunFolder folder, JournalWriter log, RunSinks sinks)
+  private static RunOutcome lead(
+      Leader leader,
+      LocalDrones local,
+      RunFolder folder,
+      JournalWriter log,
+      RunSinks sinks,
+      Optional<ResultStore> store)
       throws InterruptedException {
     try (folder;
         log) {
       local.start();
       RunReport report = leader.lead();
-      Deliveries deliveries = sinks.end(report, leader.termination().begin(Stage.SINKS));
-      if (!sinks.isResultUnsaved()) {
+      RunOutcome outcome = sinks.end(report, store, () -> leader.termination().begin(Stage.SINKS));
+      if (!outcome.deliveries().isResultUnsaved()) {
         folder.removeRecoveryFiles();
       }
-      return new Ended(report, deliveries, sinks.outcome(report, deliveries));
+      return outcome;
     } finally {
       local.close(leader.termination().begin(Stage.DRONES));
     }
@@ -156,7 +156,7 @@ final class StartedRun implements Run {
 
   @Override
   public Optional<RunReport> report() {
-    return ended().map(Ended::report);
+    return ended().map(RunOutcome::report);
   }
 
   @Override
@@ -166,7 +166,7 @@ final class StartedRun implements Run {
         .deliveries();
   }
 
-  private Optional<Ended> ended() {
+  private Optional<RunOutcome> ended() {
     return switch (result.state()) {
       case SUCCESS -> Optional.of(result.resultNow());
       case FAILED -> throw failed(result.exceptionNow());
@@ -196,7 +196,7 @@ final class StartedRun implements Run {
   @Override
   public RunOutcome outcome() throws InterruptedException {
     await();
-    return result.resultNow().outcome();
+    return result.resultNow();
   }
 
   @Override

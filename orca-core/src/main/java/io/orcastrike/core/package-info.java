@@ -6,7 +6,7 @@
  * Run run = Orca.test(ShopTest::new)
  *     .drones(3)
  *     .parameter("rate", "200")
- *     .sink(ResultFiles.in(folder))
+ *     .results(ResultFiles.in(folder))
  *     .start();
  * while (run.await(Duration.ofSeconds(1)).isEmpty()) {
  *   run.progress().ifPresent(progress -> show(progress.elapsed(), progress.iterationTotals()));

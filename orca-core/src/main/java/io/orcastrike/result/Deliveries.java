@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param sinks the status of each sink that takes intervals or is required
  * @param failures one sentence for each required sink that is missing data, and one if the result
  *     could not be saved
- * @param warnings one sentence for each call of a sink that failed or did not finish
+ * @param warnings one sentence for each call of a sink that failed or did not finish, and for each
+ *     result file that could not be written
  */
 public record Deliveries(List<Delivery> sinks, List<String> failures, List<String> warnings) {
 
@@ -55,5 +56,18 @@ public record Deliveries(List<Delivery> sinks, List<String> failures, List<Strin
   public Deliveries withResultUnsaved() {
     return new Deliveries(
         sinks, Stream.concat(Stream.of(UNSAVED), failures.stream()).distinct().toList(), warnings);
+  }
+
+  /** Tells whether the run's store could not save its result. */
+  @Experimental
+  public boolean isResultUnsaved() {
+    return failures.contains(UNSAVED);
+  }
+
+  /** Returns a copy with further warnings. */
+  @Experimental
+  public Deliveries withWarnings(List<String> others) {
+    return new Deliveries(
+        sinks, failures, Stream.concat(warnings.stream(), others.stream()).distinct().toList());
   }
 }

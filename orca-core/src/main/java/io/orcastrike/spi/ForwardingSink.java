@@ -1,18 +1,15 @@
 package io.orcastrike.spi;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * A sink that passes every method of {@link ResultSink} on to another, including those that later
- * versions add. A subclass overrides only what it changes. To wrap an {@link IntervalSink} or an
- * {@link OutcomeSink}, it must also implement that interface and pass on its methods.
+ * versions add. A subclass overrides only what it changes. To wrap an {@link IntervalSink} , it
+ * must also implement that interface and pass on its methods.
  */
 @Experimental
 public abstract class ForwardingSink implements ResultSink {
@@ -21,18 +18,12 @@ public abstract class ForwardingSink implements ResultSink {
   /**
    * Creates a wrapper of a sink.
    *
-   * @throws IllegalArgumentException if the sink is an {@link IntervalSink} and this wrapper is
-   *     not, or if the sink is an {@link OutcomeSink} and this wrapper is neither
+   * @throws IllegalArgumentException if the sink is an {@link IntervalSink} and this wrapper is not
    */
   protected ForwardingSink(ResultSink sink) {
     if (sink instanceof IntervalSink && !(this instanceof IntervalSink)) {
       throw new IllegalArgumentException(
           "a wrapper of an IntervalSink must implement IntervalSink: " + getClass().getName());
-    }
-    if (sink instanceof OutcomeSink
-        && !(this instanceof OutcomeSink || this instanceof IntervalSink)) {
-      throw new IllegalArgumentException(
-          "a wrapper of an OutcomeSink must implement OutcomeSink: " + getClass().getName());
     }
     this.sink = sink;
   }
@@ -45,11 +36,6 @@ public abstract class ForwardingSink implements ResultSink {
   @Override
   public boolean keepsRunState() {
     return sink.keepsRunState();
-  }
-
-  @Override
-  public void joined(List<ResultSink> sinks) {
-    sink.joined(sinks);
   }
 
   @Override
@@ -78,8 +64,8 @@ public abstract class ForwardingSink implements ResultSink {
   }
 
   @Override
-  public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
-    return sink.outcome(report, deliveries);
+  public void concluded(RunOutcome outcome) throws Exception {
+    sink.concluded(outcome);
   }
 
   @Override

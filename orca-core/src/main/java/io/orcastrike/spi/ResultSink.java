@@ -1,22 +1,18 @@
 package io.orcastrike.spi;
 
-import io.orcastrike.api.Experimental;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Receives the results of one run. The leader calls it on a dedicated thread, in this order: {@link
- * #started} once, {@link #progressed} once a second, {@link #ended} once, {@link #close} once. If
- * the load never starts, {@code started} is skipped. An exception becomes a warning and stops
- * neither the run nor other sinks. A slow sink misses progress updates, but never the end.
+ * #started} once, {@link #progressed} once a second, {@link #ended} once, {@link #concluded} once,
+ * {@link #close} once. If the load never starts, {@code started} is skipped. Up to {@code ended},
+ * an exception becomes a warning. It stops neither the run nor other sinks. A slow sink misses
+ * progress updates, but never the end.
  *
- * <p>To learn what happened to the other sinks, implement {@link OutcomeSink}. To wrap a sink,
- * extend {@link ForwardingSink}.
+ * <p>To wrap a sink, extend {@link ForwardingSink}.
  */
 public interface ResultSink extends AutoCloseable {
 
@@ -31,13 +27,6 @@ public interface ResultSink extends AutoCloseable {
   default boolean keepsRunState() {
     return false;
   }
-
-  /**
-   * Receives all sinks of the run, before any of them receives an event. The thread that starts the
-   * run calls this method, so it must not block.
-   */
-  @Experimental
-  default void joined(List<ResultSink> sinks) {}
 
   /**
    * Receives the reason why a drone does not take part, as soon as the leader knows it. This can
@@ -58,21 +47,18 @@ public interface ResultSink extends AutoCloseable {
   /** Receives the run's current status. */
   default void progressed(Progress progress) throws Exception {}
 
-  /** Receives the final report. */
-  void ended(RunReport report) throws Exception;
+  /**
+   * Receives the final report, whose verdict is about the load alone. To fail the run if this
+   * throws an exception, make the sink {@linkplain IntervalSink#required required}.
+   */
+  default void ended(RunReport report) throws Exception {}
 
   /**
-   * Lets Orca's result files add their baseline to {@code Run.outcome()}; empty by default. Other
-   * sinks only pass this call on. To fail a run from a sink of your own, make it {@linkplain
-   * IntervalSink#required required} and throw from {@link #ended}.
-   *
-   * <p>The leader asks on its own thread, after it has closed all sinks. The outcome with the
-   * highest exit code counts, but a run that has already failed keeps its code.
+   * Receives the outcome of the whole run, which covers required sinks and a baseline too. The
+   * result is saved by then, so an exception is only logged. The call is interrupted after 15
+   * seconds.
    */
-  @Experimental
-  default Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
-    return Optional.empty();
-  }
+  default void concluded(RunOutcome outcome) throws Exception {}
 
   /** Releases the sink's resources. Called even if other methods threw. */
   @Override

@@ -33,7 +33,7 @@ class OrcaBuilderTest {
         .note("first")
         .maxLag(Duration.ofSeconds(1))
         .maxDuration(Duration.ofMinutes(1))
-        .folder(Path.of("out"));
+        .results(runId -> Path.of("out"));
 
     Orca.Builder copy = builder.copy();
 

@@ -7,7 +7,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ForwardingSinkTest {
@@ -20,9 +19,7 @@ class ForwardingSinkTest {
             new Class<?>[] {ResultSink.class},
             (proxy, method, arguments) -> {
               calls.add(method);
-              if (method.getReturnType() == Optional.class) {
-                return Optional.empty();
-              }
+
               return method.getReturnType() == boolean.class ? true : "sink";
             });
     ResultSink wrapper = new ForwardingSink((ResultSink) sink) {};
@@ -46,18 +43,5 @@ class ForwardingSinkTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ForwardingSink((ResultSink) sink) {}.name())
         .withMessageContaining("must implement IntervalSink");
-  }
-
-  @Test
-  void rejectsAnOutcomeSinkWhoseDeliveriesItWouldDrop() {
-    Object sink =
-        Proxy.newProxyInstance(
-            OutcomeSink.class.getClassLoader(),
-            new Class<?>[] {OutcomeSink.class},
-            (proxy, method, arguments) -> "sink");
-
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> new ForwardingSink((ResultSink) sink) {}.name())
-        .withMessageContaining("must implement OutcomeSink");
   }
 }

@@ -5,6 +5,7 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.spi.Clock;
@@ -122,6 +123,15 @@ public final class ElasticsearchSink implements IntervalSink {
     }
     last.send();
     counts.ended();
+  }
+
+  @Override
+  public void concluded(RunOutcome outcome) throws InterruptedException {
+    if (outbox != null) {
+      RunDocuments run = new RunDocuments(outcome.report().info(), settings.streams);
+      outbox.add(List.of(new EventDocuments(run).concluded(outcome)));
+      outbox.send();
+    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import java.time.Instant;
@@ -55,6 +56,16 @@ final class EventDocuments {
     report.errors().forEach(error -> documents.add(whole(error)));
     documents.add(end(report));
     return documents;
+  }
+
+  /** Returns the event with the outcome, which covers required sinks and a baseline too. */
+  Document concluded(RunOutcome outcome) {
+    String message = "outcome of run %s: %s".formatted(run.info().runId(), outcome);
+    Instant at = run.info().startedAt().plus(outcome.report().elapsed());
+    DocumentBuilder body =
+        begin("run-concluded", outcome.passed() ? "info" : "warn", message, at)
+            .put(Fields.EXIT_CODE, outcome.exitCode());
+    return run.end(Dataset.EVENT, body, "run-concluded");
   }
 
   private void addLosses(List<Document> documents, List<DroneLoss> losses) {

@@ -112,7 +112,7 @@ final class IndexTemplates {
   private ObjectNode events() {
     return common()
         .keywords(Fields.ACTION, Fields.LOG_LEVEL, Fields.ERROR_MESSAGE)
-        .fields("long", Fields.ERROR_COUNT)
+        .fields("long", Fields.ERROR_COUNT, Fields.EXIT_CODE)
         .fields("match_only_text", Fields.MESSAGE)
         .properties();
   }

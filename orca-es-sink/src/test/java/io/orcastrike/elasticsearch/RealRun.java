@@ -73,7 +73,7 @@ public record RealRun(
             .drones(3)
             .maxLag(patient)
             .tag("team.name", "checkout")
-            .folder(folder)
+            .results(runId -> folder)
             .probe(new SteadyProbe())
             .sink(sink(api, namespace, folder))
             .start();

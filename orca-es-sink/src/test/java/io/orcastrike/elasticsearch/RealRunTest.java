@@ -241,6 +241,7 @@ class RealRunTest {
     assertThat(actions)
         .containsEntry("run-started", 1L)
         .containsEntry("run-ended", 1L)
+        .containsEntry("run-concluded", 1L)
         .containsEntry("error", 1L)
         .containsEntry("error-total", 1L);
     assertThat(events.stream().mapToLong(one -> one.at("/orca/error/count").asLong()).sum())

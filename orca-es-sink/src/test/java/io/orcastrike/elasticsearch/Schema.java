@@ -109,6 +109,7 @@ public final class Schema {
     add(Datasets.EVENT, KEYWORD, Fields.VERDICT, Fields.THRESHOLD);
     add(Datasets.EVENT, DOUBLE, Fields.THRESHOLD_BOUND);
     add(Datasets.EVENT, TEXT, Fields.MESSAGE);
+    add(Datasets.EVENT, LONG, Fields.EXIT_CODE);
     add(Datasets.EVENT, KEYWORD, Fields.ERROR_TYPE);
     add(Datasets.EVENT, LONG, Fields.ERROR_COUNT, Fields.STATUS);
 

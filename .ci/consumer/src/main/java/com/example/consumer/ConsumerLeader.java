@@ -15,7 +15,7 @@ public final class ConsumerLeader {
   public static void main(String[] arguments) throws Exception {
     try (PingServer server = new PingServer()) {
       ResultFiles files = ResultFiles.under(Path.of("target", "runs"));
-      Run run = Orca.test(PingTest::new).drones(2).sink(files).start();
+      Run run = Orca.test(PingTest::new).drones(2).results(files).start();
       RunReport report = run.await();
       if (run.deliveries().failed()) {
         throw new IllegalStateException("the result files were not written: " + run.deliveries());

@@ -11,9 +11,9 @@ import io.orcastrike.report.internal.file.CollapsedStacks;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.spi.OutcomeSink;
-import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.ResultStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time, but any thread may get a trial's folder or write its result.
  */
-final class CapacityFiles {
+final class CapacityFiles implements ResultStore {
   private final @Nullable Path parent;
   private final List<Path> written = new ArrayList<>();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
@@ -61,7 +61,8 @@ final class CapacityFiles {
   }
 
   /** Returns the folder of the trial that runs. */
-  Path folder(String runId) {
+  @Override
+  public Path folder(String runId) {
     return base(runId).resolve(name(trial));
   }
 
@@ -100,35 +101,29 @@ final class CapacityFiles {
                     ReportPage.of(report).capacity(result, runs)::writeTo));
   }
 
-  /** Returns a sink that writes the result of the current trial. */
-  ResultSink trialSink() {
-    return new TrialSink();
+  @Override
+  public void saveDraft(RunReport report, Deliveries soFar) {
+    save(report, soFar);
   }
 
-  private final class TrialSink implements OutcomeSink {
-    private volatile boolean saved;
+  @Override
+  public RunOutcome conclude(RunReport report, Deliveries deliveries) {
+    return ResultStore.super.conclude(
+        report, save(report, deliveries) ? deliveries : deliveries.withResultUnsaved());
+  }
 
-    @Override
-    public String name() {
-      return "files";
+  /** Writes the files of the current trial, and tells whether its result is among them. */
+  private boolean save(RunReport report, Deliveries deliveries) {
+    Path folder = folder(report.info().runId());
+    boolean isSaved = false;
+    try {
+      ResultJson.write(folder.resolve(ResultJson.NAME), Conclusion.of(report, deliveries));
+      isSaved = true;
+      CollapsedStacks.write(folder, report);
+    } catch (IOException e) {
+      warnings.add("cannot write %s: %s".formatted(folder, e));
     }
-
-    @Override
-    public void ended(RunReport report, Deliveries deliveries) {
-      Path folder = folder(report.info().runId());
-      try {
-        ResultJson.write(folder.resolve(ResultJson.NAME), Conclusion.of(report, deliveries));
-        saved = true;
-        CollapsedStacks.write(folder, report);
-      } catch (IOException e) {
-        warnings.add("cannot write %s: %s".formatted(folder, e));
-      }
-    }
-
-    @Override
-    public boolean isResultUnsaved() {
-      return !saved;
-    }
+    return isSaved;
   }
 
   /** Renames the folder of a run that only showed how long a journey is, and is no trial. */

@@ -3,28 +3,23 @@ package io.orcastrike.report;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.internal.html.LiveServer;
 import io.orcastrike.report.internal.html.LiveState;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.RunReport;
-import io.orcastrike.spi.OutcomeSink;
+import io.orcastrike.result.RunOutcome;
+import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * Shows a run live in a browser on this machine. Anyone with the page's address can stop the run.
- * When the run ends, the page becomes its report, without any baseline, and the server stops.
+ * When the run ends, the page becomes its report, and the server stops.
  *
  * <p>Safe for use by many threads.
  */
 @Experimental
-public final class LivePage implements OutcomeSink {
+public final class LivePage implements ResultSink {
   private final LiveState state = new LiveState(LiveState.SHARE_OF_A_PROCESSOR);
   private final LiveServer server;
-  private volatile Optional<Outcome> outcome = Optional.empty();
-
-  private record Outcome(RunReport report, Deliveries deliveries) {}
 
   private LivePage(int port) throws IOException {
     server = new LiveServer(port, state);
@@ -74,15 +69,14 @@ public final class LivePage implements OutcomeSink {
     state.progressed(progress);
   }
 
-  /** Keeps the outcome for {@link #close}, because a page shows only one, and a second may come. */
   @Override
-  public void ended(RunReport report, Deliveries deliveries) {
-    outcome = Optional.of(new Outcome(report, deliveries));
+  public void concluded(RunOutcome outcome) {
+    state.ended(outcome);
   }
 
   @Override
   public void close() throws InterruptedException {
-    outcome.ifPresent(last -> state.ended(last.report(), last.deliveries()));
+
     server.close();
   }
 }

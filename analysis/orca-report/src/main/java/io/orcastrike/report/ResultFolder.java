@@ -23,7 +23,7 @@ import java.util.List;
  *
  * <pre>{@code
  * try (ResultFolder claimed = ResultFolder.claim(out);
- *     Run run = Orca.test(ShopTest::new).sink(ResultFiles.in(out)).start()) {
+ *     Run run = Orca.test(ShopTest::new).results(ResultFiles.in(out)).start()) {
  *   run.await();
  * }
  * }</pre>

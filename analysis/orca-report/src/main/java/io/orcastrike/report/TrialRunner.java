@@ -75,7 +75,7 @@ final class TrialRunner {
     builder.steady(load, settings.settle(), settings.journey().length(), settings.hold());
     builder.thresholds(settings.thresholds());
     if (files.isEnabled()) {
-      builder.folder(files::folder).sink(files.trialSink());
+      builder.results(files);
     }
     listener.starting(builder);
     try (Run run = builder.start()) {

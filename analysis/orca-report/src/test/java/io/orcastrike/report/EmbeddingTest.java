@@ -30,9 +30,10 @@ import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.OutcomeSink;
+import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ class EmbeddingTest {
     List<String> log = new CopyOnWriteArrayList<>();
 
     try (Run run =
-        test(Duration.ofMillis(200)).sink(files).sink(new ProgressLog(log::add)).start()) {
+        test(Duration.ofMillis(200)).results(files).sink(new ProgressLog(log::add)).start()) {
       run.await();
 
       assertThat(folder.resolve(run.id()).toFile().list())
@@ -71,7 +72,7 @@ class EmbeddingTest {
     ResultFiles files = ResultFiles.in(folder);
 
     test(Duration.ofMillis(200))
-        .sink(files)
+        .results(files)
         .sink(
             new ProgressLog(
                 line -> {
@@ -91,18 +92,18 @@ class EmbeddingTest {
     Files.createDirectories(folder.resolve("report.html/occupied"));
     ResultFiles files = ResultFiles.in(folder);
 
-    assertThatIOException().isThrownBy(() -> files.ended(SampleReports.passed()));
+    RunOutcome outcome = files.conclude(SampleReports.passed(), Deliveries.NONE);
 
     assertThat(files.written()).hasSize(3);
-    assertThat(files.warnings()).singleElement().asString().contains("report.html");
-    assertThat(files.isResultUnsaved()).isFalse();
+    assertThat(outcome.deliveries().warnings()).singleElement().asString().contains("report.html");
+    assertThat(outcome.passed()).isTrue();
   }
 
   @Test
   void keepsForeignFilesInThePrivateFolder() throws Exception {
     Path notes = Files.writeString(PrivateFolder.makeIn(folder).resolve("notes"), "mine");
 
-    test(Duration.ofMillis(200)).folder(folder).start().await();
+    test(Duration.ofMillis(200)).results(runId -> folder).start().await();
 
     assertThat(PrivateFolder.in(folder).toFile().list()).containsExactly("notes");
     assertThat(notes).hasContent("mine");
@@ -112,7 +113,7 @@ class EmbeddingTest {
   void refusesToReplaceAForeignJournal() throws Exception {
     Path diary = Files.writeString(PrivateFolder.makeIn(folder).resolve("journal"), "Dear diary");
 
-    assertThatThrownBy(test(Duration.ofMillis(200)).folder(folder)::start)
+    assertThatThrownBy(test(Duration.ofMillis(200)).results(runId -> folder)::start)
         .hasMessageContaining("in the way");
 
     assertThat(diary).hasContent("Dear diary");
@@ -122,25 +123,20 @@ class EmbeddingTest {
   void failsAndKeepsJournalWhenResultCannotBeWritten() throws Exception {
     Files.createDirectories(folder.resolve("result.json/occupied"));
     List<String> seenByOther = new CopyOnWriteArrayList<>();
-    OutcomeSink other =
-        new OutcomeSink() {
+    ResultSink other =
+        new ResultSink() {
           @Override
           public String name() {
             return "other";
           }
 
           @Override
-          public void ended(RunReport report, Deliveries deliveries) {
-            seenByOther.addAll(deliveries.failures());
+          public void concluded(RunOutcome outcome) {
+            seenByOther.addAll(outcome.deliveries().failures());
           }
         };
 
-    Run run =
-        test(Duration.ofMillis(200))
-            .folder(folder)
-            .sink(other)
-            .sink(ResultFiles.in(folder))
-            .start();
+    Run run = test(Duration.ofMillis(200)).sink(other).results(ResultFiles.in(folder)).start();
     RunReport report = run.await();
 
     assertThat(run.deliveries().outcome(report).exitCode()).isEqualTo(5);
@@ -194,13 +190,12 @@ class EmbeddingTest {
     Orca.test(loader, loader.name())
         .clock(new FreezeProofClock())
         .jvmWarmUp(JvmWarmUp.NONE)
-        .folder(folder)
-        .sink(ResultFiles.in(folder))
+        .results(ResultFiles.in(folder))
         .start()
         .await();
     PrivateFolder.makeIn(folder);
     Files.move(copy, journal);
-    return Orca.recover(loader, folder).sink(ResultFiles.in(folder));
+    return Orca.recover(loader, folder).results(ResultFiles.in(folder));
   }
 
   @Test
@@ -252,11 +247,11 @@ class EmbeddingTest {
     Deliveries lost = new Deliveries(List.of(), List.of("es is missing data"), List.of());
     RunReport report = SampleReports.passed();
 
-    ResultFiles.in(folder).ended(report, lost);
+    ResultFiles.in(folder).conclude(report, lost);
     assertFilesShow("es is missing data");
     ResultFiles files =
         ResultFiles.in(folder).against(Baseline.in(folder.resolve("kept")).accepting());
-    files.ended(report, lost);
+    files.conclude(report, lost);
     Conclusion checked = files.conclusion(report, lost);
 
     assertFilesShow("es is missing data");

@@ -312,7 +312,7 @@ class HistoryTest {
 
   private Conclusion writeFiles(Baseline baseline, RunReport report) throws IOException {
     ResultFiles files = ResultFiles.in(folder).against(baseline);
-    files.ended(report);
+    files.conclude(report, Deliveries.NONE);
     return files.conclusion(report, Deliveries.NONE);
   }
 

@@ -1,12 +1,12 @@
 package io.orcastrike.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
@@ -30,12 +30,12 @@ class ResultFilesTest {
     ResultFiles files = ResultFiles.in(parent.resolve("out")).against(Baseline.in(kept));
     RunReport report = SampleReports.passed();
 
-    files.ending(report, Deliveries.NONE);
+    files.saveDraft(report, Deliveries.NONE);
     assertThat(kept).doesNotExist();
     assertThat(Files.readString(summary))
         .containsIgnoringWhitespaces("This run was not stored yet.");
 
-    files.ended(report, Deliveries.NONE);
+    files.conclude(report, Deliveries.NONE);
     assertThat(kept).isDirectoryContaining("glob:**.json");
     assertThat(Files.readString(summary)).containsIgnoringWhitespaces("This run was stored.");
   }
@@ -46,7 +46,7 @@ class ResultFilesTest {
     Files.createDirectories(parent.resolve("result.json/occupied"));
     ResultFiles files = ResultFiles.in(parent).against(Baseline.in(kept));
 
-    assertThatIOException().isThrownBy(() -> files.ended(SampleReports.passed()));
+    assertThat(files.conclude(SampleReports.passed(), Deliveries.NONE).exitCode()).isEqualTo(5);
 
     assertThat(kept).isDirectoryNotContaining("glob:**.json");
     assertThat(Files.readString(parent.resolve("summary.md")))
@@ -57,26 +57,23 @@ class ResultFilesTest {
   void doesNotPassOnAnEarlySaveAlone(@TempDir Path folder) throws IOException {
     ResultFiles files = ResultFiles.in(folder);
     RunReport report = SampleReports.passed();
-    files.ending(report, Deliveries.NONE);
+    files.saveDraft(report, Deliveries.NONE);
     Files.delete(folder.resolve("result.json"));
     Files.createDirectories(folder.resolve("result.json/occupied"));
 
-    assertThatIOException().isThrownBy(() -> files.ended(report));
-
-    assertThat(files.conclusion(report, Deliveries.NONE).exitCode()).isEqualTo(5);
+    assertThat(files.conclude(report, Deliveries.NONE).exitCode()).isEqualTo(5);
   }
 
   @Test
   void forgetsFailuresAfterASuccessfulRetry(@TempDir Path parent) throws IOException {
     Path blocked = Files.createFile(parent.resolve("results"));
     ResultFiles files = ResultFiles.in(blocked);
-    assertThatIOException().isThrownBy(() -> files.ended(SampleReports.passed()));
+    files.saveDraft(SampleReports.passed(), Deliveries.NONE);
     Files.delete(blocked);
 
-    files.ended(SampleReports.passed());
+    RunOutcome outcome = files.conclude(SampleReports.passed(), Deliveries.NONE);
 
-    assertThat(files.warnings()).isEmpty();
-    assertThat(files.isResultUnsaved()).isFalse();
+    assertThat(outcome.deliveries()).isEqualTo(Deliveries.NONE);
   }
 
   @ParameterizedTest
@@ -85,20 +82,23 @@ class ResultFilesTest {
       throws IOException {
     RunReport report = SampleReports.passed();
     ResultFiles files = ResultFiles.in(folder);
-    files.ended(report, Deliveries.NONE);
+    files.conclude(report, Deliveries.NONE);
     long needed = Files.size(folder.resolve(name));
     Path intervals = Files.write(folder.resolve("journal-intervals"), new byte[2]);
 
-    files.ended(report, Deliveries.NONE, () -> needed);
-    files.ended(report, Deliveries.NONE, () -> needed - 3);
+    files.conclude(report, Deliveries.NONE, () -> needed);
+    files.conclude(report, Deliveries.NONE, () -> needed - 3);
     Path journal = Files.write(PrivateFolder.makeIn(folder).resolve(JournalFile.NAME), new byte[1]);
-    files.ended(report, Deliveries.NONE, () -> needed - 2);
+    files.conclude(report, Deliveries.NONE, () -> needed - 2);
     assertThat(intervals).hasSize(2);
 
     Files.write(journal, new byte[0]);
-    files.ended(report, Deliveries.NONE, () -> needed - 2);
+    RunOutcome outcome = files.conclude(report, Deliveries.NONE, () -> needed - 2);
     assertThat(intervals).doesNotExist();
-    assertThat(files.warnings()).singleElement().asString().endsWith("to make room for " + name);
+    assertThat(outcome.deliveries().warnings())
+        .singleElement()
+        .asString()
+        .endsWith("to make room for " + name);
   }
 
   @Test
@@ -107,15 +107,15 @@ class ResultFilesTest {
     Deliveries failed =
         new Deliveries(List.of(new Delivery("es", false, "0 of 9 arrived")), List.of(), List.of());
     ResultFiles files = ResultFiles.in(folder);
-    files.ended(report, failed);
+    files.conclude(report, failed);
     long page = Files.size(folder.resolve("report.html"));
     long result = Files.size(folder.resolve("result.json"));
     Path intervals = Files.write(folder.resolve("journal-intervals"), new byte[2]);
 
-    files.ended(report, failed, () -> page - 2);
+    files.conclude(report, failed, () -> page - 2);
     assertThat(intervals).hasSize(2);
 
-    files.ended(report, failed, () -> result - 2);
+    files.conclude(report, failed, () -> result - 2);
     assertThat(intervals).doesNotExist();
   }
 

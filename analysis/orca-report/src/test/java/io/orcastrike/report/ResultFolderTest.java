@@ -1,12 +1,12 @@
 package io.orcastrike.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
@@ -100,7 +100,7 @@ class ResultFolderTest {
 
   @Test
   void takesNoSeparateRunForATrial() throws IOException {
-    ResultFiles.in(out.resolve("trial-01")).ended(SampleReports.passed());
+    ResultFiles.in(out.resolve("trial-01")).conclude(SampleReports.passed(), Deliveries.NONE);
 
     assertRefused("in the way");
   }
@@ -110,7 +110,7 @@ class ResultFolderTest {
   @ValueSource(
       strings = {"private", "trial-02", ".orca-previous", ".orca-previous/trial-01", "result.json"})
   void followsNoLinks(String name, @TempDir Path other) throws IOException {
-    ResultFiles.in(other).ended(SampleReports.passed());
+    ResultFiles.in(other).conclude(SampleReports.passed(), Deliveries.NONE);
     Map<String, String> before = files(other);
     crash(out.resolve("trial-01"));
     Path link = out.resolve(name);
@@ -176,7 +176,7 @@ class ResultFolderTest {
     for (int moved = 0; moved <= count; moved++) {
       Path folder = out.resolve("after-" + moved);
       Path previous = folder.resolve(".orca-previous");
-      ResultFiles.in(folder).ended(SampleReports.passed());
+      ResultFiles.in(folder).conclude(SampleReports.passed(), Deliveries.NONE);
       crash(folder);
       PrivateFolder.makeIn(previous);
       Files.createDirectory(previous.resolve(".orca-moving"));
@@ -197,7 +197,7 @@ class ResultFolderTest {
     write(".orca-lock", ""); // as a killed process leaves it
     try (ResultFolder first = ResultFolder.claim(out)) {
       assertRefused("in use");
-      ResultFiles.in(out).ended(SampleReports.passed());
+      ResultFiles.in(out).conclude(SampleReports.passed(), Deliveries.NONE);
       assertRefused("in use");
     }
     assertThat(out.resolve(".orca-lock")).doesNotExist();
@@ -217,16 +217,18 @@ class ResultFolderTest {
   void replacesNoForeignFileInAnUnclaimedFolder() throws IOException {
     write("result.json", "{}");
 
-    assertThatIOException()
-        .isThrownBy(() -> ResultFiles.in(out).ended(SampleReports.passed()))
-        .withMessageContaining("in the way");
+    Deliveries saved =
+        ResultFiles.in(out).conclude(SampleReports.passed(), Deliveries.NONE).deliveries();
+
+    assertThat(saved.failed()).isTrue();
+    assertThat(saved.warnings()).singleElement().asString().contains("in the way");
 
     assertThat(out.resolve("result.json")).hasContent("{}");
   }
 
   private void run(RunReport report) throws IOException {
     try (ResultFolder claimed = ResultFolder.claim(out)) {
-      ResultFiles.in(out).ended(report);
+      ResultFiles.in(out).conclude(report, Deliveries.NONE);
     }
   }
 

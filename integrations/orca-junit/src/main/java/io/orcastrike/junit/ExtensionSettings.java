@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -36,6 +35,7 @@ import java.util.stream.Stream;
  * @param reports the folder of all reports
  * @param parameters overrides for a test's own parameters
  * @param baseline what full runs are compared with
+ * @param variables the names of the environment variables that are not empty
  */
 record ExtensionSettings(
     boolean smoke,
@@ -45,7 +45,8 @@ record ExtensionSettings(
     Optional<Duration> lag,
     Path reports,
     Map<String, String> parameters,
-    Optional<Baseline> baseline) {
+    Optional<Baseline> baseline,
+    Set<String> variables) {
   private static final String PARAMETER = "orca.param.";
   private static final List<String> KEYS =
       List.of(
@@ -54,11 +55,7 @@ record ExtensionSettings(
           "orca.smoke.duration",
           "orca.smoke.failures",
           "orca.maxLag",
-          "orca.out");
-
-  /** Named as in the Maven plugin, or by the command line's variables. */
-  private static final List<String> BASELINE_KEYS =
-      List.of(
+          "orca.out",
           "orca.baseline",
           "orca.baselineReadOnly",
           "orca.baselineAccept",
@@ -74,42 +71,29 @@ record ExtensionSettings(
    * Reads the settings.
    *
    * @param configured the configuration parameters of JUnit
-   * @param environment also supplies parameters and the baseline's settings; system properties take
-   *     precedence
+   * @param environment overrides those, and is overridden by system properties
    * @throws ParameterException naming the setting that is wrong
    */
   static ExtensionSettings of(
       Function<String, Optional<String>> configured, TestEnvironment environment) {
+    Map<String, String> variables = environment.named("");
+    // An empty variable counts as unset, except where either load could be meant.
+    variables
+        .entrySet()
+        .removeIf(it -> it.getValue().isEmpty() && !it.getKey().equals("ORCA_SMOKE"));
+    Set<String> properties = System.getProperties().stringPropertyNames();
     Set<String> inFile = platformFile().stringPropertyNames();
-    Function<String, Optional<String>> given =
-        name -> spellings(name, inFile).map(configured).flatMap(Optional::stream).findFirst();
     Map<String, String> texts = new HashMap<>();
     for (String key : KEYS) {
-      given.apply(key).filter(text -> !text.isEmpty()).ifPresent(text -> texts.put(key, text));
+      List<String> values = new ArrayList<>();
+      ParameterNames.find(key, properties)
+          .forEach(name -> values.add(System.getProperty(name, "")));
+      ParameterNames.find(key, variables.keySet()).forEach(name -> values.add(variables.get(name)));
+      configured.apply(key).ifPresent(values::add);
+      ParameterNames.find(key, inFile)
+          .forEach(name -> configured.apply(name).ifPresent(values::add));
+      choose(key, values).ifPresent(text -> texts.put(key, text));
     }
-    Map<String, String> variables = environment.named("");
-    for (String key : BASELINE_KEYS) {
-      String variable = key.replaceAll("\\.|(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
-      List<String> values =
-          List.of(given.apply(key).orElse(""), variables.getOrDefault(variable, ""));
-      boolean isOnlyInFile =
-          !ParameterNames.find(key, inFile).isEmpty()
-              && ParameterNames.find(key, System.getProperties().stringPropertyNames()).isEmpty();
-      List<String> byPrecedence = isOnlyInFile ? values.reversed() : values;
-      byPrecedence.stream()
-          .filter(text -> !text.isEmpty())
-          .findFirst()
-          .ifPresent(text -> texts.put(key, text));
-    }
-    // An empty value hides the one in junit-platform.properties, so either load could be meant.
-    if (given.apply("orca.smoke").equals(Optional.of(""))) {
-      throw new ParameterException("orca.smoke is empty; set it to true or false");
-    }
-    // A bare flag is safe to read as true here, but not for accepting.
-    given
-        .apply("orca.baselineReadOnly")
-        .filter(String::isEmpty)
-        .ifPresent(bare -> texts.put("orca.baselineReadOnly", "true"));
     Parameters read = Parameters.of(texts);
     return new ExtensionSettings(
         read.flag("orca.smoke", false),
@@ -121,13 +105,20 @@ record ExtensionSettings(
             : Optional.empty(),
         Path.of(texts.getOrDefault("orca.out", "target/orca")),
         given(environment),
-        baseline(read, texts));
+        baseline(read, texts),
+        variables.keySet());
   }
 
-  /** Returns the names under which a setting may be given, those of system properties first. */
-  private static Stream<String> spellings(String key, Set<String> inFile) {
-    return Stream.of(System.getProperties().stringPropertyNames(), Set.of(key), inFile)
-        .flatMap(names -> ParameterNames.find(key, names).stream());
+  /** Returns the value that applies, among those of all sources in their order of precedence. */
+  private static Optional<String> choose(String key, List<String> values) {
+    boolean isBare = values.indexOf("") == 0;
+    if (isBare && key.equals("orca.smoke")) {
+      throw new ParameterException("orca.smoke is empty; set it to true or false");
+    }
+    // A bare flag is safe to read as true here, but not for accepting.
+    return isBare && key.equals("orca.baselineReadOnly")
+        ? Optional.of("true")
+        : values.stream().filter(text -> !text.isEmpty()).findFirst();
   }
 
   private static Optional<Baseline> baseline(Parameters read, Map<String, String> texts) {
@@ -190,7 +181,7 @@ record ExtensionSettings(
     }
   }
 
-  /** Returns a warning for each setting in JUnit's file or a system property that has no effect. */
+  /** Returns a warning for each setting that has no effect. */
   List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     Properties all = platformFile();
@@ -199,8 +190,9 @@ record ExtensionSettings(
     }
     all.putAll(System.getProperties());
     Set<String> names = new HashSet<>(all.stringPropertyNames());
+    names.addAll(variables);
     names.removeIf(name -> name.startsWith(PARAMETER));
-    Stream.of(KEYS, BASELINE_KEYS, smoke ? GOAL_KEYS : List.<String>of())
+    Stream.of(KEYS, smoke ? GOAL_KEYS : List.<String>of())
         .flatMap(List::stream)
         .forEach(key -> names.removeIf(name -> ParameterNames.match(name, key)));
     warnings.addAll(IgnoredSettings.warnings("JUnit tests", names));
@@ -215,6 +207,6 @@ record ExtensionSettings(
   /** Returns the settings for a test that is always a smoke run, and so has no baseline. */
   ExtensionSettings withSmoke() {
     return new ExtensionSettings(
-        true, scale, duration, failures, lag, reports, parameters, Optional.empty());
+        true, scale, duration, failures, lag, reports, parameters, Optional.empty(), variables);
   }
 }

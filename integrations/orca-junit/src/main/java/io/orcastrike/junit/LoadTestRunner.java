@@ -13,6 +13,8 @@ import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -45,21 +47,16 @@ public final class LoadTestRunner {
    */
   public static RunReport run(Orca.Builder asked) throws InterruptedException {
     Run run = runToEnd(underJUnit(asked));
-    RunReport report = run.await();
-    if (run.deliveries().outcome(report) != report.verdict()) { // the report alone would hide it
-      throw new AssertionError(answer(Conclusion.of(report, run.deliveries())));
+    RunOutcome outcome = run.outcome();
+    RunReport report = outcome.report();
+    if (outcome.exitCode() != report.verdict().exitCode()) { // the report alone would hide it
+      List<String> lines = new ArrayList<>(List.of(outcome.toString()));
+      lines.addAll(outcome.answer().reasons());
+      lines.addAll(outcome.answer().warnings());
+      throw new AssertionError(ForeignText.inert(String.join("\n", lines)));
     }
-    failIfRejected(run);
     run.deliveries().warnings().forEach(OrcaRunner::warn);
     return report;
-  }
-
-  /** Fails if the baseline of one of the caller's sinks rejects the run, which no report shows. */
-  static void failIfRejected(Run run) throws InterruptedException {
-    RunOutcome outcome = run.outcome();
-    if (run.deliveries().outcome(outcome.report()) == Verdict.PASSED && !outcome.passed()) {
-      throw new AssertionError(ForeignText.inert(outcome.answer().firstLine()));
-    }
   }
 
   static String answer(Conclusion run) {

@@ -23,8 +23,9 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * Runs {@link OrcaTest} methods and injects {@link OrcaRunner} parameters. If an assertion fails
  * after a run, its message points to the report.
  *
- * <p>Settings are configuration parameters of JUnit, given as {@code -Dorca.smoke=true} or in
- * {@code junit-platform.properties}; the command line takes precedence. Defaults are listed last:
+ * <p>Settings are configuration parameters of JUnit, given as {@code -Dorca.smoke=true}, as the
+ * variable {@code ORCA_SMOKE}, or in {@code junit-platform.properties}, in this order of
+ * precedence. Defaults are listed last:
  *
  * <ul>
  *   <li>{@code orca.smoke}: whether runs are short and small; false
@@ -35,7 +36,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  *   <li>{@code orca.out}: the folder of all reports; target/orca
  *   <li>{@code orca.baseline}, {@code orca.baselineReadOnly}, {@code orca.baselineAccept}, {@code
  *       orca.baselineIgnore}, {@code orca.minChange} and {@code orca.minDifference}: as in the
- *       Maven plugin, or in variables such as {@code ORCA_BASELINE_READ_ONLY}; no baseline
+ *       Maven plugin; no baseline
  *   <li>{@code orca.param.NAME}: a parameter of every load test, overriding the test's value; as a
  *       system property, or in the variable {@code ORCA_PARAM_NAME} as on the command line
  * </ul>

@@ -83,10 +83,12 @@ public final class OrcaRunner {
    * Runs a load test to its end, and prints a summary. It must pass; a smoke run only has to work.
    * External parameters override those given here, and so do scale and duration of a smoke run.
    * Secrets that the builder has no source for come from the environment. If {@code orca.baseline}
-   * is set, the run must also pass that baseline. The builder is not changed.
+   * is set, the run must also pass that baseline. If the builder has {@link ResultFiles} of its
+   * own, they take the place of those in {@code orca.out}. The builder is not changed.
    *
    * @throws AssertionError if the run does not pass, its deliveries {@linkplain Deliveries#failed
    *     failed}, or there is no such test
+   * @throws IllegalStateException if both the builder and the settings have a baseline
    * @throws InterruptedException if the calling thread is interrupted, as time-outs do
    */
   public RunReport run(Orca.Builder asked) throws InterruptedException {
@@ -101,21 +103,25 @@ public final class OrcaRunner {
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
     Optional<Baseline> baseline =
         expected == Verdict.PASSED ? settings.baseline() : Optional.empty();
-    Path folder = nextFolder();
     Orca.Builder run = configure(asked);
     if (settings.smoke()) {
       run.scale(settings.scale()).maxDuration(settings.duration());
     }
-    ResultFiles plain = ResultFiles.in(folder);
+    Optional<Path> own = run.results().isEmpty() ? Optional.of(nextFolder()) : Optional.empty();
+    ResultFiles plain = own.map(ResultFiles::in).orElseGet(() -> files(asked));
     ResultFiles files = isSmoke() ? plain : baseline.map(plain::against).orElse(plain);
-    run.sink(files);
     Run ended;
     String link;
-    try (ResultFolder claimed = ResultFolder.claim(folder)) {
+    try (ResultFolder claimed = own.map(ResultFolder::claim).orElse(null)) {
       try {
-        ended = LoadTestRunner.runToEnd(run);
+        ended = LoadTestRunner.runToEnd(run.results(files));
       } finally {
-        link = publish(folder);
+        link =
+            files.written().stream()
+                .filter(it -> it.endsWith(PAGE))
+                .map(this::publish)
+                .findAny()
+                .orElse("");
       }
     }
     RunReport report = ended.await();
@@ -135,9 +141,17 @@ public final class OrcaRunner {
       return report;
     }
     String answer = expect(expected, conclusion);
-    LoadTestRunner.failIfRejected(ended);
+
     print(answer + link);
     return report;
+  }
+
+  private static ResultFiles files(Orca.Builder asked) {
+    if (asked.results().orElseThrow() instanceof ResultFiles files) {
+      return files;
+    }
+    throw new IllegalArgumentException(
+        "OrcaRunner supports only ResultFiles as a store; use LoadTestRunner for others");
   }
 
   /** Returns the answer of a run that ended as expected, and otherwise throws it. */
@@ -196,7 +210,7 @@ public final class OrcaRunner {
     } catch (TestNotFoundException e) {
       throw new AssertionError(e.getMessage(), e);
     }
-    String link = publish(folder);
+    String link = publish(folder.resolve(PAGE));
     String text = TextSummary.of(result).brief().stripTrailing();
     if (result.verdict() != Verdict.PASSED) {
       throw new AssertionError(text);
@@ -219,8 +233,8 @@ public final class OrcaRunner {
   }
 
   /** Publishes the report, and returns the line that points to it; empty if there is none. */
-  private String publish(Path folder) {
-    Path page = folder.resolve(PAGE).toAbsolutePath();
+  private String publish(Path file) {
+    Path page = file.toAbsolutePath();
     if (Files.exists(page)) {
       pages.add(page);
       context.publishReportEntry(

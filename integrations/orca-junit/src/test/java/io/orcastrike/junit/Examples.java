@@ -6,6 +6,7 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofNanos;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
@@ -16,6 +17,8 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.core.Orca;
+import io.orcastrike.fixtures.BrokenSink;
+import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.result.RunReport;
@@ -23,7 +26,6 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -288,18 +290,34 @@ final class Examples {
   @ExtendWith(OrcaExtension.class)
   static class Undelivered {
     @Test
-    void expectsIt(OrcaRunner orca, @TempDir Path folder) throws Exception {
-      orca.run(withBlockedSink(folder), Verdict.NOT_COMPLETED);
+    void expectsIt(OrcaRunner orca) throws Exception {
+      orca.run(withBrokenSink(), Verdict.NOT_COMPLETED);
     }
 
     @Test
-    void expectsAPass(OrcaRunner orca, @TempDir Path folder) throws Exception {
-      orca.run(withBlockedSink(folder));
+    void expectsAPass(OrcaRunner orca) throws Exception {
+      orca.run(withBrokenSink());
     }
 
-    private static Orca.Builder withBlockedSink(Path folder) throws IOException {
-      Path blocked = Files.createFile(folder.resolve("blocked"));
-      return Orca.test(Shop::new).sink(IntervalSink.required(ResultFiles.in(blocked)));
+    private static Orca.Builder withBrokenSink() {
+      return Orca.test(Shop::new).sink(IntervalSink.required(new BrokenSink()));
+    }
+  }
+
+  @ExtendWith(OrcaExtension.class)
+  static class OwnStore {
+    @Test
+    void hasAFolder(OrcaRunner orca, @TempDir Path folder) throws Exception {
+      orca.run(Orca.test(Shop::new).results(ResultFiles.in(folder)));
+
+      assertThat(folder.resolve("summary.md"))
+          .content()
+          .containsIgnoringWhitespaces("This run was stored");
+    }
+
+    @Test
+    void hasABaseline(OrcaRunner orca, @TempDir Path folder) throws Exception {
+      orca.run(Orca.test(Shop::new).results(ResultFiles.in(folder).against(Baseline.in(folder))));
     }
   }
 

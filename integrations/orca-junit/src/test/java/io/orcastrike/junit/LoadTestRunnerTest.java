@@ -81,7 +81,7 @@ class LoadTestRunnerTest {
     Orca.Builder run =
         Orca.test(() -> once)
             .clock(new FreezeProofClock())
-            .sink(ResultFiles.in(folder).against(Baseline.in(kept)));
+            .results(ResultFiles.in(folder).against(Baseline.in(kept)));
 
     assertThatThrownBy(() -> LoadTestRunner.run(run))
         .isInstanceOf(AssertionError.class)

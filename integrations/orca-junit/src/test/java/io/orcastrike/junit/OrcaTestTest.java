@@ -452,4 +452,16 @@ class OrcaTestTest {
     settings.put("orca.minChange", "30");
     assertThat(failure(run(Examples.Moving.class), "runs")).hasMessageContaining("orca.minChange");
   }
+
+  @Test
+  @Tag("slow")
+  void addsItsBaselineToTheCallersFolder() {
+    settings.put("orca.baseline", reports.resolve("kept").toString());
+
+    EngineExecutionResults results = run(Examples.OwnStore.class);
+
+    results.testEvents().assertStatistics(stats -> stats.succeeded(1).failed(1));
+    assertThat(failure(results, "hasABaseline")).hasMessageContaining("only one baseline");
+    assertThat(reports.toFile().list()).containsExactly("kept");
+  }
 }

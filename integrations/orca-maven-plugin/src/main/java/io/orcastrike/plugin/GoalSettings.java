@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,23 +60,49 @@ record GoalSettings(Map<String, String> configured, Properties ofProject, Proper
   Set<String> overridingVariables(Map<String, String> environment) {
     return configured.keySet().stream()
         .filter(name -> reference(name).equals(configured.get(name)) && !given.containsKey(name))
-        .filter(name -> !name.equals("orca.out")) // the goal reads the result from there
-        .map(name -> name.replaceAll("\\.|(?=[A-Z])", "_").toUpperCase(Locale.ROOT))
+        .map(GoalSettings::variable)
         .filter(variable -> !environment.getOrDefault(variable, "").isEmpty())
         .collect(toSet());
   }
 
-  /** Returns a warning for each given property that does not reach the goal's parameter. */
-  List<String> warnings() {
-    return configured.entrySet().stream()
-        .filter(it -> isOverridden(it.getKey(), it.getValue()))
-        .map(it -> "ignoring %s: the plugin's <configuration> overrides it".formatted(it.getKey()))
-        .toList();
+  /**
+   * Returns the variables of the parameters that {@code -D} sets in another spelling, such as
+   * {@code orca.baseline-read-only}. Maven does not see those, but the command line does.
+   */
+  Set<String> respelled() {
+    return configured.keySet().stream()
+        .filter(name -> !given.containsKey(name))
+        .filter(
+            name ->
+                given.stringPropertyNames().stream()
+                    .anyMatch(
+                        it ->
+                            TestParameters.normalized(it).equals(TestParameters.normalized(name))
+                                && it.startsWith(PREFIX)))
+        .map(GoalSettings::variable)
+        .collect(toSet());
+  }
+
+  /** Returns a warning for each property or variable that does not reach the goal's parameter. */
+  List<String> warnings(Map<String, String> environment) {
+    List<String> ignored = new ArrayList<>();
+    configured.forEach(
+        (name, text) -> {
+          String source = given.containsKey(name) ? name : variable(name);
+          if (isOverridden(
+              name, text, given.getProperty(name, environment.getOrDefault(source, "")).strip())) {
+            ignored.add("ignoring %s: the plugin's <configuration> overrides it".formatted(source));
+          }
+        });
+    return ignored;
+  }
+
+  private static String variable(String property) {
+    return property.replaceAll("\\.|(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
   }
 
   /** Maven has already replaced a reference in the POM, as in {@code --live ${orca.args}}. */
-  private boolean isOverridden(String property, String text) {
-    String value = given.getProperty(property, "").strip();
+  private static boolean isOverridden(String property, String text, String value) {
     return !value.isEmpty()
         && !text.equals(reference(property))
         && !text.matches("(?s)(.*[\\s,/])?" + Pattern.quote(value) + "([\\s,/].*)?");

@@ -72,7 +72,10 @@ abstract class LoadMojo extends OrcaMojo {
   @Override
   final void run()
       throws MojoExecutionException, MojoFailureException, IOException, InterruptedException {
-    Path folder = inModule(out).orElse(Path.of(project.getBuild().getDirectory(), "orca"));
+    boolean isOfVariable = settings().overridingVariables(System.getenv()).contains("ORCA_OUT");
+    Path folder =
+        inModule(isOfVariable ? System.getenv("ORCA_OUT") : out)
+            .orElse(Path.of(project.getBuild().getDirectory(), "orca"));
     ResultFile result = new ResultFile(folder);
     OrcaProcess process =
         process()

@@ -136,10 +136,11 @@ abstract class OrcaMojo extends AbstractMojo {
     words.addAll(split("args", args));
     OrcaProcess process =
         new OrcaProcess(words, project.getBasedir(), session.getRequest().isInteractiveMode());
-    GoalSettings settings = GoalSettings.of(execution, project.getProperties(), session);
-    settings.warnings().forEach(getLog()::warn);
+    GoalSettings settings = settings();
+    settings.warnings(System.getenv()).forEach(getLog()::warn);
     settings.variables().forEach(process::variable);
     process.keep(settings.overridingVariables(System.getenv()));
+    process.keep(settings.respelled());
     process.option("--scale", scale);
     only.forEach(name -> process.option("--only", name));
     return process.parameters(
@@ -148,6 +149,10 @@ abstract class OrcaMojo extends AbstractMojo {
             project.getProperties(),
             session.getSystemProperties(),
             session.getUserProperties()));
+  }
+
+  final GoalSettings settings() {
+    return GoalSettings.of(execution, project.getProperties(), session);
   }
 
   private static List<String> split(String name, @Nullable String options)

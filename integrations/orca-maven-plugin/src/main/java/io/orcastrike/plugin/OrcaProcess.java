@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -18,7 +19,7 @@ final class OrcaProcess {
   private static final long STOP_SECONDS = 60;
 
   private final ProcessBuilder builder;
-  private Set<String> kept = Set.of();
+  private final Set<String> kept = new HashSet<>();
 
   /**
    * @param interactive whether Orca may take over Maven's terminal, if there is one
@@ -35,7 +36,7 @@ final class OrcaProcess {
 
   /** Keeps inherited variables in effect: later values for them or their options are left out. */
   void keep(Set<String> variables) {
-    kept = variables;
+    kept.addAll(variables);
   }
 
   /** Adds an option, unless its value is null or empty. */

@@ -93,7 +93,7 @@ record TestParameters(
         .toList();
   }
 
-  private static String normalized(String name) {
+  static String normalized(String name) {
     return name.toUpperCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{Nd}]", "");
   }
 }

@@ -43,11 +43,11 @@ class GoalSettingsTest {
             "ORCA_SCALE", "2");
 
     assertThat(new GoalSettings(configured, ofProject, given).overridingVariables(environment))
-        .containsExactly("ORCA_BASELINE_READ_ONLY");
+        .containsExactlyInAnyOrder("ORCA_BASELINE_READ_ONLY", "ORCA_OUT");
   }
 
   @Test
-  void warnsOfAPropertyThatTheConfigurationOverrides() {
+  void warnsOfASettingThatTheConfigurationOverrides() {
     given.putAll(Map.of("orca.scale", "1", "orca.seed", "7", "orca.args", "-v"));
     Map<String, String> configured =
         Map.of(
@@ -56,7 +56,11 @@ class GoalSettingsTest {
             "orca.args", "--live -v", // from --live ${orca.args}
             "orca.drones", "2");
 
-    assertThat(new GoalSettings(configured, ofProject, given).warnings())
-        .containsExactly("ignoring orca.scale: the plugin's <configuration> overrides it");
+    assertThat(
+            new GoalSettings(configured, ofProject, given)
+                .warnings(Map.of("ORCA_DRONES", "3", "ORCA_SEED", "8")))
+        .containsExactlyInAnyOrder(
+            "ignoring orca.scale: the plugin's <configuration> overrides it",
+            "ignoring ORCA_DRONES: the plugin's <configuration> overrides it");
   }
 }

@@ -64,8 +64,7 @@ class LibrariesTest {
           Orca.test(() -> parameters -> plan)
               .jvmWarmUp(JvmWarmUp.NONE)
               .maxLag(Duration.ofMinutes(1))
-              .folder(folder)
-              .sink(ResultFiles.in(folder))
+              .results(ResultFiles.in(folder))
               .sink(ElasticsearchSink.to(address).build())
               .sink(MicrometerSink.to(meters))
               .start()) {

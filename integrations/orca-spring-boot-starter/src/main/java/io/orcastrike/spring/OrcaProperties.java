@@ -29,7 +29,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     are aborted.
  * @param maven Where tests come from.
  */
-@ConfigurationProperties("orca")
+@ConfigurationProperties(prefix = "orca", ignoreUnknownFields = false)
 record OrcaProperties(
     @Nullable String redis,
     @Nullable String redisUser,

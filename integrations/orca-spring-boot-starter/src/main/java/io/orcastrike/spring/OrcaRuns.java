@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * application does not start if a singleton {@link ResultSink#keepsRunState}.
  *
  * <p>If {@code orca.folder} is set, each run writes its journal and its result files to a subfolder
- * of it. That replaces the builder's own {@linkplain Orca.Builder#folder(Path) folder}.
+ * of it. A builder's own {@linkplain Orca.Builder#results(io.orcastrike.spi.ResultStore) store}
+ * takes its place.
  *
  * <p>Safe for use by many threads.
  */
@@ -141,9 +142,8 @@ public final class OrcaRuns implements AutoCloseable {
   private Run startWithSinks(Orca.Builder builder) throws TestNotFoundException {
 
     Path folder = properties.folder();
-    if (folder != null) {
-      ResultFiles files = ResultFiles.under(folder);
-      builder.folder(files::folder).sink(files);
+    if (folder != null && builder.results().isEmpty()) {
+      builder.results(ResultFiles.under(folder));
     }
     List<ResultSink> beans = sinks.forRun();
     beans.forEach(builder::sink);

@@ -1,11 +1,7 @@
 package io.orcastrike.spring;
 
-import io.orcastrike.result.Deliveries;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ForwardingSink;
-import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +34,8 @@ final class SinkBeans implements SmartInitializingSingleton {
     return beans
         .getBeanProvider(ResultSink.class)
         .orderedStream()
-        .map(sink -> singletons.contains(sink) ? shared(sink) : sink)
+        .map(sink -> singletons.contains(sink) ? new Shared(sink) : sink)
         .toList();
-  }
-
-  private static ResultSink shared(ResultSink sink) {
-    return sink instanceof OutcomeSink outcome ? new SharedOutcome(outcome) : new Shared(sink);
   }
 
   private Collection<ResultSink> singletons() {
@@ -62,37 +54,12 @@ final class SinkBeans implements SmartInitializingSingleton {
   }
 
   /** Passes on the events of a run, but not {@code close}. */
-  private static class Shared extends ForwardingSink {
+  private static final class Shared extends ForwardingSink {
     Shared(ResultSink sink) {
       super(sink);
     }
 
     @Override
     public void close() {}
-  }
-
-  /** Does not ask whether the result is saved, since the answer might be about another run. */
-  private static final class SharedOutcome extends Shared implements OutcomeSink {
-    private final OutcomeSink sink;
-
-    SharedOutcome(OutcomeSink sink) {
-      super(sink);
-      this.sink = sink;
-    }
-
-    @Override
-    public void ended(RunReport report) throws IOException {
-      sink.ended(report);
-    }
-
-    @Override
-    public void ending(RunReport report, Deliveries soFar) throws IOException {
-      sink.ending(report, soFar);
-    }
-
-    @Override
-    public void ended(RunReport report, Deliveries deliveries) throws IOException {
-      sink.ended(report, deliveries);
-    }
   }
 }

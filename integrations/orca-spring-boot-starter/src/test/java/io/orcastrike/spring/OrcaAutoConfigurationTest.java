@@ -14,7 +14,6 @@ import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.redis.RedisTransport;
 import io.orcastrike.report.ProgressLog;
-import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;
@@ -159,11 +158,7 @@ class OrcaAutoConfigurationTest {
           @Override
           public void ended(RunReport report) {}
         };
-    return List.of(
-        own,
-        ResultFiles.under(Path.of("runs")),
-        new ProgressLog(line -> {}),
-        IntervalSink.required(new BrokenSink()));
+    return List.of(own, new ProgressLog(line -> {}), IntervalSink.required(new BrokenSink()));
   }
 
   @ParameterizedTest
@@ -185,6 +180,7 @@ class OrcaAutoConfigurationTest {
     "orca.redis=redis://me:hunter2%zz@redis, must be percent-encoded",
     "orca.maven.repositories.acme=https://me:hunter2@repo, credentials must be under <server>",
     "orca.redis-user=me, needs orca.redis-password",
+    "orca.max-run=2, were left unbound",
     "orca.max-runs=0, orca.max-runs must be at least 1",
     "orca.quorum-within=60, 'orca.quorum-within must be at least 1s, was 60ms'"
   })

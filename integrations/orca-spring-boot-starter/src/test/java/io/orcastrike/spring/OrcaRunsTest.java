@@ -12,6 +12,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.core.internal.protocol.JournalFile;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
@@ -111,6 +112,19 @@ class OrcaRunsTest {
 
               assertThat(files.resolve("result.json")).exists();
               assertThat(PrivateFolder.in(files)).doesNotExist();
+            });
+  }
+
+  @Test
+  void prefersTheCallersFolder(@TempDir Path folder, @TempDir Path own) {
+    application
+        .withPropertyValues("orca.folder=" + folder)
+        .run(
+            context -> {
+              context.getBean(OrcaRuns.class).start(endless().results(ResultFiles.in(own))).close();
+
+              assertThat(own.resolve("result.json")).exists();
+              assertThat(folder).isEmptyDirectory();
             });
   }
 

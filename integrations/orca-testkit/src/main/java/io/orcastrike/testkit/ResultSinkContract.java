@@ -82,7 +82,7 @@ public abstract class ResultSinkContract {
     RunReport report = SampleReports.passed();
     try (ResultSink sink = sink()) {
       sink.started(report.info());
-      sink.ended(report);
+      end(sink, report);
     }
     assertReported(report);
   }
@@ -91,7 +91,7 @@ public abstract class ResultSinkContract {
   void acceptsRunThatNeverStarted() throws Exception {
     RunReport report = SampleReports.neverBegan();
     try (ResultSink sink = sink()) {
-      sink.ended(report);
+      end(sink, report);
     }
     assertReported(report);
   }
@@ -102,7 +102,7 @@ public abstract class ResultSinkContract {
     try (ResultSink sink = sink()) {
       sink.started(report.info());
       sink.progressed(SampleReports.progress(SampleReports.neverBegan(), 0));
-      sink.ended(report);
+      end(sink, report);
     }
     assertReported(report);
   }
@@ -127,7 +127,7 @@ public abstract class ResultSinkContract {
       assertThatThrownBy(
               () -> {
                 sink.started(report.info());
-                sink.ended(report);
+                end(sink, report);
               })
           .isInstanceOf(Exception.class)
           .message()
@@ -142,8 +142,8 @@ public abstract class ResultSinkContract {
         ResultSink other = sink()) {
       sink.started(report.info());
       other.started(SampleReports.passed().info());
-      other.ended(SampleReports.passed());
-      sink.ended(report);
+      end(other, SampleReports.passed());
+      end(sink, report);
     }
     assertReported(report);
   }
@@ -154,8 +154,13 @@ public abstract class ResultSinkContract {
       for (int second = 1; second <= 3; second++) {
         sink.progressed(SampleReports.progress(report, second));
       }
-      sink.ended(report);
+      end(sink, report);
     }
     assertReported(report);
+  }
+
+  private static void end(ResultSink sink, RunReport report) throws Exception {
+    sink.ended(report);
+    sink.concluded(SampleReports.outcome(report));
   }
 }

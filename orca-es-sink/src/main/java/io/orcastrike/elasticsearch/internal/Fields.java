@@ -248,7 +248,10 @@ public final class Fields {
 
   // Events
 
-  /** run-started, run-ended, drone-lost, threshold-crossed, error or error-total. */
+  /** The exit code of the whole run, which covers required sinks and a baseline too. */
+  public static final String EXIT_CODE = "orca.exit_code";
+
+  /** run-started, run-ended, run-concluded, drone-lost, threshold-crossed, error or error-total. */
   public static final String ACTION = "event.action";
 
   public static final String MESSAGE = "message";

@@ -410,7 +410,7 @@ class PostgresTest {
             .scenario("visit", body)
             .threshold(p95().below(ofMillis(1_000)))
             .build();
-    return Orca.test(() -> parameters -> plan).maxLag(ofMinutes(1)).sink(ResultFiles.in(out));
+    return Orca.test(() -> parameters -> plan).maxLag(ofMinutes(1)).results(ResultFiles.in(out));
   }
 
   private static void execute(Connection connection, String sql) throws SQLException {

@@ -153,7 +153,7 @@ class ProcessTest {
                       System.out.println("tearDown");
                     }
                   });
-      LoadTestRunner.run(run.sink(ResultFiles.in(Path.of("."))));
+      LoadTestRunner.run(run.results(ResultFiles.in(Path.of("."))));
     }
   }
 

@@ -125,7 +125,7 @@ class UnloadingTest {
               Orca.test(tests, tests.name())
                   .on(Swarm.on(ofLeader))
                   .drones(1)
-                  .sink(ResultFiles.in(Path.of(results)))
+                  .results(ResultFiles.in(Path.of(results)))
                   .start()) {
         run.await();
       }

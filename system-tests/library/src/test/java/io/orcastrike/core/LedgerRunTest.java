@@ -388,7 +388,12 @@ class LedgerRunTest {
       Swarm swarm = Swarm.on(transport).timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
       Clock clock = new FreezeProofClock();
       try (SwarmDrone drone = Orca.drone(loader, swarm).clock(clock).start()) {
-        Orca.test(loader, loader.name()).on(swarm).clock(clock).folder(folder).start().await();
+        Orca.test(loader, loader.name())
+            .on(swarm)
+            .clock(clock)
+            .results(runId -> folder)
+            .start()
+            .await();
       }
     }
     assertThat(calls).hasValue(2);

@@ -165,7 +165,7 @@ class SetUpRowsTest {
                 "copies the journal",
                 run -> Files.copy(PrivateFolder.in(folder).resolve("journal"), journal));
 
-    RunReport live = local().folder(folder).start().await();
+    RunReport live = local().results(runId -> folder).start().await();
 
     assertThat(live.verdict()).as("%s", live.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(live.iterationTotals().planned()).isEqualTo(12);

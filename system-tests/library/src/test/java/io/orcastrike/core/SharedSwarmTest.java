@@ -265,7 +265,7 @@ class SharedSwarmTest {
         };
     Swarm ofDrone = Swarm.on(failingOnce).namespace("tests").timeScale(0.1);
     start(Orca.drone(loader, ofDrone).name("a").clock(clock));
-    Run run = lead().folder(folder).parameter("length", "1h").start();
+    Run run = lead().results(runId -> folder).parameter("length", "1h").start();
     loading.await();
 
     CompletableFuture<Throwable> uncaught = new CompletableFuture<>();

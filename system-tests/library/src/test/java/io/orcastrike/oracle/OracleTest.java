@@ -85,7 +85,7 @@ class OracleTest {
             .seed(seed)
             .maxLag(ofHours(1))
             .requestLog(logs)
-            .sink(ResultFiles.in(out))
+            .results(ResultFiles.in(out))
             .start()
             .await();
 

@@ -136,7 +136,9 @@ final class Cli {
       return afterHelp;
     }
     EmptyOptions.check(configuration, parsed);
-    return clearFolder(parsed.asCommandLineList().getLast().getCommandSpec())
+    CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
+    configuration.warnings(command).forEach(warning -> error("warning: " + warning));
+    return clearFolder(command)
         ? new CommandLine.RunLast().execute(parsed)
         : Verdict.USAGE.exitCode();
   }

@@ -18,8 +18,6 @@ import java.util.List;
  * @param maxChange the most that one change counts for, so that a real gain does not pass for noise
  */
 record Allowance(double multiple, double assumed, double min, double max, double maxChange) {
-  /** With a multiple of 4, a third more would pass among four runs that differ by 5 to 10%. */
-  static final Allowance PROCESSOR = new Allowance(3.3, 0.058, 0.1, 1, 0.25);
 
   /** The assumed change gives the smallest allowance after the first run. */
   static final Allowance BYTES = new Allowance(4, 0.0074, 0.03, 0.25, 0.06);

@@ -245,7 +245,7 @@ final class CostComparer {
     double floor = cost.isCounter() ? MIN_EVENTS : 0;
     double chance = chanceWithinRuns(earlier, later) / Math.max(was, MIN_EVENTS);
     Allowance ofAmounts = cost.isCounter() ? Allowance.COUNTER : Allowance.BYTES;
-    Allowance allowance = isTime ? Allowance.PROCESSOR : ofAmounts.startingAt(chance);
+    Allowance allowance = isTime ? Allowance.ofTimes(minChange) : ofAmounts.startingAt(chance);
     double share = allowance.factor(level.changes()) - 1;
     DoubleUnaryOperator allowed = from -> from + Math.max(floor, share * Math.max(floor, from));
     Outcome outcome =

@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;
@@ -19,11 +20,13 @@ import java.nio.file.Path;
 @Experimental
 public final class Replay {
   private final Path folder;
+  private final RunOutcome outcome;
   private final RunReport report;
 
-  private Replay(Path folder, RunReport report) {
+  private Replay(Path folder, RunOutcome outcome) {
     this.folder = folder;
-    this.report = report;
+    this.outcome = outcome;
+    this.report = outcome.report();
   }
 
   /**
@@ -48,7 +51,7 @@ public final class Replay {
                   + " (a run on a full disk keeps no intervals)")
               .formatted(IntervalReader.NAME, folder));
     }
-    return new Replay(folder, ResultJson.readConclusion(result).report());
+    return new Replay(folder, ResultJson.read(result));
   }
 
   /**
@@ -71,6 +74,7 @@ public final class Replay {
       }
       record.checkEnd();
       sink.ended(report);
+      sink.concluded(outcome);
     }
     return sink.delivery();
   }

@@ -43,7 +43,7 @@ class HungStepTest {
             .load(load, HungStepTest::buy)
             .run()
             .drones(2)
-            .folder(folder)
+            .results(runId -> folder)
             .sink(SINK)
             .start()
             .await();

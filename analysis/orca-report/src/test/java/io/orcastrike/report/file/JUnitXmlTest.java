@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ class JUnitXmlTest {
 
   @Test
   void escapesControlCharactersThatXmlAllows() throws Exception {
-    ResultFiles.in(folder).ended(SampleReports.named("a\u009b\u007fb"));
+    ResultFiles.in(folder).conclude(SampleReports.named("a\u009b\u007fb"), Deliveries.NONE);
 
     assertThat(folder.resolve("junit.xml"))
         .content(StandardCharsets.UTF_8)
@@ -62,7 +63,7 @@ class JUnitXmlTest {
   /** What those of Surefire and of Jenkins have in common. */
   @Test
   void conformsToJUnitSchema() throws Exception {
-    ResultFiles.in(folder).ended(Reports.full());
+    ResultFiles.in(folder).conclude(Reports.full(), Deliveries.NONE);
     SchemaFactory.newInstance(XMLConstants.W3C_XML_SCHEMA_NS_URI)
         .newSchema(JUnitXmlTest.class.getResource("junit.xsd"))
         .newValidator()
@@ -82,7 +83,7 @@ class JUnitXmlTest {
   }
 
   private Document document() throws Exception {
-    ResultFiles.in(folder).ended(Reports.full());
+    ResultFiles.in(folder).conclude(Reports.full(), Deliveries.NONE);
     var factory = DocumentBuilderFactory.newInstance();
     try (var in = Files.newInputStream(folder.resolve("junit.xml"))) {
       return factory.newDocumentBuilder().parse(in);

@@ -42,8 +42,7 @@ class ReplayTest {
         .load(iterations(9), it -> it.pause(Duration.ofMillis(20)))
         .run()
         .drones(2)
-        .folder(folder)
-        .sink(ResultFiles.in(folder))
+        .results(ResultFiles.in(folder))
         .sink(live)
         .start()
         .await();
@@ -78,7 +77,7 @@ class ReplayTest {
         };
 
     RunReport report =
-        new Script().load(iterations(3), failing).run().folder(folder).start().await();
+        new Script().load(iterations(3), failing).run().results(runId -> folder).start().await();
 
     assertThat(report.errors()).isNotEmpty();
     assertThat(folder.resolve(IntervalReader.NAME))
@@ -91,7 +90,12 @@ class ReplayTest {
   void keepsReasonsForLeavingOutOfTheIntervals() throws Exception {
     Scenario leaving = it -> it.leave("from the target");
 
-    new Script().load(iterations(3).users(3), leaving).run().folder(folder).start().await();
+    new Script()
+        .load(iterations(3).users(3), leaving)
+        .run()
+        .results(runId -> folder)
+        .start()
+        .await();
 
     assertThat(folder.resolve(IntervalReader.NAME))
         .content(StandardCharsets.ISO_8859_1)
@@ -107,7 +111,7 @@ class ReplayTest {
                 parameters -> {
                   throw new IllegalStateException("no target");
                 });
-    script.run().folder(folder).sink(ResultFiles.in(folder)).start().await();
+    script.run().results(ResultFiles.in(folder)).start().await();
     NotedRecordSink later = new NotedRecordSink();
     Replay.of(folder).into(later);
     assertThat(later.order()).containsExactly("ended", "closed");

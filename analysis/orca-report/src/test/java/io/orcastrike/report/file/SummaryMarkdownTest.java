@@ -44,7 +44,7 @@ class SummaryMarkdownTest {
 
   @Test
   void startsWithTheAnswerAndFoldsTheRest() throws Exception {
-    ResultFiles.in(folder).ended(Reports.full(), Reports.deliveries());
+    ResultFiles.in(folder).conclude(Reports.full(), Reports.deliveries());
 
     assertThat(Files.readString(folder.resolve("summary.md")))
         .startsWith("## ❌ FAILED: shop ")

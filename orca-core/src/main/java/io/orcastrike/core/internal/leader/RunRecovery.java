@@ -21,6 +21,7 @@ import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.ResultStore;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -140,13 +141,14 @@ public final class RunRecovery implements AutoCloseable {
    * Hands the recovered {@link #report} to sinks, and waits for them. If they have saved the result
    * beside the journal, the journal is removed.
    */
-  public Deliveries deliver(RunReport report, List<ResultSink> resultSinks)
+  public Deliveries deliver(
+      RunReport report, List<ResultSink> resultSinks, Optional<ResultStore> store)
       throws IOException, InterruptedException {
     RunSinks sinks = new RunSinks(resultSinks, Optional.of(folder.resolve(IntervalReader.NAME)));
     if (load.isPresent()) {
       sinks.started(report.info());
     }
-    Deliveries deliveries = sinks.end(report, () -> false);
+    Deliveries deliveries = sinks.end(report, store, () -> () -> false).deliveries();
     if (hasResult() && !Files.isSymbolicLink(PrivateFolder.in(folder))) {
       try (RunFolder run = new RunFolder(Optional.of(folder));
           journal) {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.net.TimeLimit.Outcome;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Delivery;
@@ -7,24 +8,33 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.AnswerWording;
+import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.spi.IntervalSink;
-import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.ResultStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Drives all sinks of a run. At the end, the {@link OutcomeSink}s come last, so that they can show
- * what happened to the others.
- */
+/** Drives all sinks of a run, and ends the run in them and in its store. */
 public final class RunSinks {
+  private static final Logger LOG = LoggerFactory.getLogger(RunSinks.class);
   private static final Duration MAX_ENDING = Duration.ofSeconds(60);
+  private static final Duration MAX_SAVING = Duration.ofSeconds(60);
+  private static final Duration MAX_CONCLUDING = Duration.ofSeconds(15);
 
   /** A run without load has little to deliver, and a sink is often why it failed. */
   private static final Duration MAX_WITHOUT_LOAD = Duration.ofSeconds(5);
@@ -36,7 +46,7 @@ public final class RunSinks {
   private final Duration maxUnsaved;
   private final List<IntervalSinkRunner> records = new ArrayList<>();
   private final List<SinkRunner> all = new ArrayList<>();
-  private final List<SinkRunner> outcomes = new ArrayList<>();
+
   private final List<String> unreachable = new ArrayList<>();
 
   /**
@@ -55,7 +65,7 @@ public final class RunSinks {
    * @param intervals the file with the run's intervals, which is opened at once if a sink needs
    *     them
    * @param maxEnding how long a sink may take to finish
-   * @param maxUnsaved how long the outcome sinks wait for the others before a first call
+   * @param maxUnsaved how long the store waits for the sinks before it saves a draft
    */
   RunSinks(
       List<ResultSink> sinks, Optional<Path> intervals, Duration maxEnding, Duration maxUnsaved) {
@@ -67,15 +77,9 @@ public final class RunSinks {
         records.add(feed);
         all.add(feed.calls());
       } else {
-        SinkRunner feed = new SinkRunner(sink, SinkRunner.PeriodicTask.NOTHING);
-        all.add(feed);
-        if (sink instanceof OutcomeSink) {
-          // Those that save the result come first, so that the rest can show their failure.
-          outcomes.add(feed.isResultUnsaved() ? 0 : outcomes.size(), feed);
-        }
+        all.add(new SinkRunner(sink, SinkRunner.PeriodicTask.NOTHING));
       }
     }
-    all.forEach(feed -> feed.joined(List.copyOf(sinks)));
   }
 
   /** Tells whether any sink needs the recorded intervals. */
@@ -125,45 +129,72 @@ public final class RunSinks {
   }
 
   /**
-   * Hands all sinks the report, and waits for them for a bounded time.
+   * Ends a run. The sinks get the report, the store saves the result and decides the outcome, and
+   * the sinks get that outcome and are closed. Every wait is bounded.
    *
-   * @param overdue tells whether to give up early on the sinks that are no outcome sinks
+   * @param beginWait returns what tells whether to give up a wait for the sinks early
    */
-  public Deliveries end(RunReport report, BooleanSupplier overdue) throws InterruptedException {
+  public RunOutcome end(
+      RunReport report, Optional<ResultStore> store, Supplier<BooleanSupplier> beginWait)
+      throws InterruptedException {
+    all.forEach(feed -> feed.ended(report));
+    BooleanSupplier overdue = beginWait.get();
     boolean hasStarted = !report.info().drones().isEmpty();
     Duration max = hasStarted ? maxEnding : shorter(maxEnding, MAX_WITHOUT_LOAD);
-    List<SinkRunner> others = all.stream().filter(feed -> !outcomes.contains(feed)).toList();
-    for (SinkRunner feed : others) {
-      feed.ended(report, Deliveries.NONE);
-      feed.close();
+    if (store.isPresent() && maxUnsaved.compareTo(max) < 0 && areSlow(overdue)) {
+      saveDraft(store.get(), report, deliveries());
     }
-    if (maxUnsaved.compareTo(max) < 0 && areSlow(others, overdue)) {
-      Deliveries soFar = deliveries();
-      outcomes.forEach(feed -> feed.ending(report, soFar));
+    join(max, overdue);
+
+    Deliveries deliveries = deliveries();
+    RunOutcome outcome =
+        store.isPresent() ? conclude(store.get(), report, deliveries) : outcome(report, deliveries);
+    outcome.deliveries().warnings().stream()
+        .filter(it -> !deliveries.warnings().contains(it))
+        .forEach(LOG::warn);
+
+    all.forEach(feed -> feed.concluded(outcome));
+    join(MAX_CONCLUDING, beginWait.get());
+    return outcome;
+  }
+
+  private static void saveDraft(ResultStore store, RunReport report, Deliveries soFar)
+      throws InterruptedException {
+    try {
+      inStore(Executors.callable(() -> store.saveDraft(report, soFar)));
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn("cannot save a draft of the result", e);
     }
-    for (SinkRunner feed : others) {
+  }
+
+  private static RunOutcome conclude(ResultStore store, RunReport report, Deliveries deliveries)
+      throws InterruptedException {
+    try {
+      return inStore(() -> Objects.requireNonNull(store.conclude(report, deliveries)));
+    } catch (ExecutionException | TimeoutException e) {
+      String warning = "cannot save the result: " + Objects.requireNonNullElse(e.getCause(), e);
+      return outcome(report, deliveries.withWarnings(List.of(warning)).withResultUnsaved());
+    }
+  }
+
+  /** A disk can hang too. */
+  private static <T> T inStore(Callable<T> call)
+      throws ExecutionException, InterruptedException, TimeoutException {
+    return TimeLimit.call(Thread.ofPlatform().name("orca-store").daemon(), MAX_SAVING, call);
+  }
+
+  private static RunOutcome outcome(RunReport report, Deliveries deliveries) {
+    return new AnswerWording(Symptoms.of(report), deliveries).outcome();
+  }
+
+  private void join(Duration max, BooleanSupplier overdue) throws InterruptedException {
+    for (SinkRunner feed : all) {
       feed.join(max, overdue);
     }
-    for (SinkRunner feed : outcomes) {
-      feed.ended(report, deliveries());
-      feed.close();
-      feed.join(maxEnding, () -> false);
-    }
-    return deliveries();
   }
 
-  /** Returns the worst outcome that a sink gives the run. A failed run keeps its exit code. */
-  public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
-    int own = deliveries.outcome(report).exitCode();
-    return all.stream()
-        .flatMap(feed -> feed.outcome(report, deliveries).stream())
-        .filter(each -> own == 0 || each.exitCode() == own)
-        .max(Comparator.comparingInt(RunOutcome::exitCode));
-  }
-
-  private boolean areSlow(List<SinkRunner> feeds, BooleanSupplier overdue)
-      throws InterruptedException {
-    for (SinkRunner feed : feeds) {
+  private boolean areSlow(BooleanSupplier overdue) throws InterruptedException {
+    for (SinkRunner feed : all) {
       if (feed.await(maxUnsaved, overdue) == Outcome.TIMED_OUT) {
         return true;
       }
@@ -184,14 +215,7 @@ public final class RunSinks {
     }
     List<String> warnings = new ArrayList<>(unreachable);
     all.forEach(feed -> warnings.addAll(feed.warnings()));
-    Deliveries deliveries =
-        new Deliveries(statuses, failures, warnings.stream().distinct().toList());
-    return isResultUnsaved() ? deliveries.withResultUnsaved() : deliveries;
-  }
-
-  /** Tells whether a sink that should save the result has ended without doing so. */
-  public boolean isResultUnsaved() {
-    return outcomes.stream().anyMatch(feed -> !feed.isWorking() && feed.isResultUnsaved());
+    return new Deliveries(statuses, failures, warnings.stream().distinct().toList());
   }
 
   private static Duration shorter(Duration one, Duration other) {

@@ -3,25 +3,19 @@ package io.orcastrike.core.internal.leader;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.net.TimeLimit.Outcome;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.wording.AnswerWording;
-import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.spi.Clock;
-import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -43,9 +37,11 @@ final class SinkRunner {
   private final LinkedBlockingQueue<Call> calls = new LinkedBlockingQueue<>();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final Set<String> failedCalls = new HashSet<>();
+  private final CountDownLatch reported = new CountDownLatch(1);
   private final Thread thread;
   private boolean begun;
-  private long endingSince;
+  private TimeLimit.Wait expected = max -> true;
+  private long expectedSince;
   private volatile boolean ended;
   private volatile boolean missed;
   private volatile boolean givenUp;
@@ -84,15 +80,6 @@ final class SinkRunner {
     this.thread = Thread.ofPlatform().name("orca-sink-" + sink.name()).daemon().start(this::feed);
   }
 
-  /** Calls the sink on this thread, so that no other sink can end first. */
-  void joined(List<ResultSink> sinks) {
-    try {
-      sink.joined(sinks);
-    } catch (Exception | Error e) {
-      warnings.add("sink %s failed on join: %s".formatted(sink.name(), e));
-    }
-  }
-
   void refused(String runId, String drone, String reason) {
     calls.add(new Call("refusal", false, () -> sink.refused(runId, drone, reason)));
   }
@@ -120,44 +107,42 @@ final class SinkRunner {
     }
   }
 
-  /** Queues the early call of an {@link OutcomeSink}. */
-  void ending(RunReport report, Deliveries soFar) {
-    if (sink instanceof OutcomeSink outcome) {
-      calls.add(new Call("end", false, () -> outcome.ending(report, soFar)));
-    }
-  }
-
-  /** Queues the report. Only an {@link OutcomeSink} receives the deliveries. */
-  void ended(RunReport report, Deliveries deliveries) {
-    endingSince = Clock.system().nanos();
+  /** Queues the report. From now on, {@link #await} waits until the sink has handled it. */
+  void ended(RunReport report) {
     calls.add(
         new Call(
             "end",
             false,
             () -> {
-              if (sink instanceof OutcomeSink outcome) {
-                outcome.ended(report, deliveries);
-              } else {
-                sink.ended(report);
-              }
+              begun = false;
+              sink.ended(report);
               ended = true;
             }));
+    calls.add(new Call("end", false, reported::countDown));
+    expect(max -> reported.await(max.toNanos(), TimeUnit.NANOSECONDS));
   }
 
-  void close() {
-    calls.add(new Call("close", true, () -> {}));
+  /** Queues the outcome. From now on, {@link #await} waits until the sink is closed. */
+  void concluded(RunOutcome outcome) {
+    calls.add(new Call("outcome", true, () -> sink.concluded(outcome)));
+    expect(thread::join);
+  }
+
+  private void expect(TimeLimit.Wait wait) {
+    expected = wait;
+    expectedSince = Clock.system().nanos();
   }
 
   /**
-   * Waits for the sink to close. The time counts from {@link #ended}, so the waits for several
-   * sinks do not add up.
+   * Waits for the sink. The time counts from the last queued call, so the waits for several sinks
+   * do not add up.
    */
   Outcome await(Duration max, BooleanSupplier stopped) throws InterruptedException {
     return TimeLimit.await(
-        thread::join, max.minusNanos(Clock.system().nanos() - endingSince), stopped);
+        expected, max.minusNanos(Clock.system().nanos() - expectedSince), stopped);
   }
 
-  /** Like {@link #await}, but interrupts the sink if it has not closed. */
+  /** Like {@link #await}, but interrupts the sink if it has not finished. */
   void join(Duration max, BooleanSupplier stopped) throws InterruptedException {
     if (givenUp) {
       return;
@@ -165,41 +150,21 @@ final class SinkRunner {
     Outcome outcome = await(max, stopped);
     if (outcome != Outcome.DONE) {
       givenUp = true;
+      boolean isTooLateForResult = reported.getCount() == 0;
       thread.interrupt();
-      warnings.add(
+      String warning =
           outcome == Outcome.STOPPED
               ? "sink %s had not finished when the run was stopped".formatted(sink.name())
-              : "sink %s did not finish within %s s".formatted(sink.name(), max.toSeconds()));
+              : "sink %s did not finish within %s s".formatted(sink.name(), max.toSeconds());
+      warnings.add(warning);
+      LOG.atLevel(isTooLateForResult ? Level.WARN : Level.DEBUG).log(warning);
       TimeLimit.await(thread::join, MAX_CLOSING, stopped);
     }
   }
 
-  /** Tells whether the sink still has time to finish. */
+  /** Tells whether the sink still has time to handle the report. */
   boolean isWorking() {
-    return !givenUp && thread.isAlive();
-  }
-
-  /** Returns the sink's outcome. If it cannot tell, that counts as a failed delivery. */
-  Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
-    try {
-      return Objects.requireNonNull(sink.outcome(report, deliveries), "it returned null");
-    } catch (Exception | Error e) {
-      String failure = "sink %s failed on outcome: %s".formatted(sink.name(), e.getMessage());
-      LOG.warn(failure, e);
-      List<String> failures = new ArrayList<>(deliveries.failures());
-      failures.add(failure);
-      Deliveries failed = new Deliveries(deliveries.sinks(), failures, deliveries.warnings());
-      return Optional.of(new AnswerWording(Symptoms.of(report), failed).outcome());
-    }
-  }
-
-  boolean isResultUnsaved() {
-    try {
-      return sink instanceof OutcomeSink outcome && outcome.isResultUnsaved();
-    } catch (RuntimeException e) {
-      LOG.warn("sink {} cannot tell whether it saved the result", sink.name(), e);
-      return true;
-    }
+    return !givenUp && reported.getCount() > 0;
   }
 
   /** Tells whether the sink received all intervals and the final report in time. */
@@ -235,6 +200,7 @@ final class SinkRunner {
     } finally {
       close(between);
       close(sink);
+      reported.countDown();
     }
   }
 

@@ -4,7 +4,6 @@ import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.bundle.MaskedException;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.spi.IntervalSink;
-import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.Provider;
 import io.orcastrike.spi.RefusedException;
 import io.orcastrike.spi.ResultSink;
@@ -68,11 +67,7 @@ final class PluginGuard {
   private Object guarded(Object target) {
     Class<?>[] types =
         Stream.of(
-                ResultSink.class,
-                IntervalSink.class,
-                OutcomeSink.class,
-                Transport.class,
-                Transport.Subscription.class)
+                ResultSink.class, IntervalSink.class, Transport.class, Transport.Subscription.class)
             .filter(type -> type.isInstance(target))
             .toArray(Class<?>[]::new);
     return Proxy.newProxyInstance(

@@ -416,6 +416,6 @@ class LeaderJournalTest {
     for (String text : files.warnings()) {
       assertThat(report.faults()).contains(new Fault.Message(Fault.Topic.RUN, text));
     }
-    return sinks.end(report, () -> false).sinks().getFirst();
+    return sinks.end(report, Optional.empty(), () -> () -> false).deliveries().sinks().getFirst();
   }
 }

@@ -78,7 +78,7 @@ class RecordSinkRunTest {
   @Test
   void deliversStoredRecordsToSink() throws Exception {
     NotedRecordSink sink = noted(new NotedRecordSink());
-    Run run = script.run().drones(2).folder(folder).sink(sink).start();
+    Run run = script.run().drones(2).results(runId -> folder).sink(sink).start();
     RunReport report = run.await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(sink.order()).containsExactly("started", "recorded", "ended", "closed");
@@ -211,7 +211,7 @@ class RecordSinkRunTest {
     sink.required = true;
     sink.complete = false;
 
-    Run run = script.run().folder(folder).sink(sink).start();
+    Run run = script.run().results(runId -> folder).sink(sink).start();
     run.await();
 
     assertThat(run.deliveries().failed()).isTrue();
@@ -238,7 +238,7 @@ class RecordSinkRunTest {
             Orca.test(loader, loader.name())
                 .on(swarm)
                 .clock(clock)
-                .folder(folder)
+                .results(runId -> folder)
                 .maxLag(Duration.ofHours(1))
                 .sink(new CopyOfTheJournal(folder, copy))
                 .start()

@@ -12,6 +12,7 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.result.Verdict;
@@ -19,8 +20,8 @@ import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SwarmIntervalData;
-import io.orcastrike.spi.OutcomeSink;
 import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.ResultStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,7 +118,7 @@ class RunSinksTest {
   private static final RunReport PASSED = report(Verdict.PASSED);
 
   private static Deliveries end(RunSinks feeds) throws InterruptedException {
-    return feeds.end(PASSED, () -> false);
+    return feeds.end(PASSED, Optional.empty(), () -> () -> false).deliveries();
   }
 
   @Test
@@ -184,7 +185,7 @@ class RunSinksTest {
                     new CountDownLatch(1).await();
                   } finally {
                     // The other sink has the same short limit, which is checked after this returns.
-                    ofOther.join().join();
+                    awaitIdle(ofOther.join());
                   }
                 }
               }
@@ -194,7 +195,9 @@ class RunSinksTest {
             new NotedRecordSink() {
               @Override
               protected void on(String call) {
-                ofOther.complete(Thread.currentThread());
+                if (call.equals("ended")) {
+                  ofOther.complete(Thread.currentThread());
+                }
               }
             });
     RunSinks feeds = feeds(HASTY);
@@ -212,6 +215,13 @@ class RunSinksTest {
     String text = "1 intervals have arrived; some results were not delivered";
     assertThat(deliveries.sinks().getFirst().text()).isEqualTo(text);
     assertThat(deliveries.warnings()).containsExactly("sink elsewhere did not finish within 0 s");
+  }
+
+  /** Waits until a sink's thread waits for its next call. */
+  private static void awaitIdle(Thread sink) {
+    while (sink.isAlive() && sink.getState() != Thread.State.TIMED_WAITING) {
+      Thread.yield();
+    }
   }
 
   /**
@@ -284,40 +294,79 @@ class RunSinksTest {
   }
 
   /** Notes the deliveries of each call. */
-  private static final class ResultStore implements OutcomeSink {
+  private class NotedStore implements ResultStore {
     final List<Deliveries> shown = new CopyOnWriteArrayList<>();
     final CompletableFuture<RunReport> served = new CompletableFuture<>();
 
     @Override
-    public String name() {
-      return "files";
+    public Path folder(String runId) {
+      return folder;
     }
 
     @Override
-    public void ended(RunReport report, Deliveries deliveries) {
-      shown.add(deliveries);
+    public void saveDraft(RunReport report, Deliveries soFar) {
+      shown.add(soFar);
       served.complete(report);
+    }
+
+    @Override
+    public RunOutcome conclude(RunReport report, Deliveries deliveries) {
+      shown.add(deliveries);
+      return ResultStore.super.conclude(report, deliveries);
     }
   }
 
+  private static RunOutcome end(RunSinks feeds, ResultStore store) throws InterruptedException {
+    return feeds.end(PASSED, Optional.of(store), () -> () -> false);
+  }
+
   @Test
-  void callsOutcomeSinkOnceWithFinalDeliveries() throws Exception {
-    ResultStore files = new ResultStore();
+  void callsStoreOnceWithFinalDeliveries() throws Exception {
+    NotedStore files = new NotedStore();
     NotedRecordSink other = noted(new NotedRecordSink());
     Deliveries deliveries =
         end(
-            new RunSinks(
-                List.of(files, other),
-                Optional.of(journal.path()),
-                PATIENT,
-                PATIENT.minusSeconds(1)));
+                new RunSinks(
+                    List.of(other), Optional.of(journal.path()), PATIENT, PATIENT.minusSeconds(1)),
+                files)
+            .deliveries();
     assertThat(files.shown).containsExactly(deliveries);
     assertThat(deliveries.sinks()).extracting(Delivery::complete).containsExactly(true);
   }
 
   @Test
+  void tellsTheSinksThatTheStoreFailed() throws Exception {
+    CompletableFuture<RunOutcome> told = new CompletableFuture<>();
+    NotedRecordSink sink =
+        noted(
+            new NotedRecordSink() {
+              @Override
+              public void concluded(RunOutcome outcome) {
+                told.complete(outcome);
+                throw new IllegalStateException("too late to matter");
+              }
+            });
+    sink.required = true;
+    ResultStore broken =
+        new NotedStore() {
+          @Override
+          public RunOutcome conclude(RunReport report, Deliveries deliveries) {
+            throw new NoClassDefFoundError("Disk");
+          }
+        };
+
+    RunOutcome outcome = end(feeds(PATIENT), broken);
+
+    assertThat(told).isCompletedWithValue(outcome);
+    assertThat(outcome.exitCode()).isEqualTo(5);
+    assertThat(outcome.deliveries().failures()).containsExactly("the result could not be saved");
+    assertThat(outcome.deliveries().warnings())
+        .containsExactly("cannot save the result: java.lang.NoClassDefFoundError: Disk");
+  }
+
+  @Test
   void savesResultOfTerminatedRunWhileRequiredSinkHangs() throws Exception {
-    ResultStore files = new ResultStore();
+    NotedStore files = new NotedStore();
     NotedRecordSink hanging =
         noted(
             new NotedRecordSink() {
@@ -330,7 +379,9 @@ class RunSinksTest {
             });
     hanging.required = true;
     Deliveries deliveries =
-        new RunSinks(List.of(files, hanging), Optional.of(journal.path())).end(PASSED, () -> true);
+        new RunSinks(List.of(hanging), Optional.of(journal.path()))
+            .end(PASSED, Optional.of(files), () -> () -> true)
+            .deliveries();
     assertThat(files.shown).containsExactly(deliveries);
     assertThat(deliveries.failed()).isTrue();
     assertThat(deliveries.warnings())
@@ -339,7 +390,7 @@ class RunSinksTest {
 
   @Test
   void savesResultWhileSinkIsStuckAndAgainWhenItHasFinished() throws Exception {
-    ResultStore files = new ResultStore();
+    NotedStore files = new NotedStore();
     NotedRecordSink stuck =
         noted(
             new NotedRecordSink() {
@@ -354,8 +405,9 @@ class RunSinksTest {
     stuck.required = true;
     Deliveries deliveries =
         end(
-            new RunSinks(
-                List.of(stuck, files), Optional.of(journal.path()), PATIENT, Duration.ZERO));
+                new RunSinks(List.of(stuck), Optional.of(journal.path()), PATIENT, Duration.ZERO),
+                files)
+            .deliveries();
     String text = "0 intervals have arrived; delivery was still in progress";
     assertThat(files.shown).hasSize(2).endsWith(deliveries);
     assertThat(files.shown).extracting(Deliveries::failed).containsExactly(true, false);

@@ -146,7 +146,7 @@ final class Benchmark {
     for (Trial trial : trials) {
       RunReport report = runs.get(trial).get();
       ResultFiles files = ResultFiles.in(out.resolve(trial.name())).against(baseline);
-      files.ended(report);
+      files.conclude(report, Deliveries.NONE);
       Conclusion result = files.conclusion(report, Deliveries.NONE);
       result.baseline().orElseThrow().warnings().forEach(System.err::println);
       Judgement judgement = Judgement.of(trial.change(), result.comparison().orElseThrow());
@@ -165,7 +165,7 @@ final class Benchmark {
     Path folder = out.resolve(trial.name());
     if (!Files.exists(folder.resolve(ResultJson.NAME))) {
       try (StoreProcess store = StoreProcess.start(trial.change(), carrier)) {
-        LoadTestRunner.run(store.test(warmUp, duration).sink(ResultFiles.in(folder)));
+        LoadTestRunner.run(store.test(warmUp, duration).results(ResultFiles.in(folder)));
       }
     }
     return ResultJson.read(folder.resolve(ResultJson.NAME)).report();

@@ -4,13 +4,12 @@ import io.orcastrike.result.Answer;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Verdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/** Says what a run came to, in as few lines as people read in a chat. */
+/** Describes the outcome of a run in a few lines. */
 final class ChatText {
   private static final int MAX_LINES = 5;
 
@@ -19,10 +18,11 @@ final class ChatText {
 
   private ChatText() {}
 
-  static String of(RunReport report) {
-    Answer answer = report.loadAnswer();
+  static String of(RunOutcome outcome) {
+    RunReport report = outcome.report();
+    Answer answer = outcome.answer();
     StringJoiner lines = new StringJoiner("\n");
-    lines.add(mark(report.verdict()) + " " + plain(answer.firstLine()));
+    lines.add(mark(outcome) + " " + plain(answer.firstLine()));
     add(lines, "", answer.reasons());
     add(lines, "warning: ", answer.warnings());
     lines.add(facts(report.measured(), report.iterationTotals()));
@@ -34,10 +34,9 @@ final class ChatText {
     return lines.toString();
   }
 
-  /** Every verdict has its mark: the compiler asks for it when there is a new one. */
-  private static String mark(Verdict verdict) {
-    return switch (verdict) {
-      case PASSED -> "✅";
+  private static String mark(RunOutcome outcome) {
+    return switch (outcome.report().verdict()) {
+      case PASSED -> outcome.passed() ? "✅" : "❌"; // a baseline or a required sink can fail it
       case FAILED, NOT_COMPLETED, NO_QUORUM, NOT_PREPARED, USAGE, INTERNAL_ERROR -> "❌";
       case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> "⚠️";
     };

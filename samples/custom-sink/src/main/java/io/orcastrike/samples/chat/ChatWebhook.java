@@ -1,7 +1,7 @@
 package io.orcastrike.samples.chat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.net.URI;
@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Tells a chat the verdict of a run's load, by an incoming webhook that takes {@code {"text":
- * "…"}}, as those of Slack, Mattermost, Rocket.Chat and Google Chat do.
+ * Tells a chat the outcome of a run, by an incoming webhook that takes {@code {"text": "…"}}, as
+ * those of Slack, Mattermost, Rocket.Chat and Google Chat do.
  *
  * <p>Used by one thread at a time.
  */
@@ -39,18 +39,18 @@ public final class ChatWebhook implements ResultSink {
   }
 
   /**
-   * Sends the message once, because a second try might post it twice. An exception becomes a
-   * warning in the run's deliveries.
+   * Sends the message once, because a second try might post it twice. An exception is only logged,
+   * since the run is over.
    */
   @Override
-  public void ended(RunReport report) throws IOException, InterruptedException {
+  public void concluded(RunOutcome outcome) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(webhook)
             .timeout(MAX_ANSWERING)
             .header("Content-Type", "application/json; charset=utf-8")
             .POST(
                 HttpRequest.BodyPublishers.ofByteArray(
-                    JSON.writeValueAsBytes(Map.of("text", ChatText.of(report)))))
+                    JSON.writeValueAsBytes(Map.of("text", ChatText.of(outcome)))))
             .build();
     try (HttpClient client = HttpClient.newBuilder().connectTimeout(MAX_CONNECTING).build()) {
       int status = client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();

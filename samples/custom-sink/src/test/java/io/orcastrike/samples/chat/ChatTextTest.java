@@ -3,6 +3,9 @@ package io.orcastrike.samples.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Answer;
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
@@ -14,15 +17,13 @@ class ChatTextTest {
 
   @Test
   void summarizesRun() {
-    assertThat(ChatText.of(SampleReports.failed()).lines())
+    assertThat(text(SampleReports.failed()).lines())
         .first()
         .asString()
         .startsWith("❌ FAILED ")
         .contains("p95", "limit 5 ms");
-    assertThat(ChatText.of(SampleReports.failed()))
-        .containsOnlyOnce("p95")
-        .contains("slowest: ", "p99 ");
-    assertThat(ChatText.of(SampleReports.passed())).startsWith("✅ ");
+    assertThat(text(SampleReports.failed())).containsOnlyOnce("p95").contains("slowest: ", "p99 ");
+    assertThat(text(SampleReports.passed())).startsWith("✅ ");
   }
 
   @Test
@@ -38,7 +39,7 @@ class ChatTextTest {
             .verdict(Verdict.FAILED)
             .build();
 
-    assertThat(ChatText.of(report))
+    assertThat(text(report))
         .contains(
             "was 900 ms, limit 800 ms",
             "200 requests, 1 failed; 100 iterations, 1 failed",
@@ -48,7 +49,7 @@ class ChatTextTest {
 
   @Test
   void escapesMentionsAndLimitsLength() {
-    assertThat(ChatText.of(SampleReports.named("<!channel> @here *x*\n".repeat(100))))
+    assertThat(text(SampleReports.named("<!channel> @here *x*\n".repeat(100))))
         .doesNotContain("<", "@", "*")
         .hasSizeLessThan(3_000);
   }
@@ -57,9 +58,22 @@ class ChatTextTest {
   void doesNotSplitSurrogatePairs() {
     String whales = "\ud83d\udc33".repeat(500);
     for (String name : List.of(whales, "a" + whales)) {
-      assertThat(ChatText.of(SampleReports.named(name)))
+      assertThat(text(SampleReports.named(name)))
           .contains("\ud83d\udc33…")
           .doesNotContainPattern("\\p{Cs}");
     }
+  }
+
+  @Test
+  void showsThatABaselineFailedARunWhoseLoadPassed() {
+    RunReport report = SampleReports.passed();
+    Answer worse = SampleReports.failed().loadAnswer();
+
+    assertThat(ChatText.of(new RunOutcome(98, worse, report, Deliveries.NONE)))
+        .startsWith("❌ " + worse.outcome());
+  }
+
+  private static String text(RunReport report) {
+    return ChatText.of(SampleReports.outcome(report));
   }
 }

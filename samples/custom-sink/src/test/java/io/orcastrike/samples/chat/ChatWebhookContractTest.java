@@ -1,13 +1,16 @@
 package io.orcastrike.samples.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
+import io.orcastrike.testkit.SampleReports;
 import java.net.URI;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** What every sink keeps. */
 class ChatWebhookContractTest extends ResultSinkContract {
@@ -42,5 +45,16 @@ class ChatWebhookContractTest extends ResultSinkContract {
     assertThat(chat.texts().getLast())
         .contains(report.verdict().name().replace('_', ' '), report.info().runId())
         .hasSizeLessThan(3_000);
+  }
+
+  @Test
+  void keepsTheUrlOutOfItsErrors() throws Exception {
+    try (Chat gone = new Chat(410);
+        ResultSink sink = new ChatWebhook(gone.webhook())) {
+      assertThatIOException()
+          .isThrownBy(() -> sink.concluded(SampleReports.outcome(SampleReports.passed())))
+          .withMessageContainingAll("127.0.0.1", "410")
+          .withMessageNotContaining("secret");
+    }
   }
 }

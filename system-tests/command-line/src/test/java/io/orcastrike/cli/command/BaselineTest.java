@@ -389,7 +389,7 @@ class BaselineTest {
             .build();
     Runner runner = new Runner(console.console(), output, options);
     RunFiles files = runner.newFiles();
-    files.ended(launched, Deliveries.NONE);
+    files.conclude(launched, Deliveries.NONE);
     return runner.finish(
         files.conclusion(launched, Deliveries.NONE), files, (ended, summary) -> {});
   }

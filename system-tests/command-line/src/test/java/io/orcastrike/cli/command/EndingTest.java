@@ -88,7 +88,7 @@ class EndingTest {
     output.out = out;
     Runner runner = new Runner(console.console(), output, baseline);
     RunFiles files = runner.newFiles();
-    files.ended(report, deliveries);
+    files.conclude(report, deliveries);
     Conclusion conclusion = files.conclusion(report, deliveries);
 
     assertThat(runner.finish(conclusion, files, (ended, summary) -> {})).isEqualTo(exitCode);

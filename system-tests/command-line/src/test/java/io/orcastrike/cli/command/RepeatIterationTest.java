@@ -132,7 +132,7 @@ class RepeatIterationTest {
     SwarmTestArgument.of("Shop.java", console.console(), new MavenOptions())
         .run()
         .parameter("shop", "south")
-        .sink(ResultFiles.in(out))
+        .results(ResultFiles.in(out))
         .start()
         .await();
 

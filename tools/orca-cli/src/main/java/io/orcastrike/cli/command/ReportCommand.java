@@ -100,8 +100,8 @@ public final class ReportCommand implements Callable<Integer> {
       Recovery recovery =
           Orca.recover(SwarmTestArgument.ofRun(folder, console, maven), folder)
               .secrets(new TestEnvironment(console.environment()))
-              .sink(files);
-      files.appendToJob(files.conclusion(recovery.report(), recovery.deliveries()));
+              .results(files.store());
+      files.appendToJob(files.store().conclusion(recovery.report(), recovery.deliveries()));
       if (StoredResult.isPending(folder)) {
         throw unwritable(folder, "the result could not be saved");
       }

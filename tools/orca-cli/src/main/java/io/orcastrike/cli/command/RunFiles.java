@@ -8,23 +8,16 @@ import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
-import io.orcastrike.result.Deliveries;
-import io.orcastrike.result.RunOutcome;
-import io.orcastrike.result.RunReport;
-import io.orcastrike.spi.OutcomeSink;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A run's {@link ResultFiles}, by default in {@code orca-out/<run>}, and GitHub's job summary. */
-final class RunFiles implements OutcomeSink {
+final class RunFiles {
   private final Console console;
   private final Optional<Path> given;
   private final ResultFiles files;
-  private final List<String> jobWarnings = new ArrayList<>();
 
   /**
    * @param given the folder, where one was asked for
@@ -41,11 +34,6 @@ final class RunFiles implements OutcomeSink {
             .map(folder -> ResultFiles.in(console.directory().resolve(folder)))
             .orElseGet(() -> ResultFiles.under(console.directory().resolve("orca-out")));
     this.files = baseline.map(plain::against).orElse(plain);
-  }
-
-  @Override
-  public String name() {
-    return files.name();
   }
 
   /** Returns the folder of a run, where its journal is kept too. */
@@ -68,50 +56,20 @@ final class RunFiles implements OutcomeSink {
     return given.orElseGet(() -> Path.of("orca-out", runId));
   }
 
-  @Override
-  public void ended(RunReport report, Deliveries deliveries) {
-    try {
-      files.ended(report, deliveries);
-    } catch (IOException e) {
-      // The summary shows the warnings instead of the log.
-    }
+  ResultFiles store() {
+    return files;
   }
 
-  @Override
-  public void ending(RunReport report, Deliveries soFar) {
-    try {
-      files.ending(report, soFar);
-    } catch (IOException e) {
-      // The files are written again at the end.
-    }
-  }
-
-  @Override
-  public Optional<RunOutcome> outcome(RunReport report, Deliveries deliveries) {
-    return files.outcome(report, deliveries);
-  }
-
-  Conclusion conclusion(RunReport report, Deliveries deliveries) {
-    return files.conclusion(report, deliveries);
-  }
-
-  /** Adds the run to the job summary. That is no sink, because it cannot be replaced. */
-  void appendToJob(Conclusion run) {
+  /** Adds the run to the job summary, and returns any warnings. */
+  List<String> appendToJob(Conclusion run) {
+    List<String> warnings = new ArrayList<>();
     SummaryMarkdown.appendToJob(
-        console.environment(), () -> SummaryMarkdown.text(run), jobWarnings::add);
-  }
-
-  @Override
-  public boolean isResultUnsaved() {
-    return files.isResultUnsaved();
+        console.environment(), () -> SummaryMarkdown.text(run), warnings::add);
+    return warnings;
   }
 
   /** Returns the written files, as paths to show the user. */
   List<Path> written(String runId) {
     return files.written().stream().map(file -> named(runId).resolve(file.getFileName())).toList();
-  }
-
-  List<String> warnings() {
-    return Stream.concat(files.warnings().stream(), jobWarnings.stream()).toList();
   }
 }

@@ -29,6 +29,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.Commands;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +108,7 @@ final class Runner {
     RunFiles files = newFiles();
     builder.secrets(new TestEnvironment(console.environment())).clock(console.clock());
     builder.onParametersAsked(new PropertyHints(console)::print);
-    builder.folder(files::folder).sink(files);
+    builder.results(files.store());
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
     output.otlp.builder(console).ifPresent(otlp -> builder.sink(otlp.build()));
     Optional<LiveTerminal> live = Optional.empty();
@@ -136,7 +137,7 @@ final class Runner {
         Deliveries deliveries = run.deliveries();
         String runId = report.info().runId();
         return finish(
-            files.conclusion(report, deliveries),
+            files.store().conclusion(report, deliveries),
             files,
             beforeAnswer.andThen(
                 (ended, summary) -> offerRecovery(summary, deliveries, files, runId)));
@@ -172,14 +173,14 @@ final class Runner {
   int finish(Conclusion run, RunFiles files, BiConsumer<RunReport, TextSummary> beforeAnswer) {
     RunReport report = run.report();
     String runId = report.info().runId();
-    files.appendToJob(run);
+    List<String> warnings = files.appendToJob(run);
     if (GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotations(run).forEach(console.screen()::verbatim);
     }
     TextSummary summary = TextSummary.of(run);
     if (output.json) {
       console.print(ResultJson.text(run));
-      files.warnings().forEach(warning -> console.screen().line("warning: " + warning));
+      warnings.forEach(warning -> console.screen().line("warning: " + warning));
       if (run.baseline().isPresent()) { // for whoever reads the build's log
         Console.styled(summary, console.screenCapabilities())
             .brief()
@@ -187,7 +188,7 @@ final class Runner {
             .forEach(console.screen()::line);
       }
     } else {
-      beforeAnswer.accept(report, summary.warnings(files.warnings()).files(files.written(runId)));
+      beforeAnswer.accept(report, summary.warnings(warnings).files(files.written(runId)));
       console.printAnswer(summary, isVerbose);
     }
     return run.exitCode();
@@ -197,10 +198,10 @@ final class Runner {
   private void offerRecovery(
       TextSummary summary, Deliveries deliveries, RunFiles files, String runId) {
     String folder = Commands.quote(files.named(runId).toString());
-    if (!(files.isResultUnsaved() ? files.hasJournal(runId) : files.hasIntervals(runId))) {
+    if (!(deliveries.isResultUnsaved() ? files.hasJournal(runId) : files.hasIntervals(runId))) {
       return;
     }
-    if (files.isResultUnsaved()) {
+    if (deliveries.isResultUnsaved()) {
       summary.nextStep("Solve the problem above, and save the result:", "orca report " + folder);
     } else if (!deliveries.sinks().stream().allMatch(Delivery::complete)) {
       String replay = "orca sink replay " + folder + output.sinks.flags();

@@ -11,6 +11,7 @@ import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.core.internal.bundle.IgnoredSettings;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
@@ -195,6 +197,19 @@ public final class Configuration {
     texts.forEach(
         (name, text) -> values.put(name, new Value(text, variable(key) + "_" + name, true)));
     return values;
+  }
+
+  /** Returns a warning for each variable that configures runs, but not those of this command. */
+  public List<String> warnings(CommandSpec command) {
+    if (!command.qualifiedName().matches("orca (run|lead|find)")) {
+      return List.of();
+    }
+    Map<String, String> unread = new TreeMap<>(environment);
+    unread
+        .entrySet()
+        .removeIf(it -> it.getValue().isEmpty() || it.getKey().startsWith("ORCA_TAG_"));
+    command.options().forEach(option -> unread.remove(variable(key(option))));
+    return IgnoredSettings.warnings(command.qualifiedName(), unread.keySet());
   }
 
   /** Tells whether an option can come from elsewhere than a flag. */

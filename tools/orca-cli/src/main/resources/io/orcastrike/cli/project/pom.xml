@@ -8,6 +8,7 @@
   <artifactId>$NAME</artifactId>
   <version>1.0-SNAPSHOT</version>
 
+  <!-- Settings such as orca.baseline reach only the goals (orca:run) from here. For mvn test, use junit-platform.properties. -->
   <properties>
     <orca.version>$VERSION</orca.version>
     <maven.compiler.release>21</maven.compiler.release>

@@ -72,9 +72,10 @@ class BaselineCheckTest {
     options.folder = Path.of("baseline");
     Runner runner = new Runner(console, new OutputOptions(), options);
     RunFiles files = runner.newFiles();
-    files.ended(report, Deliveries.NONE);
+    files.store().conclude(report, Deliveries.NONE);
     int exitCode =
-        runner.finish(files.conclusion(report, Deliveries.NONE), files, (ended, summary) -> {});
+        runner.finish(
+            files.store().conclusion(report, Deliveries.NONE), files, (ended, summary) -> {});
     return new Ending(exitCode, streams.out().strip());
   }
 }

@@ -87,7 +87,7 @@ class EarlierReleasesTest {
     ResultFiles files =
         ResultFiles.in(folder.resolve("next")).against(Baseline.in(folder.resolve("baseline")));
 
-    files.ended(passed);
+    files.conclude(passed, Deliveries.NONE);
 
     Conclusion run = files.conclusion(passed, Deliveries.NONE);
     BaselineResult baseline = run.baseline().orElseThrow();
@@ -106,7 +106,9 @@ class EarlierReleasesTest {
     RunReport passed = ResultJson.read(result("passed")).report();
     Path fresh = folder.resolve("fresh");
 
-    ResultFiles.in(folder.resolve("next")).against(Baseline.in(fresh).accepting()).ended(passed);
+    ResultFiles.in(folder.resolve("next"))
+        .against(Baseline.in(fresh).accepting())
+        .conclude(passed, Deliveries.NONE);
 
     assertThat(fresh.resolve("shop--" + passed.info().runId() + ".accepted.json")).exists();
     assertThat(namesInHistory(fresh)).containsAll(namesInHistory(folder.resolve("baseline")));

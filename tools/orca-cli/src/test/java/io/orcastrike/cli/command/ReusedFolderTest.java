@@ -6,6 +6,7 @@ import io.orcastrike.cli.TestConsole;
 import io.orcastrike.cli.process.HttpLog;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.ResultFolder;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class ReusedFolderTest {
   @BeforeEach
   void leaveAPass() throws Exception {
     console = new TestConsole().in(folder);
-    ResultFiles.in(folder.resolve("out")).ended(SampleReports.passed());
+    ResultFiles.in(folder.resolve("out")).conclude(SampleReports.passed(), Deliveries.NONE);
   }
 
   @ParameterizedTest

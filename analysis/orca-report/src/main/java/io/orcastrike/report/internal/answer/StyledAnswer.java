@@ -3,6 +3,7 @@ package io.orcastrike.report.internal.answer;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Answer;
 import io.orcastrike.result.Answer.Line;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.internal.wording.AnswerWording;
 import io.orcastrike.result.internal.wording.Texts;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -117,6 +118,30 @@ public record StyledAnswer(
   public StyledAnswer withWarnings(List<String> others) {
     List<String> all = Stream.concat(allWarnings.stream(), others.stream()).distinct().toList();
     return StyledAnswerBuilder.builder(this).allWarnings(all).build();
+  }
+
+  /** Returns a copy in the words of a run's outcome, which a baseline may have changed. */
+  public StyledAnswer withOutcome(RunOutcome run) {
+    Answer words = run.answer();
+    if (words.equals(plain())) {
+      return this;
+    }
+    StatusStyle ofPass = words.warnings().isEmpty() ? style() : StatusStyle.DOUBTFUL;
+    return new StyledAnswer(
+        run.passed() ? ofPass : StatusStyle.BAD,
+        words.outcome(),
+        false,
+        words.headline(),
+        Optional.empty(),
+        tested,
+        figures,
+        words.reasons(),
+        words.cause(),
+        words.warnings(),
+        words.trust(),
+        words.trustText(),
+        words.next(),
+        "");
   }
 
   /** Returns a copy with another next step. */

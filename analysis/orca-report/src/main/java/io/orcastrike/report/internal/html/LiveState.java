@@ -1,14 +1,12 @@
 package io.orcastrike.report.internal.html;
 
-import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.StepRow;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +38,7 @@ public final class LiveState {
   private long version;
   private @Nullable RunInfo info;
   private @Nullable Progress progress;
-  private @Nullable RunReport report;
-  private Deliveries deliveries = Deliveries.NONE;
+  private @Nullable RunOutcome outcome;
   private @Nullable LiveMessage written;
   private boolean isClosed;
 
@@ -67,12 +64,8 @@ public final class LiveState {
         });
   }
 
-  public void ended(RunReport whole, Deliveries delivered) {
-    change(
-        () -> {
-          report = whole;
-          deliveries = delivered;
-        });
+  public void ended(RunOutcome whole) {
+    change(() -> outcome = whole);
   }
 
   /** Wakes all waiting threads. */
@@ -114,7 +107,7 @@ public final class LiveState {
         left = changed.awaitNanos(left);
       }
       rest();
-      boolean isNew = version > seen && !(isClosed && seen >= 0 && report == null);
+      boolean isNew = version > seen && !(isClosed && seen >= 0 && outcome == null);
       return isNew ? Optional.of(newest()) : Optional.empty();
     } finally {
       lock.unlock();
@@ -123,7 +116,7 @@ public final class LiveState {
 
   /** Waits until the CPU budget allows rendering again. The final report is not delayed. */
   private void rest() throws InterruptedException {
-    for (long left = 1; report == null && !isClosed && !isWritten() && left > 0; ) {
+    for (long left = 1; outcome == null && !isClosed && !isWritten() && left > 0; ) {
       left = notBefore - System.nanoTime();
       if (left > 0) {
         left = changed.awaitNanos(left);
@@ -149,9 +142,9 @@ public final class LiveState {
 
   private LiveMessage write() {
     HtmlWriter main = new HtmlWriter();
-    if (report != null) {
-      ReportPage.of(Conclusion.of(report, deliveries)).writeSections(main);
-      return LiveMessage.of(version, LiveMessage.Kind.ENDED, main, PageData.of(report));
+    if (outcome != null) {
+      ReportPage.of(outcome).writeSections(main);
+      return LiveMessage.of(version, LiveMessage.Kind.ENDED, main, PageData.of(outcome.report()));
     }
     if (info == null || progress == null) {
       LiveSections.writeWaiting(main);

@@ -5,12 +5,14 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
+import io.orcastrike.report.internal.answer.RunAnswer;
 import io.orcastrike.report.internal.answer.StyledAnswer;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.capacity.DecidingRuns;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,6 +76,18 @@ public final class ReportPage {
         title(report, answer),
         opening,
         run.baseline().flatMap(BaselineResult::reference).orElse(null));
+  }
+
+  /** Returns the page of a run that ended so, without the details of any comparison. */
+  static ReportPage of(RunOutcome outcome) {
+    RunReport report = outcome.report();
+    StyledAnswer answer = RunAnswer.of(report, outcome.deliveries()).withOutcome(outcome);
+    return new ReportPage(
+        report,
+        outcome.deliveries(),
+        title(report, answer),
+        body -> HeaderSection.write(body.top(), report, answer),
+        null);
   }
 
   /** Returns the page with an earlier run laid over it, and with what has changed since. */

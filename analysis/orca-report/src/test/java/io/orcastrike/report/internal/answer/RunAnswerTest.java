@@ -14,6 +14,7 @@ import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.Answer.Line;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
@@ -524,7 +525,7 @@ class RunAnswerTest {
   }
 
   private Map<String, String> outputs(RunReport report) throws IOException {
-    ResultFiles.in(folder).ended(report);
+    ResultFiles.in(folder).conclude(report, Deliveries.NONE);
     return Map.of(
         "text", TextSummary.of(report).text(),
         "summary.md", SummaryMarkdown.text(report),

@@ -52,7 +52,7 @@ class LivePageInBrowserTest {
     tell(9);
     assertThat(browser.text("#range")).isEqualTo("Whole run, 00:00 to 00:09");
     assertThat(browser.text("#steps-table tbody tr")).startsWith("all requests");
-    page.ended(REPORT);
+    page.concluded(SampleReports.outcome(REPORT));
     page.close();
     browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
     assertThat(browser.text("#verdict")).contains("FAILED");

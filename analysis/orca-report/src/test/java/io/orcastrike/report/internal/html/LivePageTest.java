@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.fixtures.FakeRun;
+import io.orcastrike.report.Baseline;
 import io.orcastrike.report.LivePage;
-import io.orcastrike.result.Deliveries;
+import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
@@ -17,6 +19,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class LivePageTest {
@@ -76,7 +81,7 @@ class LivePageTest {
       assertThat(listener.nextWith("running")).contains("00:01 of 00:20");
       page.progressed(SampleReports.progress(REPORT, 2));
       assertThat(listener.nextWith("00:02 of 00:20")).contains("\"kind\":\"running\"");
-      page.ended(REPORT);
+      page.concluded(SampleReports.outcome(REPORT));
       page.close();
       assertThat(listener.nextWith("ended")).contains("PASSED");
       assertThat(listener.next()).as("nothing more comes").isEmpty();
@@ -84,15 +89,15 @@ class LivePageTest {
   }
 
   @Test
-  void showsOnlyTheFinalDeliveries() throws Exception {
-    Deliveries soFar = new Deliveries(List.of(), List.of("es is missing data"), List.of());
-    page.ended(REPORT, soFar);
+  void showsThatABaselineFailedARunWhoseLoadPassed(@TempDir Path kept) throws Exception {
+    Conclusion rejected =
+        Baseline.in(Files.writeString(kept.resolve("shop--1.json"), "{").getParent()).check(REPORT);
+    page.ended(REPORT);
 
     try (Listener listener = new Listener(address)) {
-      assertThat(listener.next()).doesNotContain("NOT COMPLETED");
-      page.ended(REPORT, Deliveries.NONE);
-      page.close();
-      assertThat(listener.nextWith("ended")).contains("PASSED").doesNotContain("NOT COMPLETED");
+      assertThat(listener.next()).doesNotContain("PASSED");
+      page.concluded(new ConclusionAnswer(rejected).outcome());
+      assertThat(listener.nextWith("ended")).contains("NOT COMPARABLE").doesNotContain("PASSED");
     }
   }
 
@@ -186,7 +191,7 @@ class LivePageTest {
 
   @Test
   void shutsDownAfterRun() throws Exception {
-    page.ended(REPORT);
+    page.concluded(SampleReports.outcome(REPORT));
     page.close();
     assertThatThrownBy(() -> new Socket("127.0.0.1", address.getPort()).close())
         .isInstanceOf(IOException.class);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.report.internal.chart.ChartPoint;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -75,7 +74,7 @@ class LiveStateTest {
   @Test
   void sendsReportLast() throws Exception {
     state.started(REPORT.info());
-    state.ended(REPORT, Deliveries.NONE);
+    state.ended(SampleReports.outcome(REPORT));
     LiveMessage last = state.next(1, SOON).orElseThrow();
     assertThat(last.isLast()).isTrue();
     assertThat(new ObjectMapper().readTree(last.json()).path("main").asText())
@@ -128,7 +127,7 @@ class LiveStateTest {
     Thread.ofVirtual().start(isLast);
     slow.progressed(SampleReports.progress(REPORT, 1)); // not told: it would cost too much so soon
     slow.progressed(SampleReports.progress(REPORT, 2));
-    slow.ended(REPORT, Deliveries.NONE);
+    slow.ended(SampleReports.outcome(REPORT));
     assertThat(isLast.get(20, TimeUnit.SECONDS)).isTrue();
   }
 

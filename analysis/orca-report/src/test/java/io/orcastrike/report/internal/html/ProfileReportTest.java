@@ -8,6 +8,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Profile.Frame;
@@ -183,7 +184,7 @@ class ProfileReportTest {
     Path fast = folder.resolve("profile-fast.collapsed");
 
     ResultFiles files = ResultFiles.in(folder);
-    files.ended(ProfiledRun.of(List.of(shop)));
+    files.conclude(ProfiledRun.of(List.of(shop)), Deliveries.NONE);
     assertThat(files.written()).contains(slow, fast);
     assertThat(slow).hasContent("a.Server.run;b.Cart.add:12;waiting for a_b_c 7\nother 1\n");
     assertThat(fast).hasContent("other 2\n");
@@ -191,10 +192,10 @@ class ProfileReportTest {
         .containsExactly(shop);
 
     Profile bank = ProfiledRun.profile("bank", 1, stacks);
-    ResultFiles.in(folder).ended(ProfiledRun.of(List.of(shop, bank)));
+    ResultFiles.in(folder).conclude(ProfiledRun.of(List.of(shop, bank)), Deliveries.NONE);
     assertThat(fast).hasContent("shop;other 2\nbank;other 2\n");
 
-    ResultFiles.in(folder).ended(ProfiledRun.of(List.of()));
+    ResultFiles.in(folder).conclude(ProfiledRun.of(List.of()), Deliveries.NONE);
     assertThat(folder).isDirectoryNotContaining("glob:**.collapsed");
   }
 }

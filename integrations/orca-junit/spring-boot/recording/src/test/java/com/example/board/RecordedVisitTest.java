@@ -42,7 +42,7 @@ class RecordedVisitTest {
           .parameter("rate", 10)
           .parameter("duration", "2s")
           .secrets(name -> Optional.of("sesame"))
-          .folder(folder.resolve("out"))
+          .results(runId -> folder.resolve("out"))
           .start()
           .await();
     }

@@ -1,6 +1,7 @@
 package io.orcastrike.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,34 +10,38 @@ import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ResultSink;
-import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
-class ResultFilesContractTest extends ResultSinkContract {
+class ResultFileFormatsTest {
   @TempDir Path folder;
 
-  @Override
-  protected ResultSink sink() {
-    return ResultFiles.in(folder.resolve("results"));
+  static Stream<Named<RunReport>> reports() {
+    return Stream.of(
+        named("passed", SampleReports.passed()),
+        named("failed", SampleReports.failed()),
+        named("hostile", SampleReports.hostile()),
+        named("large", SampleReports.big()),
+        named("never started", SampleReports.neverBegan()));
   }
 
-  @Override
-  protected ResultSink brokenSink() throws IOException {
-    return ResultFiles.in(Files.writeString(folder.resolve("file"), "no folder"));
-  }
+  @ParameterizedTest
+  @MethodSource("reports")
+  void writesWellFormedFiles(RunReport report) throws Exception {
+    ResultFiles.in(folder.resolve("results")).conclude(report, Deliveries.NONE);
 
-  @Override
-  protected void assertReported(RunReport report) throws Exception {
     assertJson(report);
     assertJUnitXml(report);
     assertSummary(report);

@@ -1,0 +1,41 @@
+package io.orcastrike.spi;
+
+import io.orcastrike.api.Experimental;
+import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.RunOutcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.AnswerWording;
+import io.orcastrike.result.internal.wording.Symptoms;
+import java.nio.file.Path;
+
+/**
+ * Where a run keeps its results, and what decides its outcome. A run has at most one store, which
+ * is usually the {@code ResultFiles} of orca-report. A store that only names a folder keeps just
+ * the run's intervals.
+ *
+ * <p>The leader calls {@link #saveDraft} and {@link #conclude} on other threads, and interrupts
+ * each after 60 seconds. A terminated run waits for them too, so they should not depend on a
+ * network.
+ */
+public interface ResultStore {
+
+  /**
+   * Returns the folder of a run. The leader writes the intervals there, and its journal to the
+   * subfolder {@code private}, which only this user can access. That subfolder is removed once the
+   * result is saved. If the disk fills up, the run goes on without its journal.
+   */
+  Path folder(String runId);
+
+  /** Saves the result so far, because the sinks have not finished within 5 seconds. */
+  @Experimental
+  default void saveDraft(RunReport report, Deliveries soFar) {}
+
+  /**
+   * Saves the result in place of any draft, and returns the outcome of the run. If this throws an
+   * exception, the run is not completed.
+   */
+  @Experimental
+  default RunOutcome conclude(RunReport report, Deliveries deliveries) {
+    return new AnswerWording(Symptoms.of(report), deliveries).outcome();
+  }
+}
