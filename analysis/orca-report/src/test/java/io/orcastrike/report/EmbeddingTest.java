@@ -61,7 +61,8 @@ class EmbeddingTest {
       run.await();
 
       assertThat(folder.resolve(run.id()).toFile().list())
-          .containsExactlyInAnyOrder("result.json", "report.html", "junit.xml", "summary.md");
+          .containsExactlyInAnyOrder(
+              "result.json", "report.html", "junit.xml", "summary.md", "journal-intervals");
       assertThat(files.written()).hasSize(4);
       assertThat(log.getFirst()).startsWith("run=" + run.id());
     }

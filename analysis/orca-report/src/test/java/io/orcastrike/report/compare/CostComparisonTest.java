@@ -74,7 +74,7 @@ class CostComparisonTest {
         "allocatedBytes, 1031, 1000, BETTER",
     "sqlStatements, 20, 20.9, NOISE", "sqlStatements, 20, 21.1, WORSE",
         "orders_total, 0, 0.04, NOISE",
-    "processorMillis, 10, 10.9, NOISE", "processorMillis, 10, 11.1, WORSE"
+    "processorMillis, 10, 12.1, NOISE", "processorMillis, 10, 12.3, WORSE"
   })
   void ignoresSmallChanges(String name, double before, double after, Outcome outcome) {
     assertThat(judged(history(name, before, before, before), run(cost(name, after))).outcome())
@@ -106,11 +106,19 @@ class CostComparisonTest {
   }
 
   @Test
-  void judgesProcessorTimeFromTheFirstRunAndDownToTenPercent() {
+  void allowsProcessorTimeToVaryWithTheHost() {
+    assertThat(
+            judged(history("processorMillis", 4.02, 4.2), run(cost("processorMillis", 5.27)))
+                .outcome())
+        .isEqualTo(Outcome.NOISE);
+  }
+
+  @Test
+  void judgesProcessorTimeFromTheFirstRunAndDownToTwentyPercent() {
     RunReport usual = run(cost("processorMillis", 10));
     assertThat(judged(List.of(usual), run(cost("processorMillis", 19))).outcome())
         .isEqualTo(Outcome.WORSE);
-    assertThat(judged(Collections.nCopies(7, usual), run(cost("processorMillis", 11.1))).outcome())
+    assertThat(judged(Collections.nCopies(7, usual), run(cost("processorMillis", 12.1))).outcome())
         .isEqualTo(Outcome.WORSE);
   }
 
@@ -224,7 +232,7 @@ class CostComparisonTest {
   @Test
   void comparesSeveralRunsOnEachSide() {
     List<RunReport> before = history("processorMillis", 20, 22, 21, 23);
-    List<RunReport> after = history("processorMillis", 27, 29, 28, 30);
+    List<RunReport> after = history("processorMillis", 37, 39, 38, 40);
 
     assertThat(RunComparer.runs(before, after, CompareSettings.DEFAULT).outcome())
         .isEqualTo(Outcome.WORSE);

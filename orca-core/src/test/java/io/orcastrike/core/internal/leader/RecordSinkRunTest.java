@@ -115,9 +115,19 @@ class RecordSinkRunTest {
                 }
               }
             });
-    NotedRecordSink other = noted(new NotedRecordSink());
+    CountDownLatch otherEnded = new CountDownLatch(1);
+    NotedRecordSink other =
+        noted(
+            new NotedRecordSink() {
+              @Override
+              protected void on(String call) {
+                if (call.equals("ended")) {
+                  otherEnded.countDown();
+                }
+              }
+            });
     Run run = script.run().sink(blocking).sink(other).start();
-    other.closed.await();
+    otherEnded.await();
     blocking.began.await();
     assertThat(script.calls).contains("tearDown");
     assertThat(blocking.intervals).hasSize(1);

@@ -2,6 +2,7 @@ package io.orcastrike.samples.chat;
 
 import io.orcastrike.result.Answer;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import java.util.Comparator;

@@ -389,9 +389,9 @@ class BaselineTest {
             .build();
     Runner runner = new Runner(console.console(), output, options);
     RunFiles files = runner.newFiles();
-    files.conclude(launched, Deliveries.NONE);
+    files.store().conclude(launched, Deliveries.NONE);
     return runner.finish(
-        files.conclusion(launched, Deliveries.NONE), files, (ended, summary) -> {});
+        files.store().conclusion(launched, Deliveries.NONE), files, (ended, summary) -> {});
   }
 
   /** Returns what was printed, without its line breaks. */

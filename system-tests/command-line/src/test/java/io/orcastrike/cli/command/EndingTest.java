@@ -88,8 +88,8 @@ class EndingTest {
     output.out = out;
     Runner runner = new Runner(console.console(), output, baseline);
     RunFiles files = runner.newFiles();
-    files.conclude(report, deliveries);
-    Conclusion conclusion = files.conclusion(report, deliveries);
+    RunOutcome told = files.store().conclude(report, deliveries);
+    Conclusion conclusion = files.store().conclusion(report, deliveries);
 
     assertThat(runner.finish(conclusion, files, (ended, summary) -> {})).isEqualTo(exitCode);
     JsonNode json = new ObjectMapper().readTree(out.resolve("result.json").toFile());
@@ -110,8 +110,8 @@ class EndingTest {
     assertThat(read.exitCode()).isEqualTo(exitCode);
     assertThat(read.passed()).isEqualTo(exitCode == 0);
     assertThat(read.answer().firstLine()).isEqualTo(first);
-    assertThat(files.outcome(report, deliveries).map(RunOutcome::exitCode))
-        .isEqualTo(conclusion.baseline().map(any -> exitCode));
+    assertThat(told.exitCode()).isEqualTo(exitCode);
+    assertThat(told).hasToString(first);
 
     JUnitEnding junit = JUnitEnding.of(conclusion);
     assertThat(junit.passed()).isEqualTo(exitCode == 0);

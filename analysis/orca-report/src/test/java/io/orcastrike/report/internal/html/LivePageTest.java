@@ -91,7 +91,9 @@ class LivePageTest {
   @Test
   void showsThatABaselineFailedARunWhoseLoadPassed(@TempDir Path kept) throws Exception {
     Conclusion rejected =
-        Baseline.in(Files.writeString(kept.resolve("shop--1.json"), "{").getParent()).check(REPORT);
+        Baseline.in(
+                Files.writeString(kept.resolve(REPORT.info().plan() + "--1.json"), "{").getParent())
+            .check(REPORT);
     page.ended(REPORT);
 
     try (Listener listener = new Listener(address)) {
