@@ -46,7 +46,8 @@ public final class NextStepChooser {
     return switch (report.verdict()) {
       case PASSED -> afterPass(warnings);
       case FAILED -> join(afterFailure(), howToAllow());
-      case INVALID -> join(symptoms.trust().remedy(), againstMeasuredCause().orElse(List.of()));
+      case INVALID ->
+          join(symptoms.trust().remedy(), againstMeasuredCause().orElseGet(this::probeUndecided));
       case INCONCLUSIVE, NOT_COMPLETED -> adviceOfReasons();
       case USAGE, NOT_PREPARED -> steps.checkTest();
       case NO_QUORUM -> say("start enough drones that accept this test, on the same server");
@@ -185,6 +186,13 @@ public final class NextStepChooser {
     return Remedies.of(Remedies.causes(report))
         .filter(any -> symptoms.isSlow())
         .map(remedy -> sawTooLittle ? join(remedy, offerProbes()) : remedy);
+  }
+
+  /** A service on Orca's machine may itself be what kept that machine busy. */
+  private List<Line> probeUndecided() {
+    return report.probes().isEmpty() && symptoms.breaches().anyUndecided(Topic.SPEED)
+        ? offerProbes()
+        : List.of();
   }
 
   /** Offers probes that the run did not have. Metrics say little by themselves, so they wait. */
