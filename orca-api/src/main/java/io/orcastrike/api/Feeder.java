@@ -14,8 +14,10 @@ import java.util.function.Supplier;
  * several rows in one iteration, pick from {@link DroneContext#rows}.
  *
  * <p>The scenarios of a workload that declare the same feeder share its rows. Each workload starts
- * at the first row, so workloads cannot share a feeder whose rows must be unique: one with {@link
- * #once} or {@link #untilUsedUp}, or with {@link #perUser} unless it is {@link #random}.
+ * at the first row, unless rows must be unique: with {@link #once}, {@link #untilUsedUp} or {@link
+ * #perUser}, each workload gets the rows after those of the workloads before it in the plan. That
+ * is an error if a workload's need is unknown, as with looping users who take a row in every
+ * iteration.
  *
  * <p>Immutable.
  *

@@ -30,6 +30,9 @@ public interface LoadTest {
    * before they {@linkplain #prepare prepare}. A run that never gets its drones calls neither this
    * method nor {@link #tearDown}.
    *
+   * <p>It runs on a virtual thread, which is interrupted after 10 minutes, or if the run is
+   * stopped. {@code tearDown} then waits up to 30 seconds for it to end.
+   *
    * @return values for every drone's {@link DroneContext#values()} and for {@link #tearDown}; at
    *     most 32 KB in all, and never a secret. For more data, see {@link Feeder#fromSetUp}.
    * @throws Exception ends the run before any load; {@link #tearDown} is still called
@@ -41,7 +44,8 @@ public interface LoadTest {
   /**
    * Cleans up after {@link #setUp}, once per run, on the leader, whatever the outcome. It is called
    * on the object that {@code setUp} was called on, before the drones are released to other runs.
-   * It is not called when the leader's process is killed.
+   * It is not called when the leader's process is killed. It is interrupted after 2 minutes, or if
+   * the run is aborted meanwhile.
    *
    * @param values what {@code setUp} returned, empty when it failed
    * @throws Exception is reported as a warning and does not change the result

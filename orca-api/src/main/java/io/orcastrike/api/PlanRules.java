@@ -30,7 +30,7 @@ final class PlanRules {
     }
     mistakes.rule(!plan.workloads().isEmpty(), "the plan has no workloads; add one with load(...)");
     Set<String> names = new HashSet<>();
-    Map<Feeder<?>, String> owners = new HashMap<>();
+    Map<Feeder<?>, Workload> owners = new HashMap<>();
     int number = 0;
     for (Workload workload : plan.workloads()) {
       String name = workload.name();
@@ -41,7 +41,7 @@ final class PlanRules {
       checkStart(workload, plan, ofLoad);
       checkMix(workload, ofLoad);
       for (WeightedScenario scenario : workload.scenarios()) {
-        checkFeeders(scenario, name, owners, ofLoad.at("scenario", scenario.name()));
+        checkFeeders(scenario, workload, owners, ofLoad.at("scenario", scenario.name()));
       }
     }
     checkVerification(plan, mistakes);
@@ -110,7 +110,10 @@ final class PlanRules {
   }
 
   private static void checkFeeders(
-      WeightedScenario scenario, String load, Map<Feeder<?>, String> owners, Mistakes mistakes) {
+      WeightedScenario scenario,
+      Workload load,
+      Map<Feeder<?>, Workload> owners,
+      Mistakes mistakes) {
     Set<Feeder<?>> declared = new HashSet<>();
     for (Feeder<?> feeder : scenario.feeders()) {
       mistakes.rule(declared.add(feeder), "%s is declared twice".formatted(feeder));
@@ -138,15 +141,17 @@ final class PlanRules {
       mistakes.rule(
           owners.keySet().stream().noneMatch(other -> haveConflictingNames(feeder, other)),
           "two feeders from setUp are named \"%s\"".formatted(feeder.name()));
-      String owner = owners.putIfAbsent(feeder, load);
-      boolean isUnique =
-          !once.isEmpty() || (feeder.isPerUser() && feeder.order() != Feeder.Order.RANDOM);
+      Workload owner = owners.computeIfAbsent(feeder, first -> load);
+      boolean isNeedUnknown =
+          !once.isEmpty()
+              && !feeder.isPerUser()
+              && (owner.profile() instanceof Users || load.profile() instanceof Users);
       mistakes.rule(
-          !isUnique || owner == null || owner.equals(load),
-          ("%s cannot be shared with workload \"%s\": both would get the same rows, despite %s;"
-                  + " give each workload a feeder with its own rows, or put the scenarios in one"
-                  + " workload")
-              .formatted(feeder, owner, once.isEmpty() ? "perUser()" : once));
+          !isNeedUnknown || owner.name().equals(load.name()),
+          ("%s with %s cannot be shared with workload \"%s\", since looping users need an unknown"
+                  + " number of rows; put the scenarios in one workload, or split the data into two"
+                  + " feeders that have no row in common")
+              .formatted(feeder, once, owner.name()));
     }
   }
 

@@ -136,14 +136,29 @@ class PlanRulesTest {
   }
 
   @Test
-  void rejectsWorkloadsThatShareUniqueRows() {
-    assertThat(mistakes(sharing(names.once())))
+  void allowsWorkloadsToShareUniqueRowsIfTheirNeedIsKnown() {
+    assertThat(List.of(names.once(), names.untilUsedUp(), names.perUser()))
+        .allSatisfy(feeder -> assertThat(mistakes(sharing(feeder))).isEmpty());
+    assertThat(mistakes(sharingWithUsers(names.perUser().once()))).isEmpty();
+  }
+
+  @Test
+  void rejectsLoopingUsersWhoShareUniqueRows() {
+    assertThat(mistakes(sharingWithUsers(names.once())))
         .containsExactly(
-            "feeder \"names\" cannot be shared with workload \"b\": both would get the same rows,"
-                + " despite once(); give each workload a feeder with its own rows, or put the"
-                + " scenarios in one workload (workload \"c\", scenario \"buy\")");
-    assertThat(mistakes(sharing(names.untilUsedUp()))).hasSize(1);
-    assertThat(mistakes(sharing(names.perUser()))).hasSize(1);
+            "feeder \"names\" with once() cannot be shared with workload \"b\", since looping users"
+                + " need an unknown number of rows; put the scenarios in one workload, or split the"
+                + " data into two feeders that have no row in common (workload \"c\", scenario"
+                + " \"buy\")");
+    assertThat(mistakes(sharingWithUsers(names.untilUsedUp()))).hasSize(1);
+  }
+
+  private static Plan.Builder sharingWithUsers(Feeder<?> feeder) {
+    return two()
+        .feed(feeder)
+        .load("c", LoadProfile.users(2).hold(Duration.ofSeconds(1)))
+        .scenario("buy", Plans::nothing)
+        .feed(feeder);
   }
 
   @Test

@@ -211,6 +211,7 @@ public record DebugRun(
     } catch (TestLifecycle.SetUpException | Preparation.RefusedException e) {
       failure = Optional.of(String.valueOf(e.getMessage()));
     } finally {
+      leader.awaitSetUp(() -> false).ifPresent(warnings::add);
       leader.tearDown(() -> false).ifPresent(warnings::add);
     }
     asked.parameterListener.accept(leader.askedParameters(read));

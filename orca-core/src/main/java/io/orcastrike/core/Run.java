@@ -70,6 +70,9 @@ public interface Run extends AutoCloseable {
    * Verdict#NOT_COMPLETED}. A request that has hung for seconds, and far longer than its step has
    * ever needed, counts as failed.
    *
+   * <p>It interrupts a {@code tearDown} that is running, but does not skip one that is yet to
+   * begin.
+   *
    * <p>Call it alone when something went wrong. To cancel a sound run at once, call {@code stop}
    * first, so that the verdict is {@link Verdict#INTERRUPTED}.
    */

@@ -57,6 +57,10 @@ public interface RunReport {
    */
   Answer loadAnswer();
 
+  /** Returns the outcome of a run with this report and these deliveries, and without a baseline. */
+  @Experimental
+  RunOutcome outcome(Deliveries deliveries);
+
   /**
    * Returns all reasons why the run did not pass, each with any advice; empty if it passed. The
    * answer spreads them over its parts. The wording may change.

@@ -60,7 +60,10 @@ public interface ResultSink extends AutoCloseable {
    */
   default void concluded(RunOutcome outcome) throws Exception {}
 
-  /** Releases the sink's resources. Called even if other methods threw. */
+  /**
+   * Releases the sink's resources. Called even if other methods threw. An exception is only logged,
+   * so finish all writing in {@link #ended}.
+   */
   @Override
   default void close() throws Exception {}
 }

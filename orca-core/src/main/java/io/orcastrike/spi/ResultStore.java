@@ -4,8 +4,6 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.wording.AnswerWording;
-import io.orcastrike.result.internal.wording.Symptoms;
 import java.nio.file.Path;
 
 /**
@@ -36,6 +34,6 @@ public interface ResultStore {
    */
   @Experimental
   default RunOutcome conclude(RunReport report, Deliveries deliveries) {
-    return new AnswerWording(Symptoms.of(report), deliveries).outcome();
+    return report.outcome(deliveries);
   }
 }

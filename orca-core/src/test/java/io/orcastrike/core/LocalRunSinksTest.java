@@ -113,8 +113,7 @@ class LocalRunSinksTest {
         .anyMatch(text -> text.endsWith("disk full at started"))
         .anyMatch(text -> text.endsWith("disk full at progressed"))
         .anyMatch(text -> text.endsWith("disk full at ended"))
-        .anyMatch(text -> text.endsWith("disk full at closed"))
-        .hasSize(4);
+        .hasSize(3); // the result is saved before the sinks are closed
   }
 
   @Test

@@ -85,9 +85,8 @@ final class ElasticsearchConnection implements AutoCloseable {
     }
   }
 
-  private static HttpHost host(URI node) {
-    int port = node.getPort() < 0 ? 9200 : node.getPort();
-    return new HttpHost(node.getHost(), port, node.getScheme());
+  static HttpHost host(URI node) {
+    return new HttpHost(node.getHost(), node.getPort(), node.getScheme());
   }
 
   private static String prefix(URI node) {

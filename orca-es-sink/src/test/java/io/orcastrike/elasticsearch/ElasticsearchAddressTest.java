@@ -68,6 +68,12 @@ class ElasticsearchAddressTest {
   }
 
   @Test
+  void leavesThePortOfAUrlWithoutOneToItsScheme() {
+    assertThat(ElasticsearchConnection.host(URI.create("https://es.example")).toURI())
+        .isEqualTo("https://es.example");
+  }
+
+  @Test
   void parsesCloudId() throws IOException {
     String id = Base64.getEncoder().encodeToString("cloud.example:443$abc$def".getBytes());
     ElasticsearchAddress server = ElasticsearchAddress.at("cloud:staging:" + id);

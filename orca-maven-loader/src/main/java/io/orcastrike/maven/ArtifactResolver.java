@@ -201,6 +201,15 @@ final class ArtifactResolver {
           system.readArtifactDescriptor(
               strict, new ArtifactDescriptorRequest(test, repositories.all(), "test"));
     } catch (ArtifactDescriptorException e) {
+      if (test.isSnapshot()
+          && repositories.all().stream().noneMatch(each -> each.getPolicy(true).isEnabled())) {
+        throw TestNotFoundException.of(
+                wanted + " cannot be found",
+                repositories.described(),
+                "no repository with snapshots is configured",
+                RepositoryError.Kind.MISSING.remedy)
+            .withSetting(Setting.REPOSITORIES);
+      }
       List<Throwable> thrown = new ArrayList<>(version.getExceptions());
       thrown.add(e);
       throw new RepositoryErrors(thrown, repositories.local())

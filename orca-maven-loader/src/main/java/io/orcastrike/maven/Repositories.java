@@ -22,8 +22,10 @@ import java.util.stream.Collectors;
 import org.apache.maven.settings.building.SettingsBuildingException;
 import org.apache.maven.settings.building.SettingsProblem;
 import org.eclipse.aether.ConfigurationProperties;
+import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.RepositorySystem;
 import org.eclipse.aether.RepositorySystemSession;
+import org.eclipse.aether.repository.MirrorSelector;
 import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.repository.RepositoryPolicy;
 
@@ -37,16 +39,34 @@ final class Repositories implements AutoCloseable {
   // The key of the library's connections, which it closes only on garbage collection.
   private static final String CONNECTIONS = "org.eclipse.aether.transport.http.GlobalState";
 
+  private static final RepositoryPolicy ENABLED =
+      new RepositoryPolicy(
+          true, RepositoryPolicy.UPDATE_POLICY_ALWAYS, RepositoryPolicy.CHECKSUM_POLICY_FAIL);
+
   private final Context context;
   private final List<RemoteRepository> all;
 
-  private Repositories(Context context) {
+  private Repositories(Context context, boolean snapshots) {
     this.context = context;
     List<RemoteRepository> bare = new ArrayList<>(context.remoteRepositories());
-    if (bare.stream().noneMatch(each -> each.getId().equals(ContextOverrides.CENTRAL.getId()))) {
+    if (bare.stream().noneMatch(Repositories::isCentral)) {
       bare.add(ContextOverrides.CENTRAL);
     }
-    this.all = system().newResolutionRepositories(session(), bare);
+    MirrorSelector mirrors = session().getMirrorSelector();
+    // Central has no snapshots, but a company's mirror of it often has.
+    bare.replaceAll(
+        each ->
+            snapshots && isCentral(each) && mirrors.getMirror(each) != null
+                ? new RemoteRepository.Builder(each).setSnapshotPolicy(ENABLED).build()
+                : each);
+    DefaultRepositorySystemSession keepingFolders = new DefaultRepositorySystemSession(session());
+    keepingFolders.setMirrorSelector(
+        each -> each.getProtocol().equals("file") ? null : mirrors.getMirror(each));
+    this.all = system().newResolutionRepositories(keepingFolders, bare);
+  }
+
+  private static boolean isCentral(RemoteRepository repository) {
+    return repository.getId().equals(ContextOverrides.CENTRAL.getId());
   }
 
   static Repositories open(MavenLoaderSettings options, DownloadProgress progress)
@@ -86,23 +106,22 @@ final class Repositories implements AutoCloseable {
       }
     }
     try {
-      return new Repositories(new StandaloneStaticRuntime().create(overrides.build()));
+      return new Repositories(
+          new StandaloneStaticRuntime().create(overrides.build()), options.snapshots());
     } catch (IllegalStateException e) {
       throw unreadable(options, e);
     }
   }
 
   private static List<RemoteRepository> own(MavenLoaderSettings options) {
-    RepositoryPolicy yes =
-        new RepositoryPolicy(
-            true, RepositoryPolicy.UPDATE_POLICY_ALWAYS, RepositoryPolicy.CHECKSUM_POLICY_FAIL);
+
     RepositoryPolicy no = new RepositoryPolicy(false, null, null);
     return options.repositories().entrySet().stream()
         .map(
             each ->
                 new RemoteRepository.Builder(each.getKey(), "default", withLetters(each.getValue()))
-                    .setReleasePolicy(yes)
-                    .setSnapshotPolicy(options.snapshots() ? yes : no)
+                    .setReleasePolicy(ENABLED)
+                    .setSnapshotPolicy(options.snapshots() ? ENABLED : no)
                     .build())
         .toList();
   }

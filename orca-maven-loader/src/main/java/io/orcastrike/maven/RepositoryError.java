@@ -3,6 +3,7 @@ package io.orcastrike.maven;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.net.ConnectionError;
 import java.security.cert.CertificateException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -120,9 +121,14 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
     };
   }
 
-  /** Returns id and URL of a repository, without credentials. */
+  /** Returns id and URL of a repository and of those that it replaces, without credentials. */
   static String place(RemoteRepository repository) {
-    return "%s (%s)".formatted(repository.getId(), Addresses.shown(repository.getUrl()));
+    List<String> replaced =
+        repository.getMirroredRepositories().stream().map(RepositoryError::place).toList();
+    return "%s (%s)".formatted(repository.getId(), Addresses.shown(repository.getUrl()))
+        + (replaced.isEmpty()
+            ? ""
+            : ", the mirror in settings.xml that replaces " + String.join(" and ", replaced));
   }
 
   /** Returns the message at the end of the chain of causes. */

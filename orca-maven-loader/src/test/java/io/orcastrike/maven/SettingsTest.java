@@ -19,6 +19,7 @@ import org.sonatype.plexus.components.sec.dispatcher.DefaultSecDispatcher;
 /** What Maven's settings say holds here, too. */
 class SettingsTest {
   private static final String TEST = "com.acme:shop:1.2";
+  private static final String SNAPSHOT = "com.acme:shop:1.3-SNAPSHOT";
   private static final String PASSWORD = "correct-horse";
 
   @TempDir Path folder;
@@ -114,7 +115,42 @@ class SettingsTest {
             .repository("acme", "https://repo.invalid/releases")
             .offline(true)
             .localRepository(folder.resolve("empty")),
-        "office (%s): skipped (offline)".formatted(server.url()));
+        "office (%s), the mirror in settings.xml that replaces acme (https://repo.invalid/releases): skipped (offline)"
+            .formatted(server.url()));
+  }
+
+  @Test
+  void asksAMirrorOfCentralForSnapshots() throws Exception {
+    new RepositoryFolder(folder.resolve("repository"))
+        .deploy(Artifact.test(SNAPSHOT, "com.acme.ShopTest"));
+    mirror("central");
+
+    assertThat(machine.loader().snapshots(true).build().find(SNAPSHOT).lock()).hasSize(1);
+  }
+
+  @Test
+  void neverMirrorsAFolder() throws Exception {
+    RepositoryFolder tests = new RepositoryFolder(folder.resolve("tests"));
+    tests.deploy(Artifact.test(SNAPSHOT, "com.acme.ShopTest"));
+    mirror("*");
+
+    assertThat(
+            machine
+                .loader()
+                .repository("tests", tests.url())
+                .snapshots(true)
+                .build()
+                .find(SNAPSHOT)
+                .lock())
+        .hasSize(1);
+  }
+
+  private void mirror(String of) throws IOException {
+    server.requiring("joe", PASSWORD);
+    machine.configure(
+        serverElement("office", PASSWORD),
+        "<mirror><id>office</id><mirrorOf>%s</mirrorOf><url>%s</url></mirror>"
+            .formatted(of, server.url()));
   }
 
   @Test

@@ -81,7 +81,7 @@ class TroubleTest {
         "com.acme:shop:1.3 cannot be found",
         "acme (%s): not found".formatted(server.url()),
         "no-central (file:",
-        "central/): not found",
+        "central/), the mirror in settings.xml that replaces central (https://",
         "likely cause: a typo",
         "try: add the repository");
     assertThat(server.requests()).contains("/com/acme/shop/1.3/shop-1.3.pom");

@@ -108,8 +108,7 @@ final class CapacityFiles implements ResultStore {
 
   @Override
   public RunOutcome conclude(RunReport report, Deliveries deliveries) {
-    return ResultStore.super.conclude(
-        report, save(report, deliveries) ? deliveries : deliveries.withResultUnsaved());
+    return report.outcome(save(report, deliveries) ? deliveries : deliveries.withResultUnsaved());
   }
 
   /** Writes the files of the current trial, and tells whether its result is among them. */

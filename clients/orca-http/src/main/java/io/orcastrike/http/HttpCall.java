@@ -62,6 +62,7 @@ public final class HttpCall {
   private List<TokenUse> tokens = List.of();
   private @Nullable StringBuilder query;
   private @Nullable CallBody body;
+  private @Nullable String boundary;
   private List<Integer> accepted = List.of();
   private List<HttpCheck> checks = List.of();
   private List<HttpCheck> requirements = List.of();
@@ -256,12 +257,14 @@ public final class HttpCall {
         : body(Json.of(value, defaults.json()::write), JSON);
   }
 
-  /** Sends fields and files as a multipart form. */
+  /**
+   * Sends fields and files as a multipart form. If the call has a {@code Content-Type} of its own,
+   * such as {@code multipart/related}, Orca sets the boundary in it.
+   */
   public HttpCall multipart(Part... parts) {
-    String boundary = "orca-" + UUID.randomUUID();
+    boundary = "orca-" + UUID.randomUUID();
     return body(
-        Part.multipart(boundary, List.of(parts), session.client().files()),
-        "multipart/form-data; boundary=" + boundary);
+        Part.multipart(boundary, List.of(parts), session.client().files()), "multipart/form-data");
   }
 
   /** Sends bytes, which must not change meanwhile. An empty type sends no {@code Content-Type}. */
@@ -579,7 +582,19 @@ public final class HttpCall {
   private Request request(Route route, String target) {
     RedirectStep hop = route.hop(target, body != null);
     Upgrade upgrade = reader instanceof Upgrade to ? to : null;
-    return new Request(route, hop, List.copyOf(headers), body, timeouts, upgrade, session.mask());
+    List<HeaderField> sent =
+        boundary == null ? List.copyOf(headers) : headers.stream().map(this::withBoundary).toList();
+    return new Request(route, hop, sent, body, timeouts, upgrade, session.mask());
+  }
+
+  private HeaderField withBoundary(HeaderField field) {
+    return field.is("Content-Type")
+        ? new HeaderField(
+            field.name(),
+            field.value().replaceFirst("(?i);\\s*boundary=(\"[^\"]*\"|[^;]*)", "")
+                + "; boundary="
+                + boundary)
+        : field;
   }
 
   /** Returns the tokens that the call was given, and those that it has as text. */

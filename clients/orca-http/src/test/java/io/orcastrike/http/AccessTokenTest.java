@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.Tokens;
+import io.orcastrike.core.Orca;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
@@ -28,6 +35,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +96,41 @@ class AccessTokenTest {
         .isEqualTo("Basic bG9hZCt0ZXN0OnNlJTNBY3JldA==");
     assertThat(sent()).isEqualTo("Bearer t1");
     assertThat(it.steps()).containsExactly("POST " + target.url() + "/token", "GET /a", "GET /b");
+  }
+
+  @Test
+  @Tag("slow")
+  void leavesOnlyASharedLoginOutOfALimitOnTheTimeOfEachRequest() throws Exception {
+    Threshold times = Metric.p95().eachRequest().below(Duration.ofHours(1));
+    Threshold errors = Metric.errorRate().eachRequest().below(0.5);
+    Scenario visit =
+        iteration -> {
+          HttpUser caller = http.user(iteration);
+          caller.step("read").bearer(http.token("all", loginStep("shared"))).get("/a");
+          caller.step("read").bearer(http.token(iteration, "own", loginStep("own"))).get("/a");
+          caller.step("both").bearer(http.token("other", loginStep("both"))).get("/a");
+        };
+    Plan plan =
+        Plan.named("logins")
+            .load("few", LoadProfile.iterations(3))
+            .scenario("visit", visit)
+            .threshold(times)
+            .threshold(errors)
+            .build();
+
+    List<ThresholdResult> results =
+        Orca.test(() -> parameters -> plan).start().await().thresholds();
+
+    assertThat(results.get(0).requests())
+        .map(it -> it.step().orElseThrow())
+        .containsExactlyInAnyOrder("read", "own", "both");
+    assertThat(results.get(1).requests())
+        .map(it -> it.step().orElseThrow())
+        .containsExactlyInAnyOrder("read", "own", "both", "shared");
+  }
+
+  private static Login loginStep(String name) {
+    return (caller, refreshToken) -> Grant.of(caller.step(name).post("/token"));
   }
 
   @Test

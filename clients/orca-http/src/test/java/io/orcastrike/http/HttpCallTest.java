@@ -172,6 +172,27 @@ class HttpCallTest {
   }
 
   @Test
+  void setsTheBoundaryInTheCallsOwnContentType() throws Exception {
+    user.request()
+        .header("Content-Type", "multipart/related")
+        .multipart(Part.field("a", "1"))
+        .post("/");
+    assertThat(target.last().header("Content-Type"))
+        .isEqualTo("multipart/related; boundary=" + sentBoundary());
+
+    user.request()
+        .multipart(Part.field("a", "1"))
+        .header("content-type", "multipart/mixed; boundary=\"recorded\"; type=x")
+        .post("/");
+    assertThat(target.last().header("Content-Type"))
+        .isEqualTo("multipart/mixed; type=x; boundary=" + sentBoundary());
+  }
+
+  private String sentBoundary() {
+    return target.last().body().lines().findFirst().orElseThrow().substring(2);
+  }
+
+  @Test
   void streamsABodyInChunks() throws Exception {
     user.request()
         .body(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import org.junit.jupiter.api.Test;
@@ -161,6 +162,6 @@ public abstract class ResultSinkContract {
 
   private static void end(ResultSink sink, RunReport report) throws Exception {
     sink.ended(report);
-    sink.concluded(SampleReports.outcome(report));
+    sink.concluded(report.outcome(Deliveries.NONE));
   }
 }

@@ -4,7 +4,6 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Metric;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.CustomValues;
-import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
@@ -21,7 +20,6 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
@@ -80,12 +78,6 @@ public final class SampleReports {
   /** Returns a builder for a report of the named plan, with contents of your choice. */
   public static SampleReportBuilder builder(String plan) {
     return new SampleReportBuilder(plan);
-  }
-
-  /** Returns the outcome of a run that has no baseline, and whose sinks had no trouble. */
-  public static RunOutcome outcome(RunReport report) {
-    return new RunOutcome(
-        report.verdict().exitCode(), report.loadAnswer(), report, Deliveries.NONE);
   }
 
   /** Returns a run of three drones that passed every threshold. */

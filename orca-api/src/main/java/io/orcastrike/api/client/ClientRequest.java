@@ -57,6 +57,12 @@ public interface ClientRequest {
   ClientRequest asWait();
 
   /**
+   * Marks this as a request of a login whose token all users share. A threshold on the times of
+   * each request skips a name that only such requests have.
+   */
+  default void inSharedLogin() {}
+
+  /**
    * Runs what causes the message of a running {@linkplain #asWait wait}; any thread may call it.
    * Steps of the action are requests of their own, and their time also counts for the wait. If the
    * action runs a step and throws, and {@link #run} fails, the wait is not recorded. If {@code run}

@@ -21,6 +21,7 @@ import io.orcastrike.result.Rates;
 import io.orcastrike.result.RedirectResult;
 import io.orcastrike.result.RequestLocation;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.StatementResult;
@@ -149,6 +150,11 @@ public record RunReportData(
 
   @Override
   public Answer loadAnswer() {
-    return new AnswerWording(Symptoms.of(this), Deliveries.NONE).answer();
+    return outcome(Deliveries.NONE).answer();
+  }
+
+  @Override
+  public RunOutcome outcome(Deliveries deliveries) {
+    return new AnswerWording(Symptoms.of(this), deliveries).outcome();
   }
 }

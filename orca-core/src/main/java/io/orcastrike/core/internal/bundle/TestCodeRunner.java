@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -28,6 +29,15 @@ public final class TestCodeRunner {
    * @param name of the thread
    */
   public static <T> FutureTask<T> start(String name, ClassLoader tests, Callable<T> call) {
+    return start(platform(name), tests, call);
+  }
+
+  private static ThreadFactory platform(String name) {
+    return Thread.ofPlatform().name(name).daemon().factory();
+  }
+
+  private static <T> FutureTask<T> start(
+      ThreadFactory threads, ClassLoader tests, Callable<T> call) {
     FutureTask<T> task =
         new FutureTask<>(
             () -> {
@@ -38,7 +48,7 @@ public final class TestCodeRunner {
                 Thread.currentThread().setContextClassLoader(null);
               }
             });
-    Thread thread = Thread.ofPlatform().name(name).daemon().unstarted(task);
+    Thread thread = threads.newThread(task);
     thread.setContextClassLoader(tests);
     thread.start();
     return task;
@@ -66,9 +76,20 @@ public final class TestCodeRunner {
   public static Optional<Throwable> call(
       String name, ClassLoader tests, Duration within, BooleanSupplier stopped, Action action)
       throws InterruptedException {
+    return call(platform(name), tests, within, stopped, action);
+  }
+
+  /** Runs code on a thread from a factory, and waits for it. */
+  public static Optional<Throwable> call(
+      ThreadFactory threads,
+      ClassLoader tests,
+      Duration within,
+      BooleanSupplier stopped,
+      Action action)
+      throws InterruptedException {
     FutureTask<Boolean> task =
         start(
-            name,
+            threads,
             tests,
             () -> {
               action.run();

@@ -28,6 +28,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
 
   private long delay;
   private boolean isWait;
+  private boolean isSharedLogin;
   private boolean isUsed;
   private @Nullable Deferral deferral;
   private Duration timeout = Duration.ZERO;
@@ -69,6 +70,11 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
     requireUnused();
     isWait = true;
     return this;
+  }
+
+  @Override
+  public void inSharedLogin() {
+    isSharedLogin = true;
   }
 
   @Override
@@ -216,7 +222,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
 
   @Override
   public Reply reply() {
-    return reply;
+    return isSharedLogin ? reply.ofSharedLogin() : reply;
   }
 
   @Override

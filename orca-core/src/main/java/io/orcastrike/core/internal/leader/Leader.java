@@ -251,7 +251,9 @@ public final class Leader {
       isTornDown = true;
       state = RunState.FINISHING;
       probes.close();
-      test.tearDown(termination.begin(Stage.TEAR_DOWN))
+      test.awaitSetUp(control.beginWait(Stage.PROBES))
+          .ifPresent(text -> reports.warn(Fault.Topic.TEST, text));
+      test.tearDown(control.beginWait(Stage.TEAR_DOWN))
           .ifPresent(text -> reports.warn(Fault.Topic.TEST, text));
     }
   }

@@ -169,6 +169,7 @@ final class MessageLimits {
     sum("bytes", series.sentBytes(), series.receivedBytes());
     totalTime("pausedMicros", series.pausedMicros(), count);
     part("waits", series.waits(), count);
+    part("sharedLogins", series.sharedLogins(), count);
     totalTime("triggerMicros", series.triggerMicros(), series.waits());
     if (series.key().isIteration() || series.key().kind() == SeriesKey.Kind.UNTIMED) {
       text("step name", series.key().step(), 0);

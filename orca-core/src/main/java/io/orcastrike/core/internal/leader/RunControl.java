@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -21,6 +22,8 @@ final class RunControl {
   private final ReportAssembler reports;
   private final Termination termination;
   private final ConcurrentLinkedQueue<StopReason> endings = new ConcurrentLinkedQueue<>();
+
+  private final AtomicInteger aborts = new AtomicInteger();
 
   /** Whether somebody wants the run to end at once. */
   private volatile boolean skipsVerification;
@@ -38,8 +41,16 @@ final class RunControl {
     if (ending.interrupts() || ending.isTermination()) {
       skipsVerification = true;
     }
+    aborts.addAndGet(ending.interrupts() ? 1 : 0);
     endings.add(ending);
     termination.asked(ending);
+  }
+
+  /** Begins a wait, and returns what tells whether a termination or a new abort ends it. */
+  BooleanSupplier beginWait(Stage stage) {
+    int earlier = aborts.get();
+    BooleanSupplier overdue = termination.begin(stage);
+    return () -> aborts.get() > earlier || overdue.getAsBoolean();
   }
 
   /** Ends the load by the leader's own decision. The load is still verified. */

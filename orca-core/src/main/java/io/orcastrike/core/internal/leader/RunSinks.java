@@ -8,8 +8,6 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.wording.AnswerWording;
-import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.ResultStore;
@@ -148,7 +146,7 @@ public final class RunSinks {
 
     Deliveries deliveries = deliveries();
     RunOutcome outcome =
-        store.isPresent() ? conclude(store.get(), report, deliveries) : outcome(report, deliveries);
+        store.isPresent() ? conclude(store.get(), report, deliveries) : report.outcome(deliveries);
     outcome.deliveries().warnings().stream()
         .filter(it -> !deliveries.warnings().contains(it))
         .forEach(LOG::warn);
@@ -173,7 +171,7 @@ public final class RunSinks {
       return inStore(() -> Objects.requireNonNull(store.conclude(report, deliveries)));
     } catch (ExecutionException | TimeoutException e) {
       String warning = "cannot save the result: " + Objects.requireNonNullElse(e.getCause(), e);
-      return outcome(report, deliveries.withWarnings(List.of(warning)).withResultUnsaved());
+      return report.outcome(deliveries.withWarnings(List.of(warning)).withResultUnsaved());
     }
   }
 
@@ -181,10 +179,6 @@ public final class RunSinks {
   private static <T> T inStore(Callable<T> call)
       throws ExecutionException, InterruptedException, TimeoutException {
     return TimeLimit.call(Thread.ofPlatform().name("orca-store").daemon(), MAX_SAVING, call);
-  }
-
-  private static RunOutcome outcome(RunReport report, Deliveries deliveries) {
-    return new AnswerWording(Symptoms.of(report), deliveries).outcome();
   }
 
   private void join(Duration max, BooleanSupplier overdue) throws InterruptedException {

@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.SetUpRows;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.spi.LoadedBundle;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** The leader's side of a test: planning, setup and teardown. */
 public final class TestLifecycle {
   private static final Duration MAX_SET_UP = Duration.ofMinutes(10);
+  private static final Duration MAX_AFTER_INTERRUPT = Duration.ofSeconds(30);
   private static final Duration MAX_TEAR_DOWN = Duration.ofMinutes(2);
   private static final int MAX_VALUE_CHARACTERS = 32 * 1024;
 
@@ -42,8 +43,10 @@ public final class TestLifecycle {
   private final Plan declared;
   private volatile RunPlan plan;
   private volatile SetUpRows rows = SetUpRows.NONE;
-  private Map<String, String> values = Map.of();
-  private boolean needsTearDown;
+  private volatile Map<String, String> values = Map.of();
+
+  /** Null until {@code setUp} is called. */
+  private @Nullable Thread setUpThread;
 
   private TestLifecycle(
       LoadedBundle loaded, RunSettings settings, Function<String, Optional<String>> secrets) {
@@ -143,11 +146,9 @@ public final class TestLifecycle {
    */
   public Message.Invitation setUp(BooleanSupplier stopped)
       throws SetUpException, InterruptedException {
-    needsTearDown = true;
-    AtomicReference<Map<String, String>> returned = new AtomicReference<>(Map.of());
-    callSetUp(stopped, () -> returned.set(copy(loaded.test().setUp(parameters))));
-    check(returned.get());
-    values = returned.get(); // tearDown needs them even if the rows are rejected
+    // tearDown needs the values even if they come too late, or are rejected.
+    callSetUp(stopped, () -> values = copy(loaded.test().setUp(parameters)));
+    check(values);
     if (SetUpRows.areNeeded(declared)) {
       callSetUp(
           stopped,
@@ -159,10 +160,29 @@ public final class TestLifecycle {
   private void callSetUp(BooleanSupplier stopped, TestCodeRunner.Action code)
       throws SetUpException, InterruptedException {
     Optional<Throwable> thrown =
-        TestCodeRunner.call("orca-setup", loaded.classLoader(), MAX_SET_UP, stopped, code);
+        TestCodeRunner.call(this::newSetUpThread, loaded.classLoader(), MAX_SET_UP, stopped, code);
     if (thrown.isPresent()) {
       throw new SetUpException("setUp failed: " + TestCodeRunner.text(thrown.get(), mask));
     }
+  }
+
+  /** The thread is virtual, so that an interrupt also ends a call that is blocked on a socket. */
+  private Thread newSetUpThread(Runnable task) {
+    setUpThread = Thread.ofVirtual().name("orca-setup").unstarted(task);
+    return setUpThread;
+  }
+
+  /**
+   * Waits until an interrupted {@code setUp} has ended. Returns a warning if it has not.
+   *
+   * @param stopped whether to give up the wait
+   */
+  public Optional<String> awaitSetUp(BooleanSupplier stopped) throws InterruptedException {
+    return setUpThread == null
+            || TimeLimit.await(setUpThread::join, MAX_AFTER_INTERRUPT, stopped)
+                == TimeLimit.Outcome.DONE
+        ? Optional.empty()
+        : Optional.of("setUp ignored its interrupt, and was still running when tearDown began");
   }
 
   /** Copies the map. Rejects a null map, key or value. */
@@ -211,7 +231,7 @@ public final class TestLifecycle {
   public Optional<String> tearDown(BooleanSupplier stopped) throws InterruptedException {
     Map<String, String> given = Map.copyOf(values);
     try (loaded) {
-      if (!needsTearDown) {
+      if (setUpThread == null) {
         return Optional.empty();
       }
       return TestCodeRunner.call(

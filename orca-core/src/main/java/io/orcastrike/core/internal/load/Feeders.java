@@ -7,6 +7,8 @@ import io.orcastrike.api.Workload;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -24,21 +26,33 @@ final class Feeders {
   /** The peak number of users; 0 in the open model, where each iteration is a new user. */
   private final int users;
 
-  private record Rows(List<?> all, AtomicLong issued) {}
+  /**
+   * The rows of a feeder, of which the workloads before this one have taken those up to {@code
+   * first}.
+   */
+  private record Rows(List<?> all, long first, AtomicLong issued) {}
 
   private Feeders(long seed, int users) {
     this.seed = seed;
     this.users = users;
   }
 
-  static Feeders of(Workload workload, long seed, int users, Function<Feeder<?>, List<?>> rowsOf) {
+  static Feeders of(
+      Workload workload,
+      long seed,
+      int users,
+      Function<Feeder<?>, List<?>> rowsOf,
+      Map<Feeder<?>, Long> taken) {
     Feeders feeders = new Feeders(seed, users);
     workload.scenarios().stream()
         .flatMap(scenario -> scenario.feeders().stream())
         .forEach(
             feeder ->
                 feeders.rows.computeIfAbsent(
-                    feeder, key -> new Rows(rowsOf.apply(key), new AtomicLong())));
+                    feeder,
+                    key ->
+                        new Rows(
+                            rowsOf.apply(key), taken.getOrDefault(key, 0L), new AtomicLong())));
     feeders.rows.keySet().forEach(feeder -> feeders.requireRowForEachUser(feeder, workload));
     return feeders;
   }
@@ -57,6 +71,36 @@ final class Feeders {
     }
   }
 
+  /**
+   * Adds the unique rows that the workload needs to those that are taken.
+   *
+   * @param numbers how many iterations it has
+   */
+  void take(Workload workload, long numbers, ScenarioMix mix, Map<Feeder<?>, Long> taken) {
+    rows.forEach(
+        (feeder, of) -> {
+          boolean repeats =
+              feeder.order() == Feeder.Order.CIRCULAR || feeder.order() == Feeder.Order.RANDOM;
+          if (isByUser(feeder)
+              || ((feeder.isPerUser() || !repeats) && numbers != Schedule.UNBOUNDED)) {
+            long end =
+                of.first + (isByUser(feeder) ? users : Math.max(1, mix.ordinal(numbers, feeder)));
+            if (!repeats && of.first > 0 && end > of.all.size()) {
+              throw new IllegalArgumentException(
+                  String.format(
+                      Locale.ROOT,
+                      "workload \"%s\" and those before it need %,d rows of %s, but it has %,d; add"
+                          + " rows",
+                      workload.name(),
+                      end,
+                      feeder,
+                      of.all.size()));
+            }
+            taken.put(feeder, end);
+          }
+        });
+  }
+
   private boolean isByUser(Feeder<?> feeder) {
     return feeder.isPerUser() && users > 0;
   }
@@ -72,7 +116,8 @@ final class Feeders {
 
   /** Returns the first number for which a feeder has no row left if rows are not reused. */
   long numbers(Feeder<?> feeder, ScenarioMix mix) {
-    return isByUser(feeder) ? Schedule.UNBOUNDED : mix.numberOf(size(feeder), feeder);
+    long left = Math.max(0, size(feeder) - Objects.requireNonNull(rows.get(feeder)).first);
+    return isByUser(feeder) ? Schedule.UNBOUNDED : mix.numberOf(left, feeder);
   }
 
   /** Returns how many rows a feeder has. */
@@ -93,8 +138,8 @@ final class Feeders {
     int size = of.all.size();
     long place =
         switch (feeder.order()) {
-          case CIRCULAR -> ordinal % size;
-          case ONCE, UNTIL_USED_UP -> Math.min(ordinal, size - 1);
+          case CIRCULAR -> (of.first + ordinal) % size;
+          case ONCE, UNTIL_USED_UP -> Math.min(of.first + ordinal, size - 1);
           case RANDOM -> Math.floorMod(Seeds.fold(seed ^ feeder.name().hashCode(), ordinal), size);
         };
     return of.all.get((int) place);

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
@@ -65,8 +66,10 @@ public final class RunPlan {
     Plan overridden = overrides.of(part);
     List<Schedule> schedules = new ArrayList<>();
     long users = 0;
+    Map<Feeder<?>, Long> taken = new HashMap<>();
     for (Workload workload : Inspection.workloads(overridden)) {
-      schedules.add(Schedule.of(workload, overrides, users, feeder -> made.rows(feeder, tests)));
+      schedules.add(
+          Schedule.of(workload, overrides, users, feeder -> made.rows(feeder, tests), taken));
       users += schedules.getLast().users();
     }
     return new RunPlan(part, overridden, schedules).with(Map.of());

@@ -9,6 +9,7 @@ import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -126,18 +127,23 @@ public final class Schedule {
    *
    * @param usersBefore the peak users of the workloads before it in the plan, in total
    * @param rowsOf returns all rows of a feeder
+   * @param taken how many unique rows of each feeder those workloads need; this one adds its own
    * @throws IllegalArgumentException if a feeder's file is missing or wrong
    */
   static Schedule of(
       Workload workload,
       PlanOverrides overrides,
       long usersBefore,
-      Function<Feeder<?>, List<?>> rowsOf) {
+      Function<Feeder<?>, List<?>> rowsOf,
+      Map<Feeder<?>, Long> taken) {
     long seed = Seeds.named(Seeds.named(overrides.seed(), workload.name()), "rows");
     int users =
         UserCurve.of(workload.profile(), overrides.scale()).map(UserCurve::maxUsers).orElse(0);
-    Feeders feeders = Feeders.of(workload, seed, users, rowsOf);
-    return new Schedule(workload, overrides, Timing.AT_ONCE, feeders, usersBefore, null);
+    Feeders feeders = Feeders.of(workload, seed, users, rowsOf, taken);
+    Schedule schedule =
+        new Schedule(workload, overrides, Timing.AT_ONCE, feeders, usersBefore, null);
+    feeders.take(workload, schedule.numbers, schedule.mix, taken);
+    return schedule;
   }
 
   /** Returns this schedule at another time. */

@@ -251,6 +251,15 @@ public final class MetricsAggregator {
         .sum();
   }
 
+  /** Tells whether only the logins of shared tokens have made the requests of a name. */
+  public boolean isSharedLogin(String step) {
+    mergeTimes();
+    return keysByStep.getOrDefault(step, List.of()).stream()
+        .filter(SeriesKey::isRequest)
+        .map(this::sum)
+        .allMatch(each -> each.sharedLogins() == each.times().count());
+  }
+
   /** Returns the totals of the selected workloads, without unreached iterations. */
   public IterationTotals totals(Predicate<String> workload, boolean withWarmUp) {
     return sums.totals(workload, withWarmUp);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param redirect null unless a client has reported one
  * @param triggerMicros of a wait for a message, the part of its time that its trigger's steps have
  *     too; else empty
+ * @param isSharedLogin whether the call helped to obtain a token that all users share
  */
 public record Reply(
     String status,
@@ -20,7 +21,8 @@ public record Reply(
     long receivedBytes,
     boolean timedOut,
     @Nullable Redirect redirect,
-    OptionalLong triggerMicros) {
+    OptionalLong triggerMicros,
+    boolean isSharedLogin) {
   /** Nothing is known. */
   public static final Reply NONE = new Reply("", 0, 0, false);
 
@@ -36,12 +38,23 @@ public record Reply(
       long receivedBytes,
       boolean timedOut,
       @Nullable Redirect redirect) {
-    this(status, sentBytes, receivedBytes, timedOut, redirect, OptionalLong.empty());
+    this(status, sentBytes, receivedBytes, timedOut, redirect, OptionalLong.empty(), false);
   }
 
   /** Returns the same reply for a wait. */
   public Reply ofWait(long inTrigger) {
     return new Reply(
-        status, sentBytes, receivedBytes, timedOut, redirect, OptionalLong.of(inTrigger));
+        status,
+        sentBytes,
+        receivedBytes,
+        timedOut,
+        redirect,
+        OptionalLong.of(inTrigger),
+        isSharedLogin);
+  }
+
+  /** Returns the same reply for a request of a shared login. */
+  public Reply ofSharedLogin() {
+    return new Reply(status, sentBytes, receivedBytes, timedOut, redirect, triggerMicros, true);
   }
 }

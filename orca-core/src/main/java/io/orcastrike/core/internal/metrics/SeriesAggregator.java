@@ -35,6 +35,7 @@ public final class SeriesAggregator {
   private long receivedBytes;
   private long waits;
   private long triggerMicros;
+  private long sharedLogins;
 
   /** When something ended. */
   public enum Ended {
@@ -58,6 +59,7 @@ public final class SeriesAggregator {
     receivedBytes += reply.receivedBytes();
     waits += reply.triggerMicros().isPresent() ? 1 : 0;
     triggerMicros += reply.triggerMicros().orElse(0);
+    sharedLogins += reply.isSharedLogin() ? 1 : 0;
     if (!reply.status().isEmpty()) {
       count(reply.status(), 1);
     }
@@ -78,6 +80,7 @@ public final class SeriesAggregator {
     receivedBytes += part.receivedBytes();
     waits += part.waits();
     triggerMicros += part.triggerMicros();
+    sharedLogins += part.sharedLogins();
     part.statuses().forEach(this::count);
   }
 
@@ -91,6 +94,10 @@ public final class SeriesAggregator {
 
   long triggerMicros() {
     return triggerMicros;
+  }
+
+  long sharedLogins() {
+    return sharedLogins;
   }
 
   public SeriesStats build() {
@@ -108,6 +115,7 @@ public final class SeriesAggregator {
         .receivedBytes(receivedBytes)
         .waits(waits)
         .triggerMicros(triggerMicros)
+        .sharedLogins(sharedLogins)
         .build();
   }
 
@@ -124,6 +132,7 @@ public final class SeriesAggregator {
     receivedBytes = 0;
     waits = 0;
     triggerMicros = 0;
+    sharedLogins = 0;
     return taken;
   }
 }

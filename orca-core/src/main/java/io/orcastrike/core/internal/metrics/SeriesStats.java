@@ -18,6 +18,7 @@ import java.util.Map;
  * @param waits how many were waits for a message
  * @param triggerMicros the part of their time that the steps of their triggers have too, summed
  *     over all
+ * @param sharedLogins how many helped to obtain a token that all users share
  */
 @RecordBuilder
 public record SeriesStats(
@@ -31,7 +32,8 @@ public record SeriesStats(
     long sentBytes,
     long receivedBytes,
     long waits,
-    long triggerMicros) {
+    long triggerMicros,
+    long sharedLogins) {
   /** The limit on the distinct statuses of a run. */
   public static final int MAX_STATUSES = 100;
 
@@ -42,7 +44,7 @@ public record SeriesStats(
 
   /** Creates a series that ended during the measured load, unless it belongs to the warm-up. */
   public SeriesStats(SeriesKey key, Distribution times) {
-    this(key, times, 0, key.warmUp() ? 0 : times.count(), 0, 0, Map.of(), 0, 0, 0, 0);
+    this(key, times, 0, key.warmUp() ? 0 : times.count(), 0, 0, Map.of(), 0, 0, 0, 0, 0);
   }
 
   /** Returns how many ended. */

@@ -314,7 +314,8 @@ public final class MetricsRecorder {
         Math.max(0, reported.receivedBytes()),
         failure != null && ErrorReader.isTimeout(failure),
         null,
-        reported.triggerMicros());
+        reported.triggerMicros(),
+        reported.isSharedLogin());
   }
 
   ExchangeLog exchanges() {

@@ -1,8 +1,10 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -48,11 +50,18 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
   public void add(LoadPeriods periods, GeneratorLag lag) {
     Stats run = lag.second().measured();
     for (Stats request : scenario().map(run::scenario).orElse(run).requests()) {
-      if (request.count() > 0 && !exempted.contains(request.name())) {
-        trackers.computeIfAbsent(request.name(), this::tracker);
+      String name = request.name();
+      if (request.count() > 0 && !trackers.containsKey(name) && !skips(name, lag.second())) {
+        trackers.put(name, tracker(name));
       }
     }
     trackers.values().forEach(each -> each.add(periods, lag));
+  }
+
+  /** One login serves many users, so its time says little about theirs. */
+  private boolean skips(String name, Second second) {
+    return exempted.contains(name)
+        || (threshold.metric() instanceof Metric.Latency && second.counts().isSharedLogin(name));
   }
 
   private Optional<String> scenario() {

@@ -198,6 +198,63 @@ class FeedersTest {
     assertThat(schedule(HUNDRED, feeder).tooFewRows()).hasSize(1);
   }
 
+  @Test
+  void givesEachWorkloadItsOwnUniqueRows() {
+    Feeder<Integer> feeder = rows(122).perUser().once();
+    List<Schedule> all =
+        sharing(
+            feeder,
+            LoadProfile.users(12).hold(Duration.ofSeconds(1)),
+            HUNDRED,
+            iterations(50).users(10));
+
+    assertThat(IntStream.range(0, 12).mapToObj(user -> all.get(0).row(feeder, 99, user)))
+        .isEqualTo(range(0, 12));
+    assertThat(given(all.get(1), feeder)).isEqualTo(range(12, 112));
+    assertThat(IntStream.range(0, 10).mapToObj(user -> all.get(2).row(feeder, 49, user)))
+        .isEqualTo(range(112, 122));
+  }
+
+  @Test
+  void endsTheLastWorkloadWithTheRowsThatAreLeft() {
+    Feeder<Integer> feeder = rows(30).untilUsedUp();
+    List<Schedule> all = sharing(feeder, iterations(20).users(3), HUNDRED);
+
+    assertThat(given(all.get(0), feeder)).isEqualTo(range(0, 20));
+    assertThat(given(all.get(1), feeder)).isEqualTo(range(20, 30));
+  }
+
+  @Test
+  void rejectsWorkloadsThatNeedMoreRowsTogetherThanThereAre() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> sharing(rows(119).once(), iterations(20), HUNDRED))
+        .withMessage(
+            "workload \"load 1\" and those before it need 120 rows of feeder \"rows\", but it has"
+                + " 119; add rows");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> sharing(rows(20).untilUsedUp(), iterations(20), HUNDRED));
+  }
+
+  @Test
+  void startsEachWorkloadAtTheFirstRowIfRowsMayRepeat() {
+    Feeder<Integer> feeder = rows(30);
+
+    assertThat(given(sharing(feeder, iterations(7), iterations(5)).getLast(), feeder))
+        .isEqualTo(range(0, 5));
+  }
+
+  private static List<Integer> range(int from, int to) {
+    return IntStream.range(from, to).boxed().toList();
+  }
+
+  private static List<Schedule> sharing(Feeder<?> feeder, LoadProfile... profiles) {
+    Plan.Builder plan = Plan.named("plan");
+    for (int i = 0; i < profiles.length; i++) {
+      plan = plan.load("load " + i, profiles[i]).scenario("fed", it -> {}).feed(feeder);
+    }
+    return Plans.runPlan(plan.build()).schedules();
+  }
+
   private static List<Object> given(Schedule schedule, Feeder<?> feeder) {
     List<Object> given = new ArrayList<>();
     for (long n = 0; n < schedule.numbers(); n++) {

@@ -36,7 +36,15 @@ class ProtocolVersionTest {
 
   /** The fingerprint of each format of the journal. */
   private static final Map<Integer, String> JOURNALS =
-      Map.of(30, "bfc1966676c1f538", 31, "6d1a3e0aa5f8c42d", 32, "04979f3237a23c65");
+      Map.of(
+          30,
+          "bfc1966676c1f538",
+          31,
+          "6d1a3e0aa5f8c42d",
+          32,
+          "04979f3237a23c65",
+          33,
+          "2c0dc20342d28c57");
 
   @Test
   void patchReleaseChangesNoMessage() throws Exception {

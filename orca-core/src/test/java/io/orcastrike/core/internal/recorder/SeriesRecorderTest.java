@@ -35,11 +35,11 @@ class SeriesRecorderTest {
 
     assertThat(cell.cut(1))
         .isEqualTo(
-            new SeriesStats(KEY, Slices.micros(10), 1, 1, 0, 0, Map.of("200", 1L), 3, 4, 0, 0));
+            new SeriesStats(KEY, Slices.micros(10), 1, 1, 0, 0, Map.of("200", 1L), 3, 4, 0, 0, 0));
     assertThat(cell.cut(1)).isEqualTo(new SeriesStats(KEY, Distribution.EMPTY));
     assertThat(cell.cut(2))
         .isEqualTo(
-            new SeriesStats(KEY, Slices.micros(30), 2, 0, 1, 1, Map.of("504", 1L), 5, 6, 0, 0));
+            new SeriesStats(KEY, Slices.micros(30), 2, 0, 1, 1, Map.of("504", 1L), 5, 6, 0, 0, 0));
   }
 
   @Test

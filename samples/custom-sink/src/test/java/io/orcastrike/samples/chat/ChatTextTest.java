@@ -74,6 +74,6 @@ class ChatTextTest {
   }
 
   private static String text(RunReport report) {
-    return ChatText.of(SampleReports.outcome(report));
+    return ChatText.of(report.outcome(Deliveries.NONE));
   }
 }

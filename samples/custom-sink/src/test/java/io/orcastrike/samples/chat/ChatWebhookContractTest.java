@@ -3,6 +3,7 @@ package io.orcastrike.samples.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
@@ -52,7 +53,7 @@ class ChatWebhookContractTest extends ResultSinkContract {
     try (Chat gone = new Chat(410);
         ResultSink sink = new ChatWebhook(gone.webhook())) {
       assertThatIOException()
-          .isThrownBy(() -> sink.concluded(SampleReports.outcome(SampleReports.passed())))
+          .isThrownBy(() -> sink.concluded(SampleReports.passed().outcome(Deliveries.NONE)))
           .withMessageContainingAll("127.0.0.1", "410")
           .withMessageNotContaining("secret");
     }

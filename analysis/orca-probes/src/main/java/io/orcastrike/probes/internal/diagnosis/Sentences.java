@@ -36,7 +36,7 @@ final class Sentences {
   private static final int MAX_PARTS = 4;
   private static final double MIN_PART = 0.05;
   private static final int MAX_STATEMENT = 120;
-  private static final int MAX_LABEL = 80;
+  private static final int MAX_LABEL = 86;
 
   /** A share of fewer threads, summed over the dumps, may be far from the truth. */
   private static final int MIN_SIGHTINGS = 30;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.fixtures.FakeRun;
 import io.orcastrike.report.LivePage;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ProgressDataBuilder;
@@ -52,7 +53,7 @@ class LivePageInBrowserTest {
     tell(9);
     assertThat(browser.text("#range")).isEqualTo("Whole run, 00:00 to 00:09");
     assertThat(browser.text("#steps-table tbody tr")).startsWith("all requests");
-    page.concluded(SampleReports.outcome(REPORT));
+    page.concluded(REPORT.outcome(Deliveries.NONE));
     page.close();
     browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
     assertThat(browser.text("#verdict")).contains("FAILED");

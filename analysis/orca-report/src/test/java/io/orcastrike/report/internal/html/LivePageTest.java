@@ -8,6 +8,7 @@ import io.orcastrike.report.Baseline;
 import io.orcastrike.report.LivePage;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
@@ -81,7 +82,7 @@ class LivePageTest {
       assertThat(listener.nextWith("running")).contains("00:01 of 00:20");
       page.progressed(SampleReports.progress(REPORT, 2));
       assertThat(listener.nextWith("00:02 of 00:20")).contains("\"kind\":\"running\"");
-      page.concluded(SampleReports.outcome(REPORT));
+      page.concluded(REPORT.outcome(Deliveries.NONE));
       page.close();
       assertThat(listener.nextWith("ended")).contains("PASSED");
       assertThat(listener.next()).as("nothing more comes").isEmpty();
@@ -193,7 +194,7 @@ class LivePageTest {
 
   @Test
   void shutsDownAfterRun() throws Exception {
-    page.concluded(SampleReports.outcome(REPORT));
+    page.concluded(REPORT.outcome(Deliveries.NONE));
     page.close();
     assertThatThrownBy(() -> new Socket("127.0.0.1", address.getPort()).close())
         .isInstanceOf(IOException.class);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.report.internal.chart.ChartPoint;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -74,7 +75,7 @@ class LiveStateTest {
   @Test
   void sendsReportLast() throws Exception {
     state.started(REPORT.info());
-    state.ended(SampleReports.outcome(REPORT));
+    state.ended(REPORT.outcome(Deliveries.NONE));
     LiveMessage last = state.next(1, SOON).orElseThrow();
     assertThat(last.isLast()).isTrue();
     assertThat(new ObjectMapper().readTree(last.json()).path("main").asText())
@@ -127,7 +128,7 @@ class LiveStateTest {
     Thread.ofVirtual().start(isLast);
     slow.progressed(SampleReports.progress(REPORT, 1)); // not told: it would cost too much so soon
     slow.progressed(SampleReports.progress(REPORT, 2));
-    slow.ended(SampleReports.outcome(REPORT));
+    slow.ended(REPORT.outcome(Deliveries.NONE));
     assertThat(isLast.get(20, TimeUnit.SECONDS)).isTrue();
   }
 

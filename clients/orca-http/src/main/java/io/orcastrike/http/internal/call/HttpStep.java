@@ -50,6 +50,9 @@ public final class HttpStep {
     this.iteration = session.iteration();
     this.recorder = ClientIteration.of(iteration);
     this.request = recorder.request(call.name());
+    if (session.client().tokens().isInSharedLogin()) {
+      request.inSharedLogin();
+    }
   }
 
   /** Logs in if that is due, and then runs the step. */

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -24,8 +23,11 @@ public final class ClientTokens {
   private static final Map<Thread, List<String>> IN_ANY_LOGIN = new ConcurrentHashMap<>();
 
   private final Consumer<String> warnings;
-  private final BoundedCache<Object, TokenState> shared = newCache();
-  private final Set<Thread> loggingIn = ConcurrentHashMap.newKeySet();
+  private final BoundedCache<Object, TokenState> shared = newCache(true);
+
+  /** The threads that run a login of this client, and whether its token is shared. */
+  private final Map<Thread, Boolean> loggingIn = new ConcurrentHashMap<>();
+
   private final AtomicBoolean renewalFailed = new AtomicBoolean();
   private LongSupplier clock = System::nanoTime;
 
@@ -39,11 +41,11 @@ public final class ClientTokens {
   }
 
   public TokenState ofUser(Iteration iteration, Object key) {
-    return iteration.userState(this, this::newCache).of(key);
+    return iteration.userState(this, () -> newCache(false)).of(key);
   }
 
-  private BoundedCache<Object, TokenState> newCache() {
-    return new BoundedCache<>(key -> new TokenState(this, clock));
+  private BoundedCache<Object, TokenState> newCache(boolean isShared) {
+    return new BoundedCache<>(key -> new TokenState(this, isShared, clock));
   }
 
   /** Replaces the time by which tokens expire. For tests, before the first token. */
@@ -52,23 +54,26 @@ public final class ClientTokens {
   }
 
   /** Runs a login. All of its thread's calls on this client are part of it. */
-  Token logIn(TokenLogin login, Optional<String> refreshToken) throws Exception {
+  Token logIn(TokenLogin login, Optional<String> refreshToken, boolean isShared) throws Exception {
     Thread thread = Thread.currentThread();
-    boolean isOutermost = loggingIn.add(thread);
+    Boolean outerIsShared = loggingIn.put(thread, isShared);
     List<String> outer = IN_ANY_LOGIN.put(thread, refreshToken.stream().toList());
     try {
       return login.logIn(refreshToken);
     } finally {
       IN_ANY_LOGIN.compute(thread, (key, own) -> outer);
-      if (isOutermost) {
-        loggingIn.remove(thread);
-      }
+      loggingIn.compute(thread, (key, own) -> outerIsShared);
     }
   }
 
   /** Tells whether the current thread runs a login of this client. */
   public boolean isLoggingIn() {
-    return !loggingIn.isEmpty() && loggingIn.contains(Thread.currentThread());
+    return !loggingIn.isEmpty() && loggingIn.containsKey(Thread.currentThread());
+  }
+
+  /** Tells whether the current thread obtains a token that all users of this client share. */
+  public boolean isInSharedLogin() {
+    return !loggingIn.isEmpty() && loggingIn.getOrDefault(Thread.currentThread(), false);
   }
 
   /** Returns the mask for a call of the current thread, which may run a login of any client. */

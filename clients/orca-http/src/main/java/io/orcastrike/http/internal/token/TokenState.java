@@ -29,6 +29,7 @@ public final class TokenState {
   private static final Duration ROUNDING = Duration.ofSeconds(1);
 
   private final ClientTokens tokens;
+  private final boolean isShared;
 
   private final LongSupplier nanos;
 
@@ -54,7 +55,8 @@ public final class TokenState {
    *
    * @param nanos the time, as {@link System#nanoTime}
    */
-  TokenState(ClientTokens tokens, LongSupplier nanos) {
+  TokenState(ClientTokens tokens, boolean isShared, LongSupplier nanos) {
+    this.isShared = isShared;
     this.tokens = tokens;
     this.nanos = nanos;
     this.renewAt = nanos.getAsLong();
@@ -103,7 +105,7 @@ public final class TokenState {
     long begin = nanos.getAsLong();
     Optional<String> offered = beginLogin(begin);
     try {
-      take(tokens.logIn(login, offered), offered, begin);
+      take(tokens.logIn(login, offered, isShared), offered, begin);
     } catch (InterruptedException e) {
       throw e; // the next iteration that needs the token takes over
     } catch (Exception | AssertionError e) {
