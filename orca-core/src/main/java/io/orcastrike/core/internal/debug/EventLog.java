@@ -3,8 +3,9 @@ package io.orcastrike.core.internal.debug;
 import io.orcastrike.api.internal.Waits;
 import io.orcastrike.core.internal.engine.IterationListener;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.core.internal.recorder.StepRecorder;
-import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
+import io.orcastrike.core.internal.recorder.OpenStep;
+import io.orcastrike.core.internal.recorder.StepReport;
+import io.orcastrike.core.internal.recorder.Trigger;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -97,7 +98,8 @@ final class EventLog implements IterationListener {
       String name, long took, @Nullable Throwable failure, OpenStep step) {
     PendingStep pending = Objects.requireNonNull(current());
     open.compute(Thread.currentThread(), (thread, ended) -> pending.around);
-    boolean counts = !step.failedInTrigger(failure);
+    Trigger trigger = step.trigger();
+    boolean counts = failure == null || trigger == null || !trigger.hasFailed();
     if (pending.around != null) {
       pending.around.inside += pending.inside + (counts ? 1 : 0);
     }
@@ -131,7 +133,7 @@ final class EventLog implements IterationListener {
 
   @Override
   public void requestRecorded(
-      String name, long took, @Nullable Throwable failure, StepRecorder.Report report) {
+      String name, long took, @Nullable Throwable failure, StepReport report) {
     happened(step(name, took, failure, report.noteText(), false));
   }
 

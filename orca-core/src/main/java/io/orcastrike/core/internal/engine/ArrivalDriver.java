@@ -160,8 +160,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
 
   /** Orca's own limit protects the drone from a target that hangs, so pauses do not count. */
   private boolean isAtDefaultLimit() {
-    return run.schedule().hasDefaultLimit()
-        && run.inFlight().users() - run.inFlight().pausing().get() >= Schedule.DEFAULT_LIMIT;
+    return run.schedule().hasDefaultLimit() && run.inFlight().busy() >= Schedule.DEFAULT_LIMIT;
   }
 
   /** Returns the earliest time the arrival could start if the drone had no lag. */

@@ -1,9 +1,11 @@
 package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.client.DeferredRequest;
+import io.orcastrike.core.internal.recorder.OpenStep;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
-import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
+import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -11,21 +13,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds a request between the end of its run and its recording.
  *
- * <p>Used by one thread at a time.
+ * <p>Used by one thread at a time. The iteration's own thread also calls {@link #requestedBeside},
+ * and the thread that ends the iteration calls {@link #recordLeft}.
  */
 final class Deferral implements DeferredRequest {
   private final IterationSteps steps;
+  private final DeferredRequests all;
   private final LongConsumer receivedBytes;
 
+  /** Null before the request has begun. */
+  private @Nullable OpenStep step;
+
+  /** The iteration's pauses before the request began. */
+  private long earlierPauses;
+
   /** Null before the request has run, and after it has been recorded. */
-  private @Nullable Held held;
+  private @Nullable Call held;
+
+  /** When the user first began another request after a pause, while this one was deferred. */
+  private volatile long movedOnAt = Long.MAX_VALUE;
 
   private boolean isIncomplete;
 
-  private record Held(OpenStep step, Call run) {}
-
   Deferral(IterationSteps steps, LongConsumer receivedBytes) {
     this.steps = steps;
+    this.all = steps.deferred();
     this.receivedBytes = receivedBytes;
   }
 
@@ -33,32 +45,64 @@ final class Deferral implements DeferredRequest {
     return held != null;
   }
 
-  void hold(OpenStep step, Call run) {
-    held = new Held(step, run);
+  void begin(OpenStep begun) {
+    step = begun;
+    earlierPauses = all.pauses();
+  }
+
+  /** Lets the thread go on after the request has run, without recording it. */
+  void hold(String name) {
+    Call run = step().call(null, steps.now());
+    steps.listener().stepEnded(name, run.took(), run.failure(), step());
+    steps.trail().leave(step(), run.end());
+    all.unattended().put(this, run);
+    held = run;
+  }
+
+  private OpenStep step() {
+    return Objects.requireNonNull(step);
+  }
+
+  /** Makes the caller the one to record the request, unless another thread already is. */
+  private boolean take() {
+    return all.unattended().remove(this) != null;
+  }
+
+  /** Ends the calling thread's wait for the request, and tells whether there was one. */
+  private boolean leave(long now) {
+    boolean isResumed = step().equals(steps.trail().open());
+    if (isResumed) {
+      steps.trail().leave(step(), now);
+    }
+    return isResumed;
   }
 
   @Override
   public void resume(Duration timeout) {
-    Held request = held;
-    if (request != null && steps.takeDeferred(request.step())) {
-      request.step().timeout(TimeUnit.NANOSECONDS.convert(timeout));
-      steps.resumeDeferred(request.step());
+    if (isHeld() && take()) {
+      step().timeout(TimeUnit.NANOSECONDS.convert(timeout));
+      all.awaitedAnswer();
+      steps.trail().reopen(step(), steps.now());
     }
   }
 
   @Override
   public void partArrived(long nanos) {
-    Held request = held;
-    if (request == null) {
+    Call run = held;
+    if (run == null) {
       return;
     }
     long arrived = steps.between(nanos, nanos, null).end();
-    if (!isIncomplete && request.step().hasMovedOnBefore(arrived)) {
+    if (!isIncomplete && movedOnAt < arrived) {
       record();
-    } else {
-      isIncomplete = true;
-      steps.partRead(request.step(), request.run(), arrived);
+      return;
     }
+    long now = steps.now();
+    all.lastPart(new DeferredRequests.Part(step(), arrived, now));
+    if (leave(now)) {
+      all.unattended().put(this, interrupted(run));
+    }
+    incomplete();
   }
 
   @Override
@@ -70,40 +114,66 @@ final class Deferral implements DeferredRequest {
 
   @Override
   public void incomplete() {
-    Held request = held;
-    if (request != null) {
+    if (held != null) {
       isIncomplete = true;
-      steps.interruptIfLeft(request.step(), request.run());
+      all.unattended().replace(this, interrupted(held));
     }
+  }
+
+  private static Call interrupted(Call run) {
+    return new Call(IterationOutcome.INTERRUPTED, null, run.begin(), run.end(), run.took());
   }
 
   @Override
   public void sending() {
-    Held request = held;
-    if (request != null) {
-      steps.trail().leaveOutPauses(request.step());
+    if (isHeld() && steps.state().isOwnThread()) {
+      step().pausedAtLeast(all.pauses() - earlierPauses);
+    }
+  }
+
+  /** Notes that the calling thread has begun another request. */
+  void requestedBeside(long nanos) {
+    if (steps.state().isOwnThread()
+        && movedOnAt == Long.MAX_VALUE
+        && all.pauses() > earlierPauses) {
+      movedOnAt = nanos;
     }
   }
 
   @Override
   public void record() {
-    Held request = held;
-    if (request != null) {
-      held = null;
-      steps.endDeferred(request.step(), request.run());
+    if (held != null) {
+      end(held);
     }
   }
 
   @Override
   public void record(long endNanos, @Nullable Throwable failure) {
-    Held request = held;
-    if (request != null) {
-      held = null;
-      Call run = request.run();
+    Call run = held;
+    if (run != null) {
       long end = steps.between(endNanos, endNanos, null).end();
-      long took = Math.max(run.took(), request.step().timeUntil(end));
-      steps.endDeferred(
-          request.step(), new Call(failure, run.begin(), Math.max(run.end(), end), took));
+      long took = Math.max(run.took(), step().timeUntil(end));
+      end(new Call(failure, run.begin(), Math.max(run.end(), end), took));
+    }
+  }
+
+  private void end(Call call) {
+    held = null;
+    steps.listener().stepExtended(step(), call.took(), call.failure());
+    DeferredRequests.Part part = all.lastPart();
+    if (part != null && part.request().equals(step)) {
+      all.lastPart(null);
+    }
+    boolean isResumed = leave(steps.now());
+    if (!steps.state().hasEnded() && (isResumed || take())) {
+      steps.recordOnce(step(), call);
+    }
+  }
+
+  /** Records the request at the end of its iteration, unless its response is incomplete. */
+  void recordLeft(Call run) {
+    if (take() && run.outcome() != IterationOutcome.INTERRUPTED) {
+      steps.recordOnce(step(), run);
     }
   }
 }

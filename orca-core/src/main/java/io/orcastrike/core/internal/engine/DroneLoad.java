@@ -306,8 +306,7 @@ public final class DroneLoad {
   private void endRemoved(Part part, Grace grace, long now) {
     part.run
         .inFlight()
-        .removed()
-        .forEach(
+        .forEachDismissed(
             (user, since) -> {
               RunningIteration iteration = user.running();
               if (iteration != null && now - since >= grace.undisturbed()) {

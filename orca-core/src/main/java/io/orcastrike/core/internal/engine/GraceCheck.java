@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.core.internal.load.Grace;
+import io.orcastrike.core.internal.recorder.OpenStep;
 import io.orcastrike.core.internal.recorder.StepRecorder;
-import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
             .longestWaiting()
             .map(step -> ofStep(step, step.waitingSince()))
             .orElseGet(() -> new Result(outsideOfSteps(iteration, steps), null));
-    IterationSteps.Part part = steps.lastPart();
+    DeferredRequests.Part part = steps.deferred().lastPart();
     if (part != null && result.decision != Grace.Decision.STUCK) {
       result = ofAnswer(part, result);
     }
@@ -41,7 +41,7 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
    * An answer that the scenario is reading is under way from its beginning, like any response, and
    * also in the moments between two reads.
    */
-  private Result ofAnswer(IterationSteps.Part part, Result otherwise) {
+  private Result ofAnswer(DeferredRequests.Part part, Result otherwise) {
     OpenStep answer = part.request();
     boolean isAwaited = answer.equals(otherwise.step);
     if (!isAwaited && now - part.read() >= Grace.MOMENT) {

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ public final class InFlight {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private final Set<User> users = ConcurrentHashMap.newKeySet();
-  private final Map<User, Long> removed = new ConcurrentHashMap<>();
+  private final Map<User, Long> dismissed = new ConcurrentHashMap<>();
   private final AtomicInteger pausing = new AtomicInteger();
   private final AtomicLong failedToClose = new AtomicLong();
   private final AtomicReference<@Nullable Throwable> closeFailure = new AtomicReference<>();
@@ -50,14 +51,45 @@ public final class InFlight {
     }
   }
 
-  /** Returns the users that a ramp down has removed and that have not left yet, and since when. */
-  Map<User, Long> removed() {
-    return removed;
+  /** Notes since when a ramp down has wanted a user to leave. */
+  void dismiss(User user, long now) {
+    dismissed.putIfAbsent(user, now);
   }
 
-  /** Returns the number of users who pause, or wait after a failure. */
-  AtomicInteger pausing() {
-    return pausing;
+  /** Notes that a user is wanted again, or has left. */
+  void recall(User user) {
+    dismissed.remove(user);
+  }
+
+  /** Hands each dismissed user to an action, with the time of the dismissal. */
+  void forEachDismissed(BiConsumer<User, Long> action) {
+    dismissed.forEach(action);
+  }
+
+  /**
+   * Notes that a user begins to pause, or to wait after a failure. The load is not done meanwhile.
+   */
+  void beginPause() {
+    pausing.incrementAndGet();
+  }
+
+  void endPause() {
+    pausing.decrementAndGet();
+  }
+
+  /** Runs a wait that counts as a pause. */
+  void pausing(Runnable wait) {
+    beginPause();
+    try {
+      wait.run();
+    } finally {
+      endPause();
+    }
+  }
+
+  /** Returns how many users do not pause. */
+  int busy() {
+    return users.size() - pausing.get();
   }
 
   /** Removes a user that has no state. */

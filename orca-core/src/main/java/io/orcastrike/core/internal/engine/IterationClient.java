@@ -51,7 +51,7 @@ final class IterationClient implements ClientIteration {
 
   @Override
   public Optional<String> traceparent() {
-    return steps.traceparent();
+    return steps.trace().traceparent(steps.now());
   }
 
   @Override

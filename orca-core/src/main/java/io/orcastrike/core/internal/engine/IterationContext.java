@@ -12,7 +12,7 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.internal.UserLeftException;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.core.internal.recorder.StepRecorder;
+import io.orcastrike.core.internal.recorder.StepReport;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.util.HashMap;
@@ -167,7 +167,7 @@ final class IterationContext implements Iteration {
 
   @Override
   public void recordRequest(String name, Duration took, @Nullable Throwable failure) {
-    steps.recordRequest(name, steps.endedAgo(0, took.toNanos(), failure), StepRecorder.Report.NONE);
+    steps.recordRequest(name, steps.endedAgo(0, took.toNanos(), failure), StepReport.NONE);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.engine;
 
-import io.orcastrike.core.internal.recorder.StepRecorder;
-import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
+import io.orcastrike.core.internal.recorder.OpenStep;
+import io.orcastrike.core.internal.recorder.StepReport;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -27,7 +27,7 @@ public interface IterationListener {
 
   /** A request that was timed elsewhere has ended. */
   default void requestRecorded(
-      String name, long took, @Nullable Throwable failure, StepRecorder.Report report) {}
+      String name, long took, @Nullable Throwable failure, StepReport report) {}
 
   /** A phase of a request has ended. */
   default void phaseRecorded(

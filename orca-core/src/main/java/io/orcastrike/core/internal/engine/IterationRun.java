@@ -5,9 +5,9 @@ import static io.orcastrike.core.internal.metrics.Shortage.outcomeOf;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.recorder.OpenStep;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
-import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.core.internal.recorder.StuckException;
 import io.orcastrike.result.IterationOutcome;
 import java.util.OptionalLong;
@@ -140,7 +140,7 @@ public final class IterationRun implements RunningIteration {
           recorder.interrupted(
               Math.max(0, now - lap.orElse(state.start())),
               lap.isPresent(),
-              steps.hasAwaitedAnswer());
+              steps.deferred().hasAwaitedAnswer());
         }
       }
     }
@@ -175,11 +175,11 @@ public final class IterationRun implements RunningIteration {
         workload.isWarmUp(call.end())
             || (outcome == IterationOutcome.INTERRUPTED
                 && workload.schedule().ignoresInterrupted());
-    steps.recordDeferred();
+    steps.deferred().recordAll();
     recorder.ended(call, warm, delay());
     steps.recordUnnamed(call, warm);
     if (!warm) {
-      recorder.keepIfSlow(number(), state.user().number(), call, steps.trace(), steps.trail());
+      recorder.keepIfSlow(number(), state.user().number(), call, steps.trace().id(), steps.trail());
     }
     steps.recordError(null, failure);
     steps.recordError(null, state.departure()); // the body may have caught it, and ended otherwise

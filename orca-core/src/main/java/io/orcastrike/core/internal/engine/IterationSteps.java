@@ -10,23 +10,16 @@ import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.Arguments;
 import io.orcastrike.core.internal.recorder.CountedErrors;
+import io.orcastrike.core.internal.recorder.OpenStep;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StepRecorder;
-import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
-import io.orcastrike.result.IterationEvent;
+import io.orcastrike.core.internal.recorder.StepReport;
+import io.orcastrike.core.internal.recorder.Trigger;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,14 +35,8 @@ final class IterationSteps {
   private final IterationListener listener;
   private final StepRecorder trail;
   private final CountedErrors counted = new CountedErrors();
-
-  /** The deferred requests that no thread waits for. Null until the first, since few have any. */
-  private volatile @Nullable Map<OpenStep, Call> deferred;
-
-  /** The latest part that was read of a deferred request, until that request is recorded. */
-  private volatile @Nullable Part lastPart;
-
-  private volatile boolean hasAwaitedAnswer;
+  private final IterationTrace trace;
+  private final DeferredRequests deferred = new DeferredRequests();
 
   /** When a step last failed. */
   private volatile OptionalLong failedAt = OptionalLong.empty();
@@ -65,12 +52,6 @@ final class IterationSteps {
   private volatile boolean hasLatestRequestFailed;
   private volatile boolean hasConnection;
 
-  /** The trace id; empty if the iteration is not traced, and null until a client has asked. */
-  private volatile @Nullable String trace;
-
-  /** When a part of a request's response arrived, and when the scenario read it. */
-  record Part(OpenStep request, long arrived, long read) {}
-
   IterationSteps(
       IterationState state,
       WorkloadRun workload,
@@ -81,10 +62,19 @@ final class IterationSteps {
     this.recorder = recorder;
     this.listener = listener;
     this.trail = new StepRecorder(recorder);
+    this.trace = new IterationTrace(recorder, listener);
   }
 
   long now() {
     return workload.clock().nanos();
+  }
+
+  IterationState state() {
+    return state;
+  }
+
+  IterationListener listener() {
+    return listener;
   }
 
   ScenarioRecorder recorder() {
@@ -98,6 +88,10 @@ final class IterationSteps {
 
   StepRecorder trail() {
     return trail;
+  }
+
+  DeferredRequests deferred() {
+    return deferred;
   }
 
   /** Tells whether no pause followed the last error. An exception counts where it is first seen. */
@@ -121,11 +115,11 @@ final class IterationSteps {
    */
   <T extends @Nullable Object> T step(
       String name, SeriesKey.@Nullable Kind kind, Callable<T> action) throws Exception {
-    return run(name, begin(name, kind, StepRecorder.Report.NONE), action, null);
+    return run(name, begin(name, kind, StepReport.NONE), action, null);
   }
 
   /** Begins a step on the calling thread, which must then {@link #run} it. */
-  OpenStep begin(String name, SeriesKey.@Nullable Kind kind, StepRecorder.Report report)
+  OpenStep begin(String name, SeriesKey.@Nullable Kind kind, StepReport report)
       throws InterruptedException {
     checkName("step", name);
     requireNotKept(name);
@@ -144,10 +138,7 @@ final class IterationSteps {
 
   /** Runs the action of a step that has begun, and records the step unless it is deferred. */
   <T extends @Nullable Object> T run(
-      String name,
-      OpenStep openStep,
-      Callable<T> action,
-      @Nullable BiConsumer<OpenStep, Call> deferral)
+      String name, OpenStep openStep, Callable<T> action, @Nullable Deferral deferral)
       throws Exception {
     listener.stepBegan();
     try {
@@ -155,7 +146,7 @@ final class IterationSteps {
       if (deferral == null || state.hasEnded()) {
         recordStep(name, openStep, null);
       } else {
-        defer(name, openStep, deferral);
+        deferral.hold(name);
       }
       return result;
     } catch (Throwable e) {
@@ -171,142 +162,45 @@ final class IterationSteps {
       trail.leave(openStep, call.end());
       return;
     }
-    boolean isInTrigger = thrown != null && !state.hasEnded() && failTrigger(openStep, thrown);
+    boolean counts = thrown == null || !blamesTrigger(openStep, thrown);
     listener.stepEnded(name, call.took(), call.failure(), openStep);
     if (state.hasEnded()) {
-      if (state.hasReturned()) {
-        workload.unsent().add(name);
-      }
-      return;
-    }
-    if (isInTrigger || openStep.failedInTrigger(thrown)) {
-      trail.leave(openStep, call.end());
-      return;
-    }
-    record(openStep, call);
-    trail.end(openStep, call);
-    recordError(openStep.step(), thrown);
-  }
-
-  /**
-   * Fails the steps that the trigger of a failed wait is still in, and tells whether it did. A
-   * request that began in the second half of the wait is not to blame for it.
-   */
-  private boolean failTrigger(OpenStep wait, Throwable failure) {
-    List<OpenStep> open = trail.openInTrigger(wait);
-    long now = now();
-    if (open.isEmpty() || 2 * (now - open.getFirst().begin()) < now - wait.begin()) {
-      return false;
-    }
-    boolean hasFailed = false;
-    for (OpenStep openStep : open) {
-      Call call = openStep.call(failure, now);
-      StepRecorder.Report report = openStep.report();
-      if (recordOnce(openStep, call)) {
-        listener.requestRecorded(openStep.step().name(), call.took(), failure, report);
-        hasFailed = true;
-      }
-    }
-    return hasFailed;
-  }
-
-  private void defer(String name, OpenStep openStep, BiConsumer<OpenStep, Call> deferral) {
-    Call run = openStep.call(null, now());
-    listener.stepEnded(name, run.took(), run.failure(), openStep);
-    trail.leave(openStep, run.end());
-    deferred().put(openStep, run);
-    deferral.accept(openStep, run);
-  }
-
-  private synchronized Map<OpenStep, Call> deferred() {
-    Map<OpenStep, Call> known = deferred;
-    if (known == null) {
-      known = new ConcurrentHashMap<>();
-      deferred = known;
-    }
-    return known;
-  }
-
-  /** Marks a deferred request as cut off, and so not counted, if the iteration ends before it. */
-  void interruptIfLeft(OpenStep openStep, Call run) {
-    deferred().replace(openStep, interrupted(run));
-  }
-
-  /** Lets the calling thread wait for a deferred request that it has taken. */
-  void resumeDeferred(OpenStep openStep) {
-    hasAwaitedAnswer = true;
-    trail.reopen(openStep, now());
-  }
-
-  /** Tells whether the iteration has waited for the rest of a stream that is an answer. */
-  boolean hasAwaitedAnswer() {
-    return hasAwaitedAnswer;
-  }
-
-  /** Marks a deferred request as incomplete, and ends the calling thread's wait for it, if any. */
-  void partRead(OpenStep openStep, Call run, long arrived) {
-    long now = now();
-    lastPart = new Part(openStep, arrived, now);
-    if (openStep.equals(trail.open())) {
-      trail.leave(openStep, now);
-      deferred().put(openStep, interrupted(run));
+      noteTooLate(name); // the step stays open for the thread that has cut the iteration off
+    } else if (counts) {
+      record(openStep, call);
+      trail.end(openStep, call);
+      recordError(openStep.step(), thrown);
     } else {
-      interruptIfLeft(openStep, run);
+      trail.leave(openStep, call.end());
     }
   }
 
-  @Nullable Part lastPart() {
-    return lastPart;
-  }
-
-  private static Call interrupted(Call run) {
-    return new Call(IterationOutcome.INTERRUPTED, null, run.begin(), run.end(), run.took());
-  }
-
-  /** Tells the deferred requests when a client began another. */
-  void requested(long nanos) {
-    Map<OpenStep, Call> waiting = deferred;
-    if (waiting != null) {
-      waiting.keySet().forEach(openStep -> trail.requestedBeside(openStep, nanos));
+  private void noteTooLate(String name) {
+    if (state.hasReturned()) {
+      workload.unsent().add(name);
     }
   }
 
-  /** Makes the caller the one to record a deferred request, unless another already is. */
-  boolean takeDeferred(OpenStep openStep) {
-    return deferred().remove(openStep) != null;
-  }
-
-  /** Records a deferred request, which the calling thread may have resumed. */
-  void endDeferred(OpenStep openStep, Call call) {
-    listener.stepExtended(openStep, call.took(), call.failure());
-    Part part = lastPart;
-    if (part != null && part.request().equals(openStep)) {
-      lastPart = null;
-    }
-    boolean isResumed = openStep.equals(trail.open());
-    if (isResumed) {
-      trail.leave(openStep, now());
-    }
-    if (!state.hasEnded() && (isResumed || takeDeferred(openStep))) {
-      recordOnce(openStep, call);
-    }
-  }
-
-  /** Records the requests that are still deferred when the iteration ends. */
-  void recordDeferred() {
-    Map<OpenStep, Call> left = deferred;
-    if (left != null) {
-      left.forEach(
-          (openStep, run) -> {
-            if (takeDeferred(openStep) && run.outcome() != IterationOutcome.INTERRUPTED) {
-              recordOnce(openStep, run);
-            }
-          });
-    }
+  private boolean blamesTrigger(OpenStep failed, Throwable failure) {
+    Trigger trigger = failed.trigger();
+    long now = now();
+    return trigger != null
+        && !state.hasEnded()
+        && trigger.takesBlame(
+            now,
+            inner -> {
+              Call call = inner.call(failure, now);
+              StepReport report = inner.report();
+              boolean isRecorded = recordOnce(inner, call);
+              if (isRecorded) {
+                listener.requestRecorded(inner.step().name(), call.took(), failure, report);
+              }
+              return isRecorded;
+            });
   }
 
   /** Records a step that the calling thread need not be in, unless another thread has. */
-  private boolean recordOnce(OpenStep openStep, Call call) {
+  boolean recordOnce(OpenStep openStep, Call call) {
     if (!openStep.claim(call.failure() != null)) {
       return false;
     }
@@ -430,15 +324,15 @@ final class IterationSteps {
     }
   }
 
-  void recordRequest(String name, Call call, StepRecorder.Report report) {
+  void recordRequest(String name, Call call, StepReport report) {
     checkStep(name, call.took());
     if (!state.hasEnded()) {
-      requested(call.begin());
+      deferred.requested(call.begin());
       OpenStep openStep = trail.request(name, call, report, now());
       record(openStep, openStep.call(call));
       recordError(openStep.step(), call.failure());
-    } else if (state.hasReturned()) {
-      workload.unsent().add(name);
+    } else {
+      noteTooLate(name);
     }
     requireNotKept(name); // after the warning, since a callback may swallow the exception
     listener.requestRecorded(name, call.took(), call.failure(), report);
@@ -487,7 +381,7 @@ final class IterationSteps {
     }
     hasFailedSincePause = true;
     recorder.error(
-        step, failure, trace(), state.number(), state.user().number(), state.user().tokens());
+        step, failure, trace.id(), state.number(), state.user().number(), state.user().tokens());
     // A user who leaves after a failed request would repeat its entry.
     boolean isLogged = failure instanceof UserLeftException && hasFailedRequest;
     if (step == null && !isLogged && recorder.logsExchanges()) {
@@ -495,32 +389,8 @@ final class IterationSteps {
     }
   }
 
-  Optional<String> traceparent() {
-    String known = trace;
-    String id = known == null ? decideTrace() : known;
-    return id.isEmpty() ? Optional.empty() : Optional.of("00-" + id + "-" + randomId() + "-01");
-  }
-
-  private synchronized String decideTrace() {
-    String id = trace;
-    if (id == null) {
-      id = recorder.claimTrace(now()) ? randomId() + randomId() : "";
-      trace = id;
-      if (!id.isEmpty()) {
-        listener.happened(new IterationEvent.Trace(id));
-      }
-    }
-    return id;
-  }
-
-  /** Returns 16 digits, not all zero. They ignore the seed, or a repeated run would reuse ids. */
-  private static String randomId() {
-    return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong() | 1);
-  }
-
-  /** Returns the trace id, or an empty string if no call has been traced. */
-  String trace() {
-    return Objects.requireNonNullElse(trace, "");
+  IterationTrace trace() {
+    return trace;
   }
 
   boolean hasRequestLog() {
@@ -543,21 +413,28 @@ final class IterationSteps {
 
   /** A pause is left out of the calling thread's steps, and of the iteration if it is its own. */
   long beginPause() {
-    trail.idle();
+    OpenStep open = trail.open();
+    if (open != null) {
+      open.idle();
+    }
     if (!state.isOwnThread()) {
       return now();
     }
-    workload.inFlight().pausing().incrementAndGet();
+    workload.inFlight().beginPause();
     return state.timer().beginPause();
   }
 
   void endPause(long begin) {
     long end = now();
     if (state.isOwnThread()) {
-      workload.inFlight().pausing().decrementAndGet();
+      workload.inFlight().endPause();
       end = state.timer().endPause();
+      deferred.paused(end - begin);
     }
     trail.paused(end - begin);
-    trail.resume(end);
+    OpenStep open = trail.open();
+    if (open != null) {
+      open.resume(end);
+    }
   }
 }

@@ -6,8 +6,9 @@ import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.core.internal.recorder.StepRecorder;
-import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
+import io.orcastrike.core.internal.recorder.OpenStep;
+import io.orcastrike.core.internal.recorder.StepReport;
+import io.orcastrike.core.internal.recorder.Trigger;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time. A thread that cuts off the iteration reads the report.
  */
-final class OpenRequest implements ClientRequest, StepRecorder.Report {
+final class OpenRequest implements ClientRequest, StepReport {
   private final IterationSteps steps;
   private final String name;
 
@@ -85,19 +86,8 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   @Override
   public <T extends @Nullable Object> T trigger(Callable<T> action) throws Exception {
     OpenStep running = openStep;
-    if (running == null) {
-      return action.call();
-    }
-    running.triggerBegan();
-    boolean hasFailed = false;
-    try {
-      return action.call();
-    } catch (Exception | AssertionError e) {
-      hasFailed = true;
-      throw e;
-    } finally {
-      running.triggerEnded(steps.now(), hasFailed);
-    }
+    Trigger trigger = running == null ? null : running.trigger();
+    return trigger == null ? action.call() : trigger.run(action, steps::now);
   }
 
   @Override
@@ -105,11 +95,14 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
     useOnce();
     OpenStep begun = steps.begin(name, SeriesKey.Kind.REQUEST, this);
     begun.timeout(TimeUnit.NANOSECONDS.convert(timeout));
-    steps.requested(begun.begin());
+    steps.deferred().requested(begun.begin());
+    if (deferral != null) {
+      deferral.begin(begun);
+    }
     openStep = begun;
     delay = begun.delay();
     try {
-      return steps.run(name, begun, action, deferral == null ? null : deferral::hold);
+      return steps.run(name, begun, action, deferral);
     } finally {
       openStep = null;
     }

@@ -3,9 +3,11 @@ package io.orcastrike.core.internal.engine;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.recorder.OpenStep;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -49,7 +51,8 @@ final class Polling {
   <T extends @Nullable Object> T run(
       Callable<T> attempt, Predicate<? super T> until, BooleanSupplier hasEnded) throws Exception {
     long begin = clock.nanos();
-    trail.timeout(timeout);
+    OpenStep poll = Objects.requireNonNull(trail.open());
+    poll.timeout(timeout);
     for (long attempts = 1; ; attempts++) {
       if (hasEnded.getAsBoolean()) { // an attempt may swallow the interrupt; other threads get none
         throw new InterruptedException("the iteration has ended");
@@ -66,11 +69,11 @@ final class Polling {
             ", only after " + Formats.duration(Duration.ofMillis((now - begin) / 1_000_000));
         throw timedOut(isMet ? late : "", attempts, result);
       }
-      trail.idle();
+      poll.idle();
       try {
         clock.sleepUntil(now + Math.min(interval, left));
       } finally {
-        trail.resume(clock.nanos());
+        poll.resume(clock.nanos());
       }
     }
   }

@@ -154,10 +154,10 @@ final class UserDriver implements WorkloadDriver, Runnable {
     for (UserSlot slot : slots) {
       User user = slot.user();
       if (user.number() >= active && slot.isTaken()) {
-        run.inFlight().removed().putIfAbsent(user, now);
+        run.inFlight().dismiss(user, now);
         slot.wake();
       } else if (!user.isCutOff()) { // one who was cut off must still be aborted in time
-        run.inFlight().removed().remove(user);
+        run.inFlight().recall(user);
       }
       if (user.number() < active && !slot.isTaken() && hasNumberFor(slot)) {
         start(slot, now + curve.firstWait(user.number(), sinceBegin));
@@ -169,73 +169,93 @@ final class UserDriver implements WorkloadDriver, Runnable {
     User user = slot.user();
     slot.setTaken(true);
     living.incrementAndGet();
-    run.inFlight().removed().remove(user); // it may have been cut off until just now
+    run.inFlight().recall(user); // it may have been cut off until just now
     run.inFlight().enter(user);
-    Thread.ofVirtual()
-        .name("orca-user-", user.number())
-        .start(
-            () -> {
-              try {
-                if (!slot.hasLeftForGood()) {
-                  live(slot, first);
-                }
-                if (slot.hasLeftForGood()) {
-                  stayAway(slot);
-                }
-              } finally {
-                // First, since closing the user's state is no part of the load.
-                if (living.decrementAndGet() == 0 && !hasNumbers()) {
-                  stop();
-                }
-                run.inFlight().leave(user);
-                slot.setTaken(false);
-              }
-            });
+    Thread.ofVirtual().name("orca-user-", user.number()).start(() -> live(slot, first));
   }
 
-  /** Runs a user until it, or the load, ends. */
+  /** Runs a user on its own thread, until it or the load ends. */
   private void live(UserSlot slot, long first) {
+    try {
+      if (!slot.hasLeftForGood()) {
+        iterate(slot, first);
+      }
+      if (slot.hasLeftForGood()) {
+        run.inFlight().pausing(() -> stayAway(slot));
+      }
+    } finally {
+      // First, since closing the user's state is no part of the load.
+      if (living.decrementAndGet() == 0 && !hasNumbers()) {
+        stop();
+      }
+      run.inFlight().leave(slot.user());
+      slot.setTaken(false);
+    }
+  }
+
+  private void iterate(UserSlot slot, long first) {
     long next = first;
     while (awaitTurn(slot, next)) {
-      long now = run.clock().nanos();
-      IterationRun iteration = begin(slot, now);
+      long began = run.clock().nanos();
+      IterationRun iteration = begin(slot, began);
       if (iteration == null) {
         return;
       }
-      boolean skippedPause = iteration.run(now) != null && iteration.steps().hasFailedSincePause();
+      boolean hasFailed = iteration.run(began) != null;
       if (iteration.hasUserLeft()) {
-        slot.setLeftForGood();
-        if (leftForGood.incrementAndGet() == slots.size() && isFixed) {
-          stop(); // nobody would take the remaining numbers
-        }
-        return;
+        leaveForGood(slot);
       }
-      if (iteration.wasCutOff()) {
+      if (iteration.hasUserLeft() || iteration.wasCutOff()) {
         return;
       }
       if (curve.hasSessionPerIteration()) {
         run.inFlight().closeState(slot.user());
       }
-      next = now + curve.pacing();
-      Optional<Duration> pause = run.schedule().pauseAfter(iteration.number());
-      if (pause.isPresent()) {
-        next = run.clock().nanos() + pause.get().toNanos();
-      } else if (skippedPause && !isFixed && curve.pacing() == 0) {
-        long mean = iteration.thinkTime().mean();
-        if (mean > 0) {
-          waitAfterFailure(slot, mean);
-        } else {
-          long end = run.clock().nanos();
-          next = end + iteration.thinkTime().rest(end - now);
-        }
-      }
+      next = nextTurn(slot, iteration, began, hasFailed);
     }
+  }
+
+  private void leaveForGood(UserSlot slot) {
+    slot.setLeftForGood();
+    if (leftForGood.incrementAndGet() == slots.size() && isFixed) {
+      stop(); // nobody would take the remaining numbers
+    }
+  }
+
+  /** Returns when a user begins its next iteration. */
+  private long nextTurn(UserSlot slot, IterationRun last, long began, boolean hasFailed) {
+    Optional<Duration> pause = run.schedule().pauseAfter(last.number());
+    if (pause.isPresent()) {
+      return run.clock().nanos() + pause.get().toNanos();
+    }
+    boolean skippedPause = hasFailed && last.steps().hasFailedSincePause();
+    return skippedPause && !isFixed && curve.pacing() == 0
+        ? afterFailure(slot, last, began)
+        : began + curve.pacing();
+  }
+
+  /**
+   * Makes up for the think time that a failure has skipped, so that errors do not raise the load.
+   */
+  private long afterFailure(UserSlot slot, IterationRun failed, long began) {
+    long mean = failed.thinkTime().mean();
+    long now = run.clock().nanos();
+    if (mean <= 0) {
+      return now + failed.thinkTime().rest(now - began);
+    }
+    run.inFlight()
+        .pausing(
+            () -> {
+              awaitTurn(slot, now + mean);
+              run.lostToFailure(now, Math.min(now + mean, run.clock().nanos()));
+            });
+    return began;
   }
 
   /** Ends a user who has left for good, and counts the time in which it would still be active. */
   private void stayAway(UserSlot slot) {
     long since = run.clock().nanos();
-    run.inFlight().pausing().incrementAndGet(); // the load is not done before this is recorded
+
     run.inFlight().leave(slot.user());
     Thread.currentThread().setName("orca-absent-" + slot.user().number());
     boolean isMissed = true;
@@ -245,16 +265,6 @@ final class UserDriver implements WorkloadDriver, Runnable {
       run.lostToFailure(since, now);
       since = now;
     }
-    run.inFlight().pausing().decrementAndGet();
-  }
-
-  /** The wait counts as a pause, so that the load is not done before it has been recorded. */
-  private void waitAfterFailure(UserSlot slot, long length) {
-    run.inFlight().pausing().incrementAndGet();
-    long begin = run.clock().nanos();
-    awaitTurn(slot, begin + length);
-    run.lostToFailure(begin, Math.min(begin + length, run.clock().nanos()));
-    run.inFlight().pausing().decrementAndGet();
   }
 
   /** Waits until a time; false if the user must leave instead. */

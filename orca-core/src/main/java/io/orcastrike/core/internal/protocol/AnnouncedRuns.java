@@ -35,7 +35,7 @@ final class AnnouncedRuns {
    */
   void add(RunSummary run, Set<String> kept, ClockReading now) {
     runs.put(run.id(), new Announced(run, now.nanos()));
-    long since = now.nanos() - timing.joinCounts().toNanos();
+    long since = now.nanos() - timing.joinValidity().toNanos();
     runs.values().removeIf(each -> each.at() < since && !kept.contains(each.run().id()));
     if (runs.size() > MAX_RUNS) {
       runs.descendingKeySet().stream()

@@ -33,7 +33,7 @@ final class DroneRegistry {
   static final int MAX_NAMED = 50;
 
   private List<PlanLine> canonical;
-  private final Duration joinCounts;
+  private final Duration joinValidity;
   private final Map<String, RegisteredDrone> peers = new LinkedHashMap<>();
 
   private final Set<String> askedParameters = new HashSet<>();
@@ -43,11 +43,11 @@ final class DroneRegistry {
    * Makes a registry.
    *
    * @param canonical the plan, line by line, that every drone must have too
-   * @param joinCounts how long a join stays valid
+   * @param joinValidity how long a join stays valid
    */
-  DroneRegistry(List<PlanLine> canonical, Duration joinCounts) {
+  DroneRegistry(List<PlanLine> canonical, Duration joinValidity) {
     this.canonical = canonical;
-    this.joinCounts = joinCounts;
+    this.joinValidity = joinValidity;
   }
 
   /** Replaces the plan that every drone must have, since rows from {@code setUp} can change it. */
@@ -80,7 +80,7 @@ final class DroneRegistry {
   }
 
   private boolean isFresh(RegisteredDrone peer, ClockReading now) {
-    return now.nanos() - peer.seenAt <= joinCounts.toNanos();
+    return now.nanos() - peer.seenAt <= joinValidity.toNanos();
   }
 
   /** Registers a ready drone, or refuses it if its plan differs. */
@@ -117,7 +117,7 @@ final class DroneRegistry {
 
   /** Leaves a drone out until it is heard of again. */
   void exclude(RegisteredDrone peer, ClockReading now) {
-    peer.seenAt = now.nanos() - joinCounts.toNanos() - 1;
+    peer.seenAt = now.nanos() - joinValidity.toNanos() - 1;
   }
 
   /** Returns the drones that can be chosen for a team, in order. */
@@ -188,7 +188,7 @@ final class DroneRegistry {
         .map(
             each ->
                 "; %s refused: %s"
-                    .formatted(Candidates.listed(List.copyOf(each.getValue())), each.getKey()))
+                    .formatted(Obstacles.listed(List.copyOf(each.getValue())), each.getKey()))
         .collect(joining());
   }
 

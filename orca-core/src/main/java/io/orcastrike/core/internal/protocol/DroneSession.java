@@ -140,8 +140,8 @@ final class DroneSession {
     this.effects = effects;
     this.outbox = new RetransmissionQueue(codec, timing.heartbeat());
     this.sendAt = now.nanos();
-    this.deadline = now.nanos() + timing.hold().toNanos();
-    this.maxSilence = timing.joinCounts();
+    this.deadline = now.nanos() + timing.maxHold().toNanos();
+    this.maxSilence = timing.joinValidity();
   }
 
   /** Enters a state, whose message is due at once. */
@@ -219,7 +219,7 @@ final class DroneSession {
     maxSilence = timing.unanswered();
     if (!isWelcome) { // a long wait for other drones must not use up the time for setUp
       isWelcome = true;
-      deadline = now.nanos() + timing.hold().toNanos();
+      deadline = now.nanos() + timing.maxHold().toNanos();
     }
     if (state instanceof Invited(Message.Invitation invitation)) {
       state = new Preparing(new AttachmentDownload(invitation.attachments()), 0);
@@ -363,7 +363,7 @@ final class DroneSession {
       }
       case Stopped stopped -> report(stopped, Phase.STOPPED, 0, now);
       case Over over -> {
-        if (now.nanos() - over.since() >= timing.keep().toNanos()) {
+        if (now.nanos() - over.since() >= timing.keepUnacknowledged().toNanos()) {
           giveUpData();
         } else if (over.last() instanceof Started started && holdsData()) {
           report(started, Phase.STOPPED, 0, now);
@@ -398,7 +398,7 @@ final class DroneSession {
   }
 
   private boolean isMissed(Message.Start start, ClockReading now) {
-    return leader.time(now) > start.t0() + timing.late().toNanos();
+    return leader.time(now) > start.t0() + timing.maxLateStart().toNanos();
   }
 
   private void checkLease(Running running, ClockReading now) {
@@ -435,7 +435,7 @@ final class DroneSession {
           isStarted()
               ? "it is not over %s after its latest end"
                   .formatted(Formats.duration(timing.overrun()))
-              : "it did not start within " + Formats.duration(timing.hold());
+              : "it did not start within " + Formats.duration(timing.maxHold());
       leave(Departure.OVERDUE, why, now);
     }
   }

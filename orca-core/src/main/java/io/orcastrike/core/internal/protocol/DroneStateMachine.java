@@ -398,7 +398,7 @@ public final class DroneStateMachine {
     String run = invited.from().run();
     long age = now.nanos() - invited.nonce();
     return age >= 0
-        && age <= timing.joinCounts().toNanos()
+        && age <= timing.joinValidity().toNanos()
         && !isCurrent(run)
         && !isSpent(run)
         && !mustYield(run, now);

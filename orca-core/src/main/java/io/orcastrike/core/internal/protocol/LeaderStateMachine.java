@@ -68,7 +68,7 @@ public final class LeaderStateMachine {
     this.timing = settings.timing();
     this.clockGap = now.wall() - now.nanos();
     this.effects = new LeaderEffects(settings);
-    this.registry = new DroneRegistry(settings.canonical(), timing.joinCounts());
+    this.registry = new DroneRegistry(settings.canonical(), timing.joinValidity());
     this.formation = new TeamFormation(settings, registry, effects, now);
     this.running = formation.handOver();
   }
@@ -422,7 +422,7 @@ public final class LeaderStateMachine {
     }
     state = State.RELEASING;
     // After the load, the drones have already cleaned up.
-    Duration limit = running.hasStarted() ? timing.joinCounts() : timing.releaseWithin();
+    Duration limit = running.hasStarted() ? timing.joinValidity() : timing.releaseWithin();
     releaseBy = now.nanos() + limit.toNanos();
     running.release(formation.reserved(), now);
     endIfReleased(now);

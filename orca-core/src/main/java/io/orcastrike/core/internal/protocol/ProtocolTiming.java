@@ -15,14 +15,14 @@ import java.util.function.UnaryOperator;
  * @param startLead how far ahead T0 is set
  * @param confirmBy how long before T0 all must have confirmed
  * @param goRepeat how often GO is sent until T0
- * @param late how long after T0 a drone that learns of GO still begins
- * @param joinCounts how long a JOIN or an invitation stays valid
+ * @param maxLateStart how long after T0 a drone that learns of GO still begins
+ * @param joinValidity how long a JOIN or an invitation stays valid
  * @param quorumWithin how long to wait for a quorum, without the time in which it prepares the test
  * @param prepare how long a leader lets a drone load and prepare the test after its download; also
  *     how long its threads may go on after the drone has left, since a surplus drone leaves in the
  *     middle of that
- * @param hold how long a drone waits for a run to begin its {@code setUp}, and then to start; long,
- *     since the run may wait for drones that are busy
+ * @param maxHold how long a drone waits for a run to begin its {@code setUp}, and then to start;
+ *     long, since the run may wait for drones that are busy
  * @param overrun how long after the latest end of its plan a drone leaves a run
  * @param unanswered how long a drone without load waits for a response before leaving the run
  * @param lease how long after the leader sent its last answer a drone may start iterations
@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
  * @param suspectAfterHeartbeats the number of leader heartbeats after which a silent drone counts
  *     as late
  * @param lostAfterHeartbeats the number after which it counts as lost
- * @param keep how long a drone keeps data that nobody acknowledges
+ * @param keepUnacknowledged how long a drone keeps data that nobody acknowledges
  */
 @RecordBuilder
 public record ProtocolTiming(
@@ -42,11 +42,11 @@ public record ProtocolTiming(
     Duration startLead,
     Duration confirmBy,
     Duration goRepeat,
-    Duration late,
-    Duration joinCounts,
+    Duration maxLateStart,
+    Duration joinValidity,
     Duration quorumWithin,
     Duration prepare,
-    Duration hold,
+    Duration maxHold,
     Duration overrun,
     Duration unanswered,
     Duration lease,
@@ -54,7 +54,7 @@ public record ProtocolTiming(
     Duration maxOutage,
     int suspectAfterHeartbeats,
     int lostAfterHeartbeats,
-    Duration keep) {
+    Duration keepUnacknowledged) {
 
   /**
    * How long a test's {@code cleanup} may take after a normal end. A drone reports the end of its
@@ -70,11 +70,11 @@ public record ProtocolTiming(
           .startLead(Duration.ofSeconds(3))
           .confirmBy(Duration.ofSeconds(1))
           .goRepeat(Duration.ofMillis(100))
-          .late(Duration.ofSeconds(2))
-          .joinCounts(Duration.ofSeconds(5))
+          .maxLateStart(Duration.ofSeconds(2))
+          .joinValidity(Duration.ofSeconds(5))
           .quorumWithin(Duration.ofSeconds(60))
           .prepare(Duration.ofMinutes(2))
-          .hold(Duration.ofHours(1))
+          .maxHold(Duration.ofHours(1))
           .overrun(Duration.ofMinutes(5))
           .unanswered(Duration.ofSeconds(30))
           .lease(Duration.ofSeconds(30))
@@ -82,7 +82,7 @@ public record ProtocolTiming(
           .maxOutage(Duration.ofSeconds(60))
           .suspectAfterHeartbeats(5)
           .lostAfterHeartbeats(15)
-          .keep(Duration.ofMinutes(10))
+          .keepUnacknowledged(Duration.ofMinutes(10))
           .build();
 
   /** The timing within one process, without unnecessary waits. */
@@ -91,10 +91,10 @@ public record ProtocolTiming(
           .startLead(Duration.ofMillis(50))
           .confirmBy(Duration.ZERO)
           .goRepeat(Duration.ofMillis(20))
-          .late(SWARM.unacknowledged) // as the lease: the whole process may be frozen at T0
+          .maxLateStart(SWARM.unacknowledged) // as the lease: the whole process may be frozen at T0
           .unanswered(SWARM.unacknowledged)
           .lease(SWARM.unacknowledged)
-          .keep(Duration.ofSeconds(1))
+          .keepUnacknowledged(Duration.ofSeconds(1))
           .build();
 
   /** Returns the timing that a swarm's settings ask for. */
@@ -107,7 +107,7 @@ public record ProtocolTiming(
 
   /** Returns how long a leader waits for drones to confirm their release, if no load started. */
   public Duration releaseWithin() {
-    return lease.plus(joinCounts);
+    return lease.plus(joinValidity);
   }
 
   /**
@@ -124,14 +124,14 @@ public record ProtocolTiming(
         .startLead(scale.apply(startLead))
         .confirmBy(scale.apply(confirmBy))
         .goRepeat(scale.apply(goRepeat))
-        .late(minLate(scale.apply(late)))
-        .joinCounts(scale.apply(joinCounts))
+        .maxLateStart(minLate(scale.apply(maxLateStart)))
+        .joinValidity(scale.apply(joinValidity))
         .quorumWithin(scale.apply(quorumWithin))
         .unanswered(scale.apply(unanswered))
         .lease(scale.apply(lease))
         .unacknowledged(scale.apply(unacknowledged))
         .maxOutage(scale.apply(maxOutage))
-        .keep(scale.apply(keep))
+        .keepUnacknowledged(scale.apply(keepUnacknowledged))
         .build();
   }
 

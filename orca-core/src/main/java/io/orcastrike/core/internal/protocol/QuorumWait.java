@@ -20,6 +20,7 @@ final class QuorumWait {
   private final LeaderSettings settings;
   private final ProtocolTiming timing;
   private final Candidates candidates;
+  private final Obstacles obstacles;
   private final DroneRegistry registry;
   private final Attachments attachments;
   private final long announcedAt;
@@ -52,6 +53,7 @@ final class QuorumWait {
     this.settings = settings;
     this.timing = settings.timing();
     this.candidates = candidates;
+    this.obstacles = new Obstacles(candidates, settings.invitation().min());
     this.registry = registry;
     this.attachments = attachments;
     this.announcedAt = now.nanos();
@@ -85,12 +87,14 @@ final class QuorumWait {
   }
 
   private List<String> obstacles() {
-    return Stream.concat(candidates.obstacles().stream(), attachments.obstacle().stream()).toList();
+    return Stream.concat(obstacles.texts().stream(), attachments.obstacle().stream()).toList();
   }
 
-  /** Restarts the time allowed for preparing. Downloads can extend it by at most {@code hold}. */
+  /**
+   * Restarts the time allowed for preparing. Downloads can extend it by at most {@code maxHold}.
+   */
   void noteDownloadProgress() {
-    downloadingNanos = Math.min(preparingNanos, timing.hold().toNanos());
+    downloadingNanos = Math.min(preparingNanos, timing.maxHold().toNanos());
   }
 
   /** Counts a team that did not confirm its start in time. */
@@ -116,16 +120,16 @@ final class QuorumWait {
    * wait.
    */
   boolean awaitsExtras(int ready, ClockReading now) {
-    extrasBy = Math.min(extrasBy, now.nanos() + timing.joinCounts().toNanos());
+    extrasBy = Math.min(extrasBy, now.nanos() + timing.joinValidity().toNanos());
     return ready < settings.invitation().max()
         && now.nanos() < extrasBy
-        && nanosLeft(now) > timing.joinCounts().toNanos()
+        && nanosLeft(now) > timing.joinValidity().toNanos()
         && stillPreparing().isPresent();
   }
 
   /** Says which drones have been preparing the test for too long, if any. */
   Optional<String> prepareTimeout(ClockReading now) {
-    return candidates
+    return obstacles
         .preparing(timing.prepare())
         .filter(names -> now.nanos() - since >= timing.prepare().toNanos())
         .map(
@@ -156,12 +160,11 @@ final class QuorumWait {
         missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
     vanished().ifPresent(parts::add);
     if (!candidates.lost().isEmpty()) {
-      parts.add("lost after setUp began: " + Candidates.listed(candidates.lost()));
+      parts.add("lost after setUp began: " + Obstacles.listed(candidates.lost()));
     }
-    List<String> reserved =
-        candidates.reserved().stream().map(candidates::nameOf).sorted().toList();
+    List<Candidate> reserved = candidates.reserved().toList();
     if (!reserved.isEmpty()) {
-      parts.add("reserved: " + Candidates.listed(reserved));
+      parts.add("reserved: " + Obstacles.names(reserved));
     }
     parts.addAll(obstacles());
     stillPreparing().ifPresent(parts::add);
@@ -175,12 +178,12 @@ final class QuorumWait {
 
   /** Says which drones have not finished preparing the test, if any. */
   Optional<String> stillPreparing() {
-    return candidates.preparing(Duration.ZERO).map("still loading or preparing the test: "::concat);
+    return obstacles.preparing(Duration.ZERO).map("still loading or preparing the test: "::concat);
   }
 
   private Optional<String> vanished() {
-    return candidates
-        .vanished()
+    return Optional.of(Obstacles.listed(candidates.vanished()))
+        .filter(any -> !candidates.vanished().isEmpty())
         .map(names -> names + " stopped responding while preparing the test");
   }
 }

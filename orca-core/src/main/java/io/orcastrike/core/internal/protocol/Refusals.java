@@ -34,7 +34,7 @@ final class Refusals {
   private long lastOverLimitsAnswer = -1;
 
   Refusals(LeaderSettings settings) {
-    this.idleNanos = settings.timing().joinCounts().toNanos();
+    this.idleNanos = settings.timing().joinValidity().toNanos();
   }
 
   void add(String name, RefusalKind kind, long rollCall) {

@@ -95,7 +95,7 @@ final class TeamFormation {
 
   /** Sends a candidate the invitation, or an offer while the test is not set up. */
   void invite(String process, ClockReading now) {
-    long nonce = candidates.nonceOf(process);
+    long nonce = candidates.get(process).status().nonce();
     Message message =
         isSetUp
             ? InvitationBuilder.builder(settings.invitation())
@@ -138,7 +138,7 @@ final class TeamFormation {
     registry.expect(setUp.canonical());
     attachments.provide(setUp.attachments());
     quorumWait.restart(now);
-    candidates.reserved().forEach(process -> invite(process, now));
+    reserved().forEach(process -> invite(process, now));
   }
 
   /** Gives a drone a place in which to prepare the test, and tells whether there was one. */
@@ -159,7 +159,7 @@ final class TeamFormation {
       quorumWait.noteDownloadProgress();
     } else if (attachments.hasStalled(process)) {
       return Optional.of(
-          new Message.Refuse(candidates.nameOf(process), STALLED, RefusalKind.OTHER));
+          new Message.Refuse(candidates.get(process).name(), STALLED, RefusalKind.OTHER));
     }
     return Optional.empty();
   }
@@ -265,7 +265,10 @@ final class TeamFormation {
       return Optional.empty();
     }
     prepareTimedOut = stillPreparing().isPresent();
-    String advice = candidates.isAnyBusy() ? "; --quorum-within allows a longer wait" : "";
+    String advice =
+        candidates.stream().anyMatch(Candidate::isBusy)
+            ? "; --quorum-within allows a longer wait"
+            : "";
     return Optional.of(quorumWait.describe(now) + advice);
   }
 
@@ -290,7 +293,7 @@ final class TeamFormation {
 
   /** Returns the processes that have a place, and have not begun to prepare the test. */
   List<String> reserved() {
-    return candidates.reserved();
+    return candidates.reserved().map(Candidate::process).toList();
   }
 
   Optional<String> waitingReason() {
@@ -311,6 +314,6 @@ final class TeamFormation {
         ? Optional.empty()
         : Optional.of(
             "%s %s left this run after setUp began, so another run may have changed the test's data"
-                .formatted(names.size() == 1 ? "drone" : "drones", Candidates.listed(names)));
+                .formatted(names.size() == 1 ? "drone" : "drones", Obstacles.listed(names)));
   }
 }

@@ -9,7 +9,6 @@ import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.StepOrder.NestedStep;
 import io.orcastrike.core.internal.metrics.Unfinished;
-import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
@@ -377,8 +376,7 @@ public final class ScenarioRecorder {
     if (!slowest.admits(call.took / 1_000)) {
       return;
     }
-    StepRecorder.RecordedSteps recorded =
-        trail.recorded(call.outcome, call.begin, call.end, recorder::name);
+    SlowestSteps.RecordedSteps recorded = trail.recorded(call, recorder::name);
     slowest.add( // the leader knows the drone's index
         SlowIterationDataBuilder.builder()
             .workload(workload)

@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.core.internal.verdict.ErrorLimits.MAX_ERRORS;
+
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
@@ -37,10 +39,6 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 final class DefaultThresholds {
-  /**
-   * The share of a scenario's requests, iterations or connections, or of a check, that may fail.
-   */
-  static final double MAX_ERRORS = 0.05;
 
   /** The share of the requests of one name that may fail. */
   static final double MAX_ERRORS_OF_NAME = 0.3;

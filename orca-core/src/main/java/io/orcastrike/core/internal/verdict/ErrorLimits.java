@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import static io.orcastrike.core.internal.verdict.DefaultThresholds.MAX_ERRORS;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.Inspection;
@@ -22,6 +21,11 @@ import java.util.stream.Stream;
  * <p>Immutable.
  */
 final class ErrorLimits {
+  /**
+   * The share of a scenario's requests, iterations or connections, or of a check, that may fail.
+   */
+  static final double MAX_ERRORS = 0.05;
+
   /** A request that failed more often than this needs a warning, unless a limit allows as much. */
   private static final double MAX_QUIET_SHARE = 0.5;
 

@@ -135,7 +135,7 @@ record Warnings(Measurements run) {
     Map<String, Long> counters = run.whole().counters();
     long requests = counters.getOrDefault(Traffic.REQUESTS.counter(), 0L);
     long unanswered = counters.getOrDefault(Traffic.UNANSWERED.counter(), 0L);
-    if (unanswered < Math.max(MIN_UNANSWERED, DefaultThresholds.MAX_ERRORS * requests)) {
+    if (unanswered < Math.max(MIN_UNANSWERED, ErrorLimits.MAX_ERRORS * requests)) {
       return Optional.empty();
     }
     return Optional.of(new Fault.RequestsRetried(unanswered, requests));
@@ -156,8 +156,7 @@ record Warnings(Measurements run) {
         (protocol, all) -> {
           long early =
               Math.min(all, run.whole().counters().getOrDefault(Holds.endedEarly(protocol), 0L));
-          if (early >= Measurements.MIN_CASES
-              && (double) early / all >= DefaultThresholds.MAX_ERRORS) {
+          if (early >= Measurements.MIN_CASES && (double) early / all >= ErrorLimits.MAX_ERRORS) {
             warnings.add(new Fault.ConnectionsEnded(protocol, early, all));
           }
         });

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.core.internal.recorder.StepRecorder.OpenStep;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.internal.SlowStepData;
@@ -46,7 +45,7 @@ class StepRecorderTest {
   @Test
   void leavesTheTimeOfASuspensionOutOfTheRequestButNotOfItsGroup() {
     OpenStep group = begin("group", 0);
-    OpenStep request = trail.begin("call", SeriesKey.Kind.REQUEST, StepRecorder.Report.NONE, 0);
+    OpenStep request = trail.begin("call", SeriesKey.Kind.REQUEST, StepReport.NONE, 0);
     AtomicLong now = new AtomicLong(MILLI);
 
     Runnable resume = trail.suspend(request, now::get);
@@ -95,7 +94,7 @@ class StepRecorderTest {
                         .start(() -> IntStream.range(0, 100).forEach(j -> beside(100 * i + j))))
             .toList();
     for (long i = 0; i < 200; i++) {
-      trail.request("own", call(5 * MILLI, 1_000 * i), StepRecorder.Report.NONE, 5 * MILLI);
+      trail.request("own", call(5 * MILLI, 1_000 * i), StepReport.NONE, 5 * MILLI);
     }
     for (Thread other : others) {
       other.join();
@@ -122,12 +121,15 @@ class StepRecorderTest {
   }
 
   /** What an iteration did that began at 5 ms and was interrupted at 100 ms. */
-  private StepRecorder.RecordedSteps recorded() {
-    return trail.recorded(IterationOutcome.INTERRUPTED, 5 * MILLI, 100 * MILLI, text -> text);
+  private SlowestSteps.RecordedSteps recorded() {
+    return trail.recorded(
+        new ScenarioRecorder.Call(
+            IterationOutcome.INTERRUPTED, null, 5 * MILLI, 100 * MILLI, 95 * MILLI),
+        text -> text);
   }
 
   private OpenStep begin(String name, long nanos) {
-    return trail.begin(name, null, StepRecorder.Report.NONE, nanos);
+    return trail.begin(name, null, StepReport.NONE, nanos);
   }
 
   private void end(OpenStep openStep, IterationOutcome outcome, long nanos) {

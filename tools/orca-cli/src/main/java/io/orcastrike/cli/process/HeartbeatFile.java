@@ -73,7 +73,7 @@ public final class HeartbeatFile implements AutoCloseable {
     try {
       do {
         if (alive.getAsBoolean()) {
-          failed = failed(failed);
+          failed = !tryToWrite(/* logsFailure= */ !failed);
         }
       } while (!ended.await(every.toNanos(), TimeUnit.NANOSECONDS));
     } catch (InterruptedException e) {
@@ -81,16 +81,15 @@ public final class HeartbeatFile implements AutoCloseable {
     }
   }
 
-  /** Writes, and tells whether that failed; of several failures in a row the first is logged. */
-  private boolean failed(boolean before) {
+  private boolean tryToWrite(boolean logsFailure) {
     try {
       write();
-      return false;
+      return true;
     } catch (IOException e) {
-      if (!before) {
+      if (logsFailure) {
         LOG.warn("cannot write {}; health checks will fail: {}", file, e.toString());
       }
-      return true;
+      return false;
     }
   }
 
